@@ -17,8 +17,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ._module import COPY_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, tls, traced_northbound
 from ._ovsdb._client import Client, Select
 from ._ovsdb._errors import InvalidValue, OvsdbError
-from ._trace._expect import Check
-from ._trace._matrix import Observation, Observe
+from ._questions._expect import Check
+from ._questions._reachability import Observation, Observe
 from ._trace._program import Program, Server
 from ._trace._reader import Reader
 

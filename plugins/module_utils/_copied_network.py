@@ -24,14 +24,14 @@ from ._foreign import open_file
 from ._module import NORTHBOUND, SOUTHBOUND, only_leader, southbound_queries, tls
 from ._ovsdb._client import Client, Select
 from ._ovsdb._errors import InvalidValue
+from ._program._daemons import Daemons
+from ._questions._in_copy import Tester
+from ._questions._reachability import Observe
 from ._topology._apply import Ownership, apply_topology
 from ._topology._document import Problems, names_owners, nodes
-from ._trace._matrix import Observe
 from ._trace._program import OtherRelease, ProgramMissing
 from ._twin import _chassis, _site
-from ._twin._expectations import Tester
-from ._twin._place import Bindings, check_chassis, keep_active_gateways
-from ._twin._process import Daemons
+from ._twin._placement import Bindings, check_chassis, keep_active_gateways
 from ._twin._site import Server, Site
 
 _PACKAGES = {"ovn-controller": "ovn-host", "ovs-vswitchd": "openvswitch-switch (Debian, Ubuntu) or openvswitch (Fedora, RHEL)"}

@@ -160,12 +160,12 @@ from contextlib import closing
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._copied_network import copy_site, find_programs, schema
+from ansible_collections.northbound.ovn.plugins.module_utils._failures._report import Scope, as_data, problems, rehearse
 from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, NB_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._twin import _chassis, _site
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._failure_report import Scope, as_data, problems, rehearse
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._process import Daemons
 
 NAMES: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
 SPEC: dict[str, Any] = {

@@ -303,9 +303,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSW
 from ansible_collections.northbound.ovn.plugins.module_utils._module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, printable
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._expect import ANY
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._junit import junit
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._matrix import check
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import ANY
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._junit import junit
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._reachability import check
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import checked_states
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._report import next_step
 

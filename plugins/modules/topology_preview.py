@@ -186,20 +186,20 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._copied_network import copy_northbound, find_programs, read_northbound, schema
 from ansible_collections.northbound.ovn.plugins.module_utils._document_file import read
-from ansible_collections.northbound.ovn.plugins.module_utils._isolation._sets import TooLarge
+from ansible_collections.northbound.ovn.plugins.module_utils._isolation._bdd import TooLarge
 from ansible_collections.northbound.ovn.plugins.module_utils._manage import MATCH_SPEC, checked_matches
 from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, NORTHBOUND, start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, OvsdbError, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._preview._confirm import Witness
 from ansible_collections.northbound.ovn.plugins.module_utils._preview._findings import Findings, compiled
 from ansible_collections.northbound.ovn.plugins.module_utils._preview._packets import Packets
 from ansible_collections.northbound.ovn.plugins.module_utils._preview._text import markdown, summary
-from ansible_collections.northbound.ovn.plugins.module_utils._preview._witness import Witness
+from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._topology._apply import Ownership, apply_topology
 from ansible_collections.northbound.ovn.plugins.module_utils._topology._document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._chassis import PROGRAMS as CHASSIS
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._one_chassis import use_one_chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._process import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._site import PROGRAMS, Site
 
 _NAMES = {"type": "list", "elements": "str"}

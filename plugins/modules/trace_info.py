@@ -334,10 +334,10 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, Tools, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._one_packet import trace
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._packet import PROTOCOLS
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import checked_states
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._run import trace
 
 PACKET: dict[str, Any] = {
     "from": {"type": "str", "required": True},

@@ -18,10 +18,10 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Question
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._place import layout
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._population import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._hosts import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import layout
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites

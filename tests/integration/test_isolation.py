@@ -18,8 +18,8 @@ from xml.etree import ElementTree
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Client
+from ansible_collections.northbound.ovn.plugins.module_utils._trace._parse import steps
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import Program, Server
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._text import steps
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import judge
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site

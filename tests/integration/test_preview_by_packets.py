@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._one_chassis import use_one_chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._place import keep_active_gateways, layout
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import keep_active_gateways, layout
 from ansible_collections.northbound.ovn.plugins.modules import topology_preview
 from ansible_collections.northbound.ovn.tests.integration.test_topology_preview import preview
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites

@@ -18,7 +18,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._isolation._sets import Sets
+from ansible_collections.northbound.ovn.plugins.module_utils._isolation._bdd import Sets
 from ansible_collections.northbound.ovn.tests.integration.test_isolation import DROP, TRUSTED, _site, acl, apply, arrivals, ip, network
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site

@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import is_address
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import is_address
 from ansible_collections.northbound.ovn.tests.support.fabric import Fabric, Question
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module

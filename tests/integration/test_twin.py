@@ -16,11 +16,11 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Select
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._twin import _process
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._place import Bindings, keep_active_gateways, layout
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._process import DaemonFailed, Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._program import _daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import DaemonFailed, Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import Bindings, keep_active_gateways, layout
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
 from ansible_collections.northbound.ovn.tests.support.frames import ends, packet
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
@@ -106,7 +106,7 @@ def test_requested_host() -> None:
 
 def test_without_namespaces(monkeypatch: pytest.MonkeyPatch) -> None:
     """Some containers allow no network namespace, or lack unshare."""
-    monkeypatch.setattr(_process, "_ALONE", ("missing-program",))
+    monkeypatch.setattr(_daemons, "_ALONE", ("missing-program",))
     with twin(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, _layout):
         near = frame(b"tunnel", destination="10.1.0.12", destination_mac="02:00:00:00:01:12")
         assert arrives(running, "web-1", near, b"tunnel") == ("web-2", "10.1.0.11 > 10.1.0.12:6")
@@ -195,7 +195,7 @@ def test_layout() -> None:
 
 START = """
 import subprocess, sys, time
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._process import Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons
 daemons = Daemons(subprocess.run, time.monotonic() + 60)
 print(daemons.folder, *(daemons.start(daemons.folder, ["sleep", "1000"]) for _ in range(2)), flush=True)
 sys.stdin.readline()

@@ -14,10 +14,10 @@ from typing import Optional
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import DaemonFailed, Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Question
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._population import Population
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._process import DaemonFailed, Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._hosts import Population
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.twin import twin

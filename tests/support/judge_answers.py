@@ -16,21 +16,21 @@ from threading import Event
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._isolation._source import Source
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import OvsdbError
 from ansible_collections.northbound.ovn.plugins.module_utils._preview._packets import probe
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._every_packet import PROVEN, prove
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import Check
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._in_copy import ask
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request, resolve
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._every_packet import PROVEN, prove
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._expect import Check
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._limits import limits
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import Program, Server
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._tracer import Tracer
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNRESOLVED, Verdict
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Answer, attend
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._delivery import deliver
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._expectations import ask
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._host import Host
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._population import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._hosts import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._ip_stack import Host
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
 from ansible_collections.northbound.ovn.tests.support.judge_networks import OUTSIDE
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace

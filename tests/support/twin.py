@@ -12,10 +12,10 @@ from contextlib import closing, contextmanager
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._twin import _chassis, _site
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._place import Bindings, Layout, keep_active_gateways, layout
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._process import Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import Bindings, Layout, keep_active_gateways, layout
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._site import Site
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
 from ansible_collections.northbound.ovn.tests.support.process import run

@@ -27,9 +27,11 @@ PYTHON = sorted(path.relative_to(ROOT) for path in (ROOT / "plugins").rglob("*.p
 PACKAGES = (
     "_packets",
     "_ovsdb",
+    "_program",
     "_tables",
     "_match",
     "_southbound",
+    "_network",
     "_rows",
     "_any_table",
     "_topology",
@@ -37,7 +39,6 @@ PACKAGES = (
     "_vswitch",
     "_isolation",
     "_trace",
-    "_path",
     "_cluster",
     "_tls",
     "_upgrade",
@@ -46,6 +47,9 @@ PACKAGES = (
     "_deployment",
     "_picture",
     "_twin",
+    "_questions",
+    "_path",
+    "_failures",
     "_preview",
 )
 
@@ -157,8 +161,8 @@ def test_packages_are_listed() -> None:
 
 @pytest.mark.parametrize("package", PACKAGES)
 def test_import_order(package: str) -> None:
-    """A package imports only itself, earlier ones and _foreign. Only _module imports Ansible."""
-    allowed = ("_foreign", *PACKAGES[: PACKAGES.index(package) + 1])
+    """A package imports only itself, earlier ones, _foreign and _addresses. Only _module imports Ansible."""
+    allowed = ("_foreign", "_addresses", *PACKAGES[: PACKAGES.index(package) + 1])
     files = list((ROOT / "plugins/module_utils" / package).glob("*.py"))
     assert files
     for path in files:

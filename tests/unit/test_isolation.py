@@ -11,9 +11,9 @@ from itertools import product
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._isolation._bdd import ALL, NOTHING, Sets, TooLarge
 from ansible_collections.northbound.ovn.plugins.module_utils._isolation._model import Flow, Model, Port, on_the_way
 from ansible_collections.northbound.ovn.plugins.module_utils._isolation._question import Example, Question, many_frames
-from ansible_collections.northbound.ovn.plugins.module_utils._isolation._sets import ALL, NOTHING, Sets, TooLarge
 from ansible_collections.northbound.ovn.plugins.module_utils._match._lexer import tokens
 from hypothesis import given
 from hypothesis import strategies as st

@@ -9,13 +9,13 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Address, addresses, is_address, is_mac, link_local
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import Check
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._junit import junit
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._reachability import passes
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._expect import Check
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._junit import junit
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._matrix import passes
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._network import Address, addresses, is_address, is_mac, link_local
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._packet import Packet, group_mac
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._text import Output
+from ansible_collections.northbound.ovn.plugins.module_utils._trace._parse import Output
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import Verdict
 
 _ENDS = ("02:00:00:00:00:01", "02:00:00:00:00:02", "10.0.0.1", "10.0.0.2")

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._balancers import balanced
+from ansible_collections.northbound.ovn.plugins.module_utils._trace._parse import NotATrace, Step, steps
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import checked_states, complaints
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._text import NotATrace, Step, steps
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import judge
 from hypothesis import given
 from hypothesis import strategies as st

@@ -13,11 +13,11 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._formats import read, tcp, write
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames import ICMP, ICMPV6, Frame, Packet, Resolution, crc32c
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._message import Message, Step
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import Check
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._in_copy import _observation
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._expect import Check
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Answer, Question, ask
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._expectations import _observation
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._host import Host, Router
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._ip_stack import Host, Router
 
 _MACS = {name: f"02:00:00:00:00:0{number}" for number, name in enumerate(("web", "db", "gateway"), 1)}
 Filter = Callable[[Frame, Optional[Message]], Optional[Frame]]

@@ -13,8 +13,8 @@ from .._match._check import check
 from .._match._fields import OMITTED
 from .._match._lexer import IPV4, IPV6, MAC, Number
 from .._match._tree import And, Cmp, Expression, Name, Node, Not, Or, Truth
+from ._bdd import ALL, NOTHING, Sets
 from ._header import PORT, Bits, Header, place
-from ._sets import ALL, NOTHING, Sets
 
 Pair = tuple[int, int]  # the packets that can match, and those that certainly match
 MAYBE: Pair = (ALL, NOTHING)

@@ -15,10 +15,10 @@ from typing import Any, NamedTuple, Optional
 from .._match._fields import FIELDS
 from .._match._lexer import NUMBER, STRING, TEMPLATE, Number, tokens
 from ._actions import FUNCTIONS, GENERATED, TRACKED, WITHOUT_EFFECT, Action, actions_of
+from ._bdd import ALL, NOTHING, Sets
 from ._conditions import Conditions, Ports
 from ._header import IN, OUT, PORT, UNKNOWN, Header, is_wide, place, row, width
 from ._security import Security
-from ._sets import ALL, NOTHING, Sets
 
 NEXT, OUTPUT, OUTSIDE, OBSTACLE = "next", "output", "outside", "obstacle"
 State = tuple[Header, int]  # a header, and the packets that can have it

@@ -15,12 +15,12 @@ from functools import cached_property
 from typing import Optional
 
 from .._match._lexer import NUMBER, Number, tokens
+from ._bdd import ALL, NOTHING, Sets
 from ._conditions import Ports
 from ._header import IN, OUT, PACKET, PORT, Bits, Header, is_sent, number, row, stored, width
 from ._model import OUTSIDE, Flow, Model, ends
+from ._propagate import Spread
 from ._security import link_local
-from ._sets import ALL, NOTHING, Sets
-from ._spread import Spread
 
 # Neighbor discovery and multicast listener messages, which OVN lets pass in every switch.
 _NEIGHBORS = "icmp6.type == {130, 131, 132, 133, 134, 135, 136, 143}"

@@ -9,9 +9,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Optional
 
 from .._match._lexer import NUMBER, Number, tokens
+from ._bdd import Sets
 from ._conditions import Conditions, Ports
 from ._header import IN, OUT, PORT, Header, row, width
-from ._sets import Sets
 
 _IPV4 = 0x800
 _DHCP = "ip4.src == 0.0.0.0 && ip4.dst == 255.255.255.255 && udp.src == 68 && udp.dst == 67"

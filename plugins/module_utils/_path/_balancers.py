@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Optional
 
+from .._addresses import host
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import few
 from .._southbound._read import native_rows
-from .._trace._report import host
 from ._cause import Cause
-from ._way import Row, Way
+from ._hops import Row, Way
 
 _OFFLINE = Select("Service_Monitor", (("status", "==", "offline"),), ("ip", "port"))
 

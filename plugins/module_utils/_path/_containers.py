@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from .._network._ports import Network, is_address
 from .._ovsdb._errors import Ambiguous, NotFound, few
-from .._trace._network import Network, is_address
 
 Hosts = Mapping[str, Mapping[str, Any]]  # the results of the module container_info, by host
 

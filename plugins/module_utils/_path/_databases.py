@@ -11,7 +11,7 @@ from typing import Any, Optional
 from .._ovsdb._client import Client
 from ._balancers import bypassed, without_backend
 from ._cause import Cause, capitalized
-from ._way import Row, Way
+from ._hops import Row, Way
 
 Rule = Callable[[Way, Row], Cause]
 

@@ -12,11 +12,11 @@ from typing import NamedTuple, Optional
 with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
     import netaddr
 
+from .._network._ports import Network, is_address
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, few
 from .._southbound._read import native_rows, where
 from .._tables._nearest import hint
-from .._trace._network import Network, is_address
 
 INTERNET = "internet"
 OUTSIDE = {4: "203.0.113.1", 6: "2001:db8:ffff::1"}  # stand for any host of the internet

@@ -12,11 +12,11 @@ from typing import NamedTuple, Optional
 with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
     import netaddr
 
+from .._addresses import host
+from .._network._ports import Address, Network, Row, is_address
 from .._ovsdb._client import Select
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, few
 from .._southbound._read import native_rows
-from .._trace._network import Address, Network, Row, is_address
-from .._trace._report import host
 
 _NAT = Select("NAT", (), ("_uuid", "type", "external_ip", "logical_ip", "external_mac", "logical_port"))
 _ROUTERS = Select("Logical_Router", (), ("_uuid", "nat", "load_balancer", "load_balancer_group"))

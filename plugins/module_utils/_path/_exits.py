@@ -9,13 +9,13 @@ import re
 from collections.abc import Callable
 from typing import Any, Optional
 
+from .._addresses import host
+from .._network._ports import Network
 from .._ovsdb._client import Client, Select
 from .._ovsdb._schema import Schema
-from .._trace._exact import STATIC_MACS
-from .._trace._network import Network
-from .._trace._report import host
-from .._trace._text import is_generated
-from ._way import Row, Way
+from .._trace._corrections import STATIC_MACS
+from .._trace._parse import is_generated
+from ._hops import Row, Way
 
 _ROUTING = ("lr_in_ip_routing", "lr_in_policy")
 _NEXT_HOP = re.compile(r"(?:xx)?reg0 = (ip[46]\.dst|[0-9a-f.:]+);")

@@ -9,24 +9,24 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, Optional
 
+from .._network._ports import Network
 from .._ovsdb._client import Client
 from .._ovsdb._errors import Ambiguous, NotFound, OvsdbError
+from .._questions._one_packet import send, trace
+from .._questions._reachability import Observe
 from .._trace._addressing import Request
-from .._trace._matrix import Observe
-from .._trace._network import Network
 from .._trace._program import Program
-from .._trace._run import send, trace
 from ._cause import Cause, capitalized, lines
 from ._containers import HostFailed, Hosts, port_of
 from ._databases import causes, fine
 from ._ends import OUTSIDE, receiver, sender
 from ._entrance import enter
 from ._exits import exits
+from ._hops import Row, Way, read_way
 from ._platforms import in_words_of_owner
 from ._reply import reply_causes
 from ._route_back import route_back_causes
 from ._sync import controller, northd
-from ._way import Row, Way, read_way
 
 _STRANGER = "02:00:5e:00:53:01"  # an address that no port has
 _REMEDY = "Correct the address, or set the column addresses of the port to those that its host uses."

@@ -10,7 +10,7 @@ from typing import NamedTuple, Optional
 
 from ._cause import Cause
 from ._ends import OUTSIDE
-from ._way import Row, Way
+from ._hops import Row, Way
 
 _NEUTRON_DROPS = "neutron_pg_drop"  # the port group that drops what no security group allows
 _INCUS = "incus_"  # the names of the port groups of Incus begin with this

@@ -12,8 +12,8 @@ from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
 from .._trace._addressing import Request
 from ._cause import Cause
 from ._databases import dropped
+from ._hops import Row, Way
 from ._platforms import in_words_of_owner
-from ._way import Row, Way
 
 _CLIENT = 49152  # any port of a client
 

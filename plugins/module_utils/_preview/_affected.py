@@ -11,9 +11,9 @@ from dataclasses import replace
 from typing import Any, NamedTuple, Optional
 
 from .._isolation._conditions import parsed
+from .._isolation._live_registers import EGRESS
 from .._isolation._model import Model, ends
-from .._isolation._spread import OWN_MAC
-from .._isolation._used import EGRESS
+from .._isolation._propagate import OWN_MAC
 from .._match._lexer import Number
 from .._match._tree import And, Cmp, Name, Node
 

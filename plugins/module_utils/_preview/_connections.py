@@ -8,15 +8,15 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from .._isolation._bdd import NOTHING, Range, Sets
 from .._isolation._conditions import Ports
 from .._isolation._header import IN, PACKET, row, stored
 from .._isolation._model import Model
 from .._isolation._question import RECEIVER, Question
-from .._isolation._sets import NOTHING, Range, Sets
 from ._affected import Affected
-from ._relevant import Relevant
+from ._affected_packets import Relevant
+from ._ignored_packets import unlikely
 from ._senders import alike
-from ._unlikely import unlikely
 
 _PROTOCOLS = {1: "icmp", 58: "icmp", 6: "tcp", 17: "udp", 132: "sctp"}
 # What a sender can choose for the same connection, such as another way through its switch or router.

@@ -17,14 +17,14 @@ from .._isolation._question import Question, many_frames
 from .._isolation._source import Source
 from .._ovsdb._client import Select
 from .._ovsdb._errors import OvsdbError
-from .._trace._every_packet import reason
+from .._questions._every_packet import reason
 from .._twin._site import Site
 from ._affected import affected
+from ._confirm import Way, Witness, changed, responsible
 from ._connections import Comparison, Connection
 from ._labels import Labels
-from ._moves import Move, moves
 from ._packets import Packets, Sample
-from ._witness import Way, Witness, changed, responsible
+from ._snat_changes import Move, moves
 
 Row = dict[str, Any]
 OPENED, CLOSED, MOVED, UNKNOWN = "opened", "closed", "moved", "unknown"

@@ -11,15 +11,15 @@ from contextlib import closing
 from typing import NamedTuple
 
 from .._isolation._question import CLIENT_PORT, PROTOCOLS, Example, Question
+from .._network._ports import Network
 from .._packets._formats import sctp, tcp, udp
 from .._packets._frames import ICMP, ICMPV6, SCTP, TCP, UDP, Packet
-from .._trace._network import Network
+from .._program._daemons import Daemons
 from .._trace._program import RunCommand
 from .._twin._conversation import Answer
 from .._twin._delivery import Probe, deliver
-from .._twin._place import Layout, layout
-from .._twin._population import Population, Stranger
-from .._twin._process import Daemons
+from .._twin._hosts import ExternalHost, Population
+from .._twin._placement import Layout, layout
 from .._twin._site import Site
 from .._twin._twin import Twin
 
@@ -69,7 +69,7 @@ class Packets:
             types = {row["logical_port"]: row["type"] for row in network.load()}
             some = [one for one in samples if one.example.sender in types and all(types.get(name, "") in _ENDS for name in one.ports)]
             places = layout(southbound, network, sorted({name for one in some for name in one.ports if name in types}))
-            strangers = [Stranger(address, None, one.receivers[0]) for one in some if (address := _destination(one.example)) not in known]
+            strangers = [ExternalHost(address, None, one.receivers[0]) for one in some if (address := _destination(one.example)) not in known]
             with closing(Daemons(self._run, self._daemons.deadline)) as own, closing(Twin(own, self._programs, self._schema, site, places, deliver)) as twin:
                 hosts = Population(northbound, network, places, strangers).hosts()
                 answers = twin.ask(hosts, [probe(one.example, places, number) for number, one in enumerate(some)])

@@ -14,7 +14,7 @@ from .._isolation._model import Model, Port
 from .._isolation._security import Masked, parts_of_rule
 from .._match._lexer import Number
 from .._match._tree import Cmp, Name
-from ._relevant import Relevant
+from ._affected_packets import Relevant
 
 _ENOUGH = 2  # a port does not send to itself, so another one must
 

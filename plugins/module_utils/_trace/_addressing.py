@@ -13,9 +13,9 @@ from typing import Any, Optional
 with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
     import netaddr
 
+from .._network._ports import Address, Network, Row, addresses, is_address, is_mac, link_local
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
 from ._causes import unannounced
-from ._network import Address, Network, Row, addresses, is_address, is_mac, link_local
 from ._packet import BROADCAST, PROTOCOLS, Packet, check_ports, group_mac
 
 _ROUTERS, _DHCP_SERVERS = "ff02::2", "ff02::1:2"

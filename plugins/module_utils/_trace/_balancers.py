@@ -9,7 +9,7 @@ import json
 import re
 from typing import Optional
 
-from ._text import Step
+from ._parse import Step
 
 _NAME = r'"(?:[^"\\]|\\.)*"'
 _BACKENDS = re.compile(rf'ct_lb(?:_mark)?(?:_local)?\(backends=((?:{_NAME}|[^;)"])*)')

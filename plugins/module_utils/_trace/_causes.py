@@ -11,11 +11,11 @@ from typing import Any, Optional
 with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
     import netaddr
 
+from .._addresses import host
+from .._network._ports import is_address
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
-from ._network import is_address
 from ._packet import Packet
-from ._report import host
 
 Row = dict[str, Any]
 _BALANCERS = Select("Load_Balancer", (), ("name", "vips"))

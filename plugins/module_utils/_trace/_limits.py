@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
+from .._addresses import host
 from ._balancers import balanced
 from ._packet import Packet
+from ._parse import REQUESTS, Step
 from ._places import RESIDENT, Places
-from ._report import host
-from ._text import REQUESTS, Step
 from ._verdict import ANSWERED, DELIVERED, REJECTED, Verdict, commits, translated
 
 _ON_A_CHASSIS = ("", "l2gateway", "vtep", "remote")  # types of ports that only receive packets on the chassis to which they are bound

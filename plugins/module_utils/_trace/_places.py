@@ -13,10 +13,10 @@ import re
 from functools import cached_property
 from typing import Any, Optional
 
+from .._network._ports import Network
 from .._ovsdb._client import Client, Select
 from .._southbound._read import HA_CHASSIS, HA_GROUPS, candidates, native_rows, where
-from ._network import Network
-from ._text import Step
+from ._parse import Step
 
 Row = dict[str, Any]
 CHASSIS = Select("Chassis", (), ("_uuid", "name"))

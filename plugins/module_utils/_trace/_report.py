@@ -8,9 +8,10 @@ from __future__ import annotations
 import shlex
 from typing import Any, Optional
 
+from .._addresses import host
+from .._network._ports import Network
 from ._balancers import balanced
-from ._network import Network
-from ._text import Step
+from ._parse import Step
 from ._verdict import DELIVERED, DROPPED, REJECTED, UNRESOLVED, Verdict, selected, translated
 
 Row = dict[str, Any]
@@ -73,13 +74,6 @@ def balancing(steps: list[Step], backend: Optional[str], rows: dict[str, Row]) -
             chosen = next((entry for entry in backends if host(entry) == host(backend or "")), None) or (backends[0] if len(backends) == 1 else None)
             found.append({"backend": chosen, "backends": backends, "load_balancer": row["name"] if row else None})
     return found
-
-
-def host(backend: str) -> str:
-    """Return the address of a backend without its port."""
-    if backend.startswith("["):
-        return backend[1:].partition("]")[0]
-    return backend if backend.count(":") > 1 else backend.partition(":")[0]
 
 
 def nats(steps: list[Step], rows: dict[str, Row]) -> list[Row]:

@@ -16,7 +16,7 @@ from typing import Any
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows, of_uuid
 from .._tables._named import label_of
-from ._text import Step
+from ._parse import Step
 
 Row = dict[str, Any]
 FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))

@@ -11,15 +11,15 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Optional
 
+from .._network._ports import Network
 from .._ovsdb._client import Client, Select
 from ._balancers import balanced
 from ._causes import without_session
-from ._exact import STATIC_MACS, Exact, omits
-from ._network import Network
+from ._corrections import STATIC_MACS, Exact, omits
 from ._packet import Packet
+from ._parse import NotATrace, Step, steps
 from ._places import Places
 from ._program import Crashed, Program, TraceFailed
-from ._text import NotATrace, Step, steps
 from ._verdict import DROPPED, UNRESOLVED, Verdict, judge, source_mac
 
 _MATCHES = Select("Logical_Flow", (), ("match",))

@@ -12,7 +12,7 @@ from typing import Any, Optional
 
 from .._isolation._actions import FUNCTIONS, GENERATED, TRACKED, WITHOUT_EFFECT, name_of
 from ._balancers import balanced
-from ._text import REPLIES, REQUESTS, Output, Step, is_generated
+from ._parse import REPLIES, REQUESTS, Output, Step, is_generated
 
 DELIVERED, DROPPED, REJECTED, ANSWERED, UNRESOLVED, UNKNOWN = "delivered", "dropped", "rejected", "answered", "unresolved", "unknown"
 

@@ -15,8 +15,8 @@ from typing import Any, Optional
 
 from .._ovsdb._client import Select
 from .._ovsdb._errors import InvalidValue
+from .._program._daemons import Daemons
 from .._southbound._read import native_rows
-from ._process import Daemons
 from ._site import QUIET, Server, wait_until
 
 PROGRAMS = ("ovs-vswitchd", "ovn-controller")

@@ -15,7 +15,7 @@ from .._packets._formats import UNASSIGNED, read, write
 from .._packets._frames import Frame, group_mac, mac_bytes
 from .._packets._message import Message, Said, Step
 from .._packets._services import dns_question
-from ._host import Host
+from ._ip_stack import Host
 
 _NUMBERS = count()  # connection tracking remembers the ports of earlier conversations
 _HANDSHAKES = ("tcp", "sctp", "dhcp", "dhcp6")

@@ -12,7 +12,7 @@ from itertools import count
 
 from .._packets._frames import Frame
 from ._conversation import Answer, Question, Wire
-from ._host import Host
+from ._ip_stack import Host
 
 _AT_ONCE = 50  # frames: an interface of Open vSwitch without a device queues 100 packets, and loses others
 _QUIET = 0.1  # seconds without any frame: longer than OVN delays packets on purpose

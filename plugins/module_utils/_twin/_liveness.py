@@ -15,7 +15,7 @@ from .._packets._formats import BFD
 from .._southbound._read import native_rows
 from ._chassis import Chassis
 from ._conversation import Wire, attend
-from ._host import Host
+from ._ip_stack import Host
 
 _PATIENCE = 10.0  # seconds; a host that OVN has not found alive by then is dead
 _PAUSE = 0.05  # seconds between two reads of the Southbound

@@ -9,7 +9,7 @@ from typing import Any
 
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
-from ._place import HYPERVISOR, keep_active_gateways
+from ._placement import HYPERVISOR, keep_active_gateways
 
 _REQUIRED = (("Logical_Router", (), "chassis"), ("Logical_Switch_Port", (("type", "==", "l2gateway"),), "l2gateway-chassis"))
 _OPTIONAL: dict[str, Any] = {"op": "mutate", "table": "Logical_Switch_Port", "where": [], "mutations": [["options", "delete", ["set", ["requested-chassis"]]]]}

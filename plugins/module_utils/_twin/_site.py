@@ -12,9 +12,9 @@ from ipaddress import ip_address, ip_interface
 from typing import Any
 
 from .._ovsdb._client import Client, Select, guard
+from .._program._daemons import Daemons
 from .._southbound._read import native_rows
 from .._southbound._wait import synchronise
-from ._process import Daemons
 
 PROGRAMS = ("ovsdb-tool", "ovsdb-server", "ovn-northd")
 _ROUTING = (Select("Logical_Router_Port", (), ("name", "networks")), Select("Logical_Router_Static_Route", (), ("nexthop",)))

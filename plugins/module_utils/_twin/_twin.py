@@ -11,14 +11,14 @@ from dataclasses import replace
 from typing import Optional
 
 from .._ovsdb._client import Select
+from .._program._daemons import Daemons
 from .._southbound._wait import synchronise
 from ._chassis import Chassis
 from ._conversation import PORTLESS, Answer, Question
 from ._conversation import ask as converse  # pylint takes the method of this name for it
-from ._host import Host
+from ._ip_stack import Host
 from ._liveness import check_quickly, find_alive, is_noticed
-from ._place import Layout
-from ._process import Daemons
+from ._placement import Layout
 from ._site import Site, wait_until
 from ._wire import Wire
 

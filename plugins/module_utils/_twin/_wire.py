@@ -15,8 +15,8 @@ from selectors import EVENT_READ, DefaultSelector
 from typing import Optional, Union
 
 from .._packets._frames import mac_bytes
+from .._program._daemons import DaemonFailed, Daemons
 from ._chassis import Chassis
-from ._process import DaemonFailed, Daemons
 
 _LENGTH = struct.Struct("!H")  # precedes each frame
 _VLAN = b"\x81\x00"

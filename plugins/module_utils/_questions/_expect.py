@@ -10,11 +10,11 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, Optional
 
+from .._network._ports import Network, Row
 from .._ovsdb._errors import InvalidValue, NotFound, OvsdbError
-from ._addressing import Request
-from ._network import Network, Row
-from ._packet import PORTED
-from ._verdict import NO_HOST
+from .._trace._addressing import Request
+from .._trace._packet import PORTED
+from .._trace._verdict import NO_HOST
 
 ENDS = ("ports", "switches", "port_groups", "addresses")
 ANY = "any"  # the value of packets for expectations about all packets

@@ -11,13 +11,13 @@ from dataclasses import dataclass
 from typing import NamedTuple, Optional
 
 from .._ovsdb._client import Client, Select
+from .._program._daemons import DaemonFailed
 from .._southbound._read import HA_CHASSIS, HA_GROUPS, candidates, native_rows
-from ._conversation import Answer, Question
-from ._crossing import Edge, Service
-from ._host import Host
-from ._place import Layout
-from ._process import DaemonFailed
-from ._twin import Twin
+from .._twin._conversation import Answer, Question
+from .._twin._ip_stack import Host
+from .._twin._placement import Layout
+from .._twin._twin import Twin
+from ._gateway_services import Edge, Service
 
 _CHASSIS = Select("Chassis", (), ("_uuid", "name"))
 _SESSIONS = Select("BFD", (), ("_uuid",))
@@ -47,7 +47,7 @@ class Outcome:
     reason: str = ""
 
 
-class Rehearsal:
+class FailureTest:
     """The failures of a twin.
 
     :param hosts: those of the twin, to which the clients in the physical networks are added.

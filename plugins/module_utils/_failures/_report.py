@@ -11,16 +11,16 @@ from contextlib import closing
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from .._network._ports import Network
 from .._ovsdb._errors import InvalidValue, NotFound, few
-from .._trace._network import Network
-from ._crossing import Services
-from ._expectations import claim
-from ._failures import RETURN, Failure, Outcome, Rehearsal
-from ._place import Bindings, gateway_chassis, layout, witnesses, workload_homes
-from ._population import Population
-from ._process import Daemons
-from ._site import Site
-from ._twin import Twin
+from .._program._daemons import Daemons
+from .._questions._in_copy import claim
+from .._twin._hosts import Population
+from .._twin._placement import Bindings, gateway_chassis, layout, witnesses, workload_homes
+from .._twin._site import Site
+from .._twin._twin import Twin
+from ._failure_test import RETURN, Failure, FailureTest, Outcome
+from ._gateway_services import Services
 
 _LISTED = 20  # names in an error
 _FREE = {"op": "mutate", "table": "Logical_Switch_Port", "where": [["type", "==", ""]], "mutations": [["options", "delete", ["set", ["requested-chassis"]]]]}
@@ -83,7 +83,7 @@ def rehearse(daemons: Daemons, programs: Mapping[str, str], schema: str, databas
             if claim(twin, network, places):
                 network = Network(southbound, northbound)
             hosts = Population(northbound, network, places, []).hosts()
-            rehearsal = Rehearsal(twin, southbound, places, hosts, homes, finder.addresses, finder.far, scope.patience)
+            rehearsal = FailureTest(twin, southbound, places, hosts, homes, finder.addresses, finder.far, scope.patience)
             off = [Outcome(service, reason="bound to no chassis") for service in silent]
             report = Report([*rehearsal.begin(asked), *off], len(found) - len(services))
             networks = {place.name: place.networks for place in places.chassis}

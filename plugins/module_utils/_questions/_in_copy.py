@@ -9,22 +9,22 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import closing
 from typing import Optional
 
+from .._addresses import host
+from .._network._ports import Network, is_address
 from .._ovsdb._client import Client, Select
 from .._packets._frames import request as resolution
+from .._program._daemons import Daemons
 from .._southbound._read import native_rows
 from .._trace._addressing import Request, destination_of
 from .._trace._causes import unannounced
-from .._trace._expect import Check
-from .._trace._matrix import Observation
-from .._trace._network import Network, is_address
-from .._trace._report import host
 from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED
-from ._conversation import Answer, Question, finish
-from ._place import Bindings, Layout, layout
-from ._population import Population, Stranger, next_hops
-from ._process import Daemons
-from ._site import Site
-from ._twin import Twin
+from .._twin._conversation import Answer, Question, finish
+from .._twin._hosts import ExternalHost, Population, next_hops
+from .._twin._placement import Bindings, Layout, layout
+from .._twin._site import Site
+from .._twin._twin import Twin
+from ._expect import Check
+from ._reachability import Observation
 
 _BALANCERS = Select("Load_Balancer", (), ("vips",))
 _GROUPS = Select("Forwarding_Group", (), ("vip", "child_port"))
@@ -123,13 +123,13 @@ def _needed(northbound: Client, network: Network, checks: Sequence[Check]) -> li
     return list(found)
 
 
-def _strangers(checks: Sequence[Check]) -> Iterator[Stranger]:
+def _strangers(checks: Sequence[Check]) -> Iterator[ExternalHost]:
     """Return the hosts that OVN need not know: given senders, and addresses to which packets go."""
     for request in dict.fromkeys(check.request for check in checks):
         if request.source:
-            yield Stranger(request.source, request.source_mac, request.sender)
+            yield ExternalHost(request.source, request.source_mac, request.sender)
         if request.to and is_address(request.to):
-            yield Stranger(request.to)
+            yield ExternalHost(request.to)
 
 
 def _question(network: Network, places: Layout, check: Check) -> Question:

@@ -11,14 +11,14 @@ from collections.abc import Collection, Iterable, Iterator
 from itertools import groupby
 from typing import Any, NamedTuple, Optional
 
+from ._bdd import ALL, NOTHING, Sets, TooLarge
 from ._conditions import Conditions, Ports
+from ._dead_ends import SENDS, lost_neighbors, neighbor
 from ._effects import NEXT, OBSTACLE, OUTPUT, Effects
 from ._header import IN, OUT, PORT, UNKNOWN, Header, is_sent, width
-from ._lost import SENDS, lost_neighbors, neighbor
+from ._live_registers import EGRESS, INGRESS, read_from
 from ._model import OUTSIDE, Flow, Model, Port, Stage
 from ._security import Security
-from ._sets import ALL, NOTHING, Sets, TooLarge
-from ._used import EGRESS, INGRESS, read_from
 
 _REDIRECTS = re.compile(r"^(?!.*\breject \{).*(?:\bnext\(|\bmirror\(|\b(?:in|out)port\b *(?:=|<->))")
 _LEARNED = re.compile(r"\bget_(?:arp|nd|fdb)\(")

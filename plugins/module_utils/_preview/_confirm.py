@@ -12,9 +12,9 @@ from typing import Any, NamedTuple, Optional
 
 from .._isolation._model import OUTSIDE
 from .._isolation._question import Example
+from .._network._ports import Network
 from .._ovsdb._client import Client
-from .._trace._every_packet import traces
-from .._trace._network import Network
+from .._questions._every_packet import traces
 from .._trace._program import Program, RunCommand, Server
 from .._trace._reader import Reader
 from .._trace._report import deciding_step

@@ -9,9 +9,9 @@ import ipaddress
 from collections.abc import Collection, Iterable, Iterator
 from typing import Union
 
+from .._isolation._bdd import Sets
 from .._isolation._header import row, stored
 from .._isolation._model import Model
-from .._isolation._sets import Sets
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 _FOR_MANY = {4: ("224.0.0.0/4", "255.255.255.255/32"), 6: ("ff00::/8",)}

@@ -19,9 +19,9 @@ from typing import Any, Optional
 from .._match._fields import OMITTED
 from .._ovsdb._client import Client, Select
 from ._balancers import list_of, only, with_list
+from ._parse import Step
 from ._places import GROUP, NAME, RESIDENT, Places, moves, returns
 from ._program import TEMPLATE, Daemon, Program, Server
-from ._text import Step
 from ._view import Tables, View
 
 # Actions that ovn-trace does not execute as ovn-controller does, and others with the right effect.

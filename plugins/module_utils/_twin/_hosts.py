@@ -12,12 +12,12 @@ from ipaddress import ip_address
 from itertools import chain, count, islice
 from typing import Any, Optional
 
+from .._addresses import host
+from .._network._ports import Address, Network, is_address
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
-from .._trace._network import Address, Network, is_address
-from .._trace._report import host
-from ._host import Host, Router
-from ._place import Layout
+from ._ip_stack import Host, Router
+from ._placement import Layout
 
 Row = dict[str, Any]
 _HOPS = Select("Logical_Router_Static_Route", (), ("nexthop",)), Select("Logical_Router_Policy", (), ("nexthop", "nexthops"))
@@ -27,7 +27,7 @@ _BALANCERS = Select("Load_Balancer", (), ("vips",))
 
 
 @dataclass(frozen=True)
-class Stranger:
+class ExternalHost:
     """A host that OVN does not know.
 
     :param port: the port behind which it is; C<None> if its address tells that.
@@ -51,7 +51,7 @@ class Population:
     :param gateway: the router port that workloads use if their switch has several: its name or one of its addresses.
     """
 
-    def __init__(self, northbound: Client, network: Network, layout: Layout, strangers: Iterable[Stranger], gateway: Optional[str] = None) -> None:
+    def __init__(self, northbound: Client, network: Network, layout: Layout, strangers: Iterable[ExternalHost], gateway: Optional[str] = None) -> None:
         nats, balancers, neighbors = native_rows(northbound, _NAT, _BALANCERS, _NEIGHBORS)
         self._neighbors = {row["ip"]: row["mac"] for row in neighbors}
         self._network, self._layout, self._gateway = network, layout, gateway
@@ -115,12 +115,12 @@ class Population:
         found, routes = list[Host](), self._routes(names)
         for network, router in networks.items():
             hops = sorted(hop for hop in self._hops - self._own if hop in network) or self._free(network)
-            found += [Router(self._mac(Stranger(hop)), [f"{hop}/{network.prefixlen}"], [str(router.ip)], vlan, routes, self._is_inside) for hop in hops]
+            found += [Router(self._mac(ExternalHost(hop)), [f"{hop}/{network.prefixlen}"], [str(router.ip)], vlan, routes, self._is_inside) for hop in hops]
             near = [stranger for stranger in here if stranger.address in network and stranger.address not in hops]
             found += [Host(self._mac(stranger), [f"{stranger.address}/{network.prefixlen}"], [str(router.ip)], vlan, routes) for stranger in near]
         return found
 
-    def _mac(self, stranger: Stranger) -> str:
+    def _mac(self, stranger: ExternalHost) -> str:
         """Return the MAC address of a host in a physical network, which routers can know."""
         return stranger.mac or self._neighbors.get(stranger.address) or next(self._macs)
 

@@ -11,18 +11,18 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Any, Optional
 
+from .._isolation._bdd import TooLarge
 from .._isolation._model import OUTSIDE, Flow, Model
 from .._isolation._question import Example, Question, many_frames, text
-from .._isolation._sets import TooLarge
 from .._isolation._source import Source
+from .._network._ports import Network, Row
 from .._ovsdb._errors import InvalidValue, NotFound
 from .._southbound._read import items
+from .._trace._packet import Packet
+from .._trace._program import TraceFailed
+from .._trace._tracer import Traced, Tracer
+from .._trace._verdict import ANSWERED, DELIVERED
 from ._expect import ENDS, chosen, workloads
-from ._network import Network, Row
-from ._packet import Packet
-from ._program import TraceFailed
-from ._tracer import Traced, Tracer
-from ._verdict import ANSWERED, DELIVERED
 
 PROVEN, FAILED, UNKNOWN = "proven", "failed", "unknown"
 _TRIES = 12  # packets that ovn-trace checks

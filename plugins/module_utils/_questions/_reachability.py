@@ -11,20 +11,20 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
 from .._isolation._source import Source
+from .._network._ports import Network
 from .._ovsdb._client import Client
 from .._ovsdb._errors import OvsdbError
-from . import _report as report
-from ._addressing import Request, resolve
+from .._trace import _report as report
+from .._trace._addressing import Request, resolve
+from .._trace._limits import limits
+from .._trace._packet import Packet
+from .._trace._parse import Output, Step
+from .._trace._program import Program
+from .._trace._rows import hints, rows_of
+from .._trace._tracer import Traced, Tracer
+from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict
 from ._every_packet import PROVEN, Proof, check_options, prove, summary
 from ._expect import ANY, Check, expand, named
-from ._limits import limits
-from ._network import Network
-from ._packet import Packet
-from ._program import Program
-from ._rows import hints, rows_of
-from ._text import Output, Step
-from ._tracer import Traced, Tracer
-from ._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict
 
 Row = dict[str, Any]
 ALLOW, DENY = "allow", "deny"

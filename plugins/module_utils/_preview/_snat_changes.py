@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from .._isolation._bdd import NOTHING
 from .._isolation._header import IN, PACKET, stored
 from .._isolation._question import RECEIVER, SOURCE
-from .._isolation._sets import NOTHING
 from ._connections import Comparison
 
 _SENT = frozenset(bit for root in PACKET for bit in stored(root))

@@ -9,13 +9,13 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 
+from .._isolation._bdd import ALL, NOTHING, Sets
 from .._isolation._conditions import MAYBE, Conditions, Pair, Ports
 from .._isolation._effects import Effects
 from .._isolation._header import Header, is_sent, place, stored, width
 from .._isolation._model import Model
+from .._isolation._propagate import OWN_MAC
 from .._isolation._security import Security
-from .._isolation._sets import ALL, NOTHING, Sets
-from .._isolation._spread import OWN_MAC
 from .._match._tree import Cmp
 
 _FIXED = ("eth.type", "ip.proto", "icmp.type", "icmp.code")  # fields that no network changes

@@ -9,13 +9,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Optional
 
+from .._network._ports import Network
 from .._ovsdb._client import Client, Select
+from .._questions._reachability import Observation
 from .._southbound._chassis import chassis_info
 from .._southbound._port_reasons import port_results
 from .._southbound._ports import find_ports
 from .._southbound._read import native_rows, where
-from .._trace._matrix import Observation
-from .._trace._network import Network
 
 Row = dict[str, Any]
 _ENABLED = Select("Logical_Switch_Port", (), ("name", "enabled"))

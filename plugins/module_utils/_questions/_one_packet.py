@@ -9,18 +9,19 @@ import shlex
 from contextlib import closing
 from typing import Any, Optional
 
+from .._addresses import host
+from .._network._ports import Network
 from .._ovsdb._client import Client
 from .._ovsdb._errors import InvalidValue
-from . import _report as report
-from ._addressing import Request, resolve
+from .._trace import _report as report
+from .._trace._addressing import Request, resolve
+from .._trace._limits import limits
+from .._trace._program import Program
+from .._trace._rows import hints, rows_of
+from .._trace._tracer import Tracer
+from .._trace._verdict import ANSWERED, Verdict
 from ._expect import Check
-from ._limits import limits
-from ._matrix import ALLOW, Observation, Observe
-from ._network import Network
-from ._program import Program
-from ._rows import hints, rows_of
-from ._tracer import Tracer
-from ._verdict import ANSWERED, Verdict
+from ._reachability import ALLOW, Observation, Observe
 
 _ANSWERS = {"icmp": "echo", "dhcp": "dhcp"}  # the types of OVN's answers to packets of these protocols
 
@@ -135,7 +136,7 @@ def chosen(backend: str, choices: list[str]) -> str:
 
     :raises InvalidValue: the load balancer does not have it.
     """
-    found = [entry for entry in choices if backend in (entry, report.host(entry))] or [entry for entry in choices if report.host(entry) == report.host(backend)]
+    found = [entry for entry in choices if backend in (entry, host(entry))] or [entry for entry in choices if host(entry) == host(backend)]
     if choices and not found:
         raise InvalidValue(f"backend: the load balancer has no backend {backend}; set backend to one of {', '.join(choices)}")
     return found[0] if found else backend

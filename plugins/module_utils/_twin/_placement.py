@@ -9,11 +9,11 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from .._network._ports import Network
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import InvalidValue
 from .._packets._formats import BFD
 from .._southbound._read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, pairs
-from .._trace._network import Network
 from ._chassis import Place
 from ._wire import Vlan
 

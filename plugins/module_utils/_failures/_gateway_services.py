@@ -13,10 +13,10 @@ from itertools import chain
 from operator import attrgetter
 from typing import Any, NamedTuple, Optional
 
+from .._addresses import host
+from .._network._ports import Address, Network, is_address
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
-from .._trace._network import Address, Network, is_address
-from .._trace._report import host
 
 Row = dict[str, Any]
 FLOATING_IP, LOAD_BALANCER, OUTBOUND = "floating_ip", "load_balancer", "outbound"

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read from the Southbound what a trace needs: ports, their addresses, and the routers that their switches are connected to."""
+"""The ports of a network, as the Southbound has them: their addresses, and the routers that their switches are connected to."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import NotFound
 from .._southbound._ports import DATAPATHS, datapath_of, datapath_uuid
 from .._southbound._read import native_rows, where
+from ._dhcp import Routes, dhcp_routes
 
 Row = dict[str, Any]
 PORTS = Select(
@@ -130,6 +131,11 @@ class Network:
         """The addresses that OVN has chosen, by port. The Southbound only has the word C<dynamic>."""
         (rows,) = native_rows(self.northbound, DYNAMIC) if self.northbound else [[]]
         return {row["name"]: row["dynamic_addresses"] for row in rows}
+
+    @cached_property
+    def routes(self) -> dict[str, Routes]:
+        """The routes that DHCP gives to hosts, by port."""
+        return dhcp_routes(self.northbound)
 
     def datapath(self, uuid: str) -> tuple[str, str, Optional[str]]:
         """Return the name, the type (C<switch> or C<router>) and the Northbound uuid of a datapath."""
