@@ -38,9 +38,9 @@ def list_of(action: str) -> str:
     return found[1] if found else ""
 
 
-def only(backends: str, backend: str) -> str:
-    """Return a list of backends that is reduced to one of them; the whole list if it does not have it."""
-    return next((entry[0] for entry in _BACKEND.finditer(backends) if entry[2] == backend), backends)
+def entries(backends: str) -> list[str]:
+    """Return the entries of a list of backends, each once."""
+    return list({entry[2]: entry[0] for entry in _BACKEND.finditer(backends)}.values())
 
 
 def with_list(action: str, backends: str) -> str:

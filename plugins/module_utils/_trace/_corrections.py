@@ -4,7 +4,7 @@
 """Trace packets where ovn-trace simplifies too much, with a corrected view of the Southbound.
 
 C<pkt.mark>, which logical flows do not read, holds the chassis where the packet is, and flows compare it with the chassis that they require. Its first bits
-hold the flags that ovn-trace, unlike ovn-controller, clears between the two pipelines of a router.
+hold the flags that ovn-trace, unlike ovn-controller, clears between the two pipelines of a router. Its last bits hold the choices of the packet.
 """
 
 from __future__ import annotations
@@ -12,13 +12,12 @@ from __future__ import annotations
 import json
 import re
 import uuid
-import zlib
 from contextlib import ExitStack
 from typing import Any, Optional
 
 from .._match._fields import OMITTED
 from .._ovsdb._client import Client, Select
-from ._balancers import list_of, only, with_list
+from . import _choices as choices
 from ._parse import Step
 from ._places import GROUP, NAME, RESIDENT, Places, moves, returns
 from ._program import TEMPLATE, Daemon, Program, Server
@@ -36,25 +35,22 @@ _REPLACED = (
     (re.compile(r"commit_lb_aff\(.*"), "next;"),
 )
 FEW = 2000  # connection tracking states of each process, which starts faster than with STATES
-KEPT = 8  # ovn-trace processes, each with its own backend or variables
+KEPT = 8  # ovn-trace processes, each with the variables of another chassis
 STATIC_MACS = Select("Static_MAC_Binding", (), ("logical_port", "ip", "mac", "datapath", "override_dynamic_mac"))
 _VALUES = r"(?:\{[^}]*\}|\w+)"
 _OMITTED = re.compile(rf"(?:{_VALUES}\s*==\s*)?(?:{'|'.join(map(re.escape, OMITTED))})(?:\s*==\s*{_VALUES})?")
 _ANY_RESIDENT = re.compile(rf"is_chassis_resident\(({NAME})\)")
 _OUTPORT = re.compile(rf"outport = ({NAME});")
-_CHASSIS = "pkt.mark[8..31]"
+_CHASSIS = "pkt.mark[7..19]"
 _FLAGS = {
     "flags.force_snat_for_lb": "pkt.mark[0]",
     "flags.skip_snat_for_lb": "pkt.mark[1]",
     "flags.force_snat_for_dnat": "pkt.mark[2]",
     "flags.network_id": "pkt.mark[3..6]",
 }
-_MARK = re.compile(r"pkt\.mark(?:\[8\.\.31\])? = \d+; ?")
-
-
-def _number(chassis: Optional[str]) -> int:
-    """Return the number of a chassis with 24 bits; 0 if it is unknown, which every flow accepts."""
-    return zlib.crc32(chassis.encode()) >> 8 if chassis else 0
+_MARK = re.compile(r"pkt\.mark[^;]* = [^;]*; ?")
+_READS_MARK = re.compile(r"pkt\.mark(?!\[)")
+_UNMARKED = "ct_label[32..63]"  # always 0 in ovn-trace
 
 
 def omits(match: str) -> bool:
@@ -67,41 +63,52 @@ class Exact:
 
     def __init__(self, program: Program, southbound: Client, places: Places, states: list[str], member: int) -> None:
         self._program, self._southbound, self._places, self._states, self._member = program, southbound, places, states, member
-        self._running: dict[tuple[Optional[str], Optional[str]], tuple[Daemon, ExitStack]] = {}
+        self._running: dict[Optional[str], tuple[Daemon, ExitStack]] = {}
+        self._numbers: dict[Optional[str], int] = {None: 0}
         self._gateways: dict[str, str] = {}  # the chassis of gateway ports, by their quoted names
         self._static_macs: list[dict[str, Any]] = []
         self.complaints: list[str] = []
-        # The original matches and backends of changed flows, by the first 8 digits of their uuids.
+        # The original matches of changed flows, by the first 8 digits of their uuids, and the actions of split flows for each process.
         self._matches: dict[str, str] = {}
-        self._backends: dict[str, str] = {}
+        self._actions: dict[Optional[str], dict[str, str]] = {}
 
-    def trace(self, flow: str, chassis: Optional[str], backend: Optional[str] = None) -> str:
+    def trace(self, flow: str, chassis: Optional[str], chosen: int = 0) -> str:
         """Return the output of ovn-trace for a packet that starts on C<chassis>.
 
-        :param backend: the backend that load balancers choose.
+        :param chosen: the bits with the choices of the packet; by default it takes the first backend or member.
         """
-        key = (backend, chassis if self._places.variables(chassis) else None)
+        key = self._key(chassis)
         if key not in self._running:
             if len(self._running) >= KEPT:
                 self._running.pop(next(iter(self._running)))[1].close()
             self._gateways = {json.dumps(port, ensure_ascii=False): place for port, place in self._places.gateways().items()}
             (self._static_macs,) = self._southbound.select(STATIC_MACS)
             with ExitStack() as stack:
-                view = stack.enter_context(View(self._southbound.remote or "", lambda tables: self._correct(tables, *key), self._program.deadline))
+                view = stack.enter_context(View(self._southbound.remote or "", lambda tables: self._correct(tables, key), self._program.deadline))
                 daemon = self._program.daemon(self._states, self._member, Server((view.remote,)), FEW)
                 stack.callback(daemon.close)
                 self.complaints += daemon.complaints
                 self._running[key] = (daemon, stack.pop_all())
-        return self._running[key][0].trace(f"{flow} && pkt.mark == {_number(chassis) << 8}")
+        return self._running[key][0].trace(f"{flow} && pkt.mark == {self._number(chassis) << 7 | choices.mark(chosen)}")
 
-    def restore(self, path: list[Step]) -> list[Step]:
+    def _key(self, chassis: Optional[str]) -> Optional[str]:
+        """Return the chassis if it needs a process of its own."""
+        return chassis if self._places.variables(chassis) else None
+
+    def _number(self, chassis: Optional[str]) -> int:
+        """Return the number of a chassis with 13 bits; 0 if it is unknown, which every flow accepts."""
+        return self._numbers.setdefault(chassis, len(self._numbers) % 2**13)
+
+    def restore(self, path: list[Step], chassis: Optional[str]) -> list[Step]:
         """Replace the corrected flows of a path by the original ones."""
+        split = self._actions[self._key(chassis)]
         for step in path:
             flow = step.flow or ""
             step.match = self._matches.get(flow, step.match)
             step.actions = [_with_flags(action) for action in step.actions if not _MARK.fullmatch(action)]
-            if flow in self._backends:
-                step.actions = [with_list(action, self._backends[flow]) for action in step.actions]
+            if flow in split:
+                step.actions = [choices.restored(action, split[flow]) for action in step.actions]
+                step.changes = [change.partition(" /* Randomly")[0] for change in step.changes]
         return path
 
     def close(self) -> None:
@@ -110,24 +117,29 @@ class Exact:
             stack.close()
         self._running.clear()
 
-    def _correct(self, tables: Tables, backend: Optional[str], chassis: Optional[str]) -> None:
-        variables = self._places.variables(chassis)
-        for key, flow in tables.get("Logical_Flow", {}).items():
+    def _correct(self, tables: Tables, chassis: Optional[str]) -> None:
+        variables, flows = self._places.variables(chassis), tables.get("Logical_Flow", {})
+        split = self._actions[chassis] = {}
+        for key, flow in list(flows.items()):
             original = flow.get("match", "")
             match, actions = original, flow.get("actions", "")
             if variables:
                 match, actions = (TEMPLATE.sub(lambda name: variables.get(name[1], name[0]), text) for text in (match, actions))
-            if backend and backend in actions:
-                choices = list_of(actions)
-                self._backends[key[:8]] = choices
-                actions = with_list(actions, only(choices, backend))
+            if "pkt.mark" in match:
+                match = _READS_MARK.sub(_UNMARKED, match)
             if _SPECIAL.search(actions):
                 for wrong, right in _REPLACED:
                     actions = wrong.sub(right, actions)
             if omits(match):
                 match = _OMITTED.sub("ip", match)
             flow["match"], flow["actions"] = self._place(match, actions, flow)
-            if flow["match"] != original:
+            among = choices.options(actions, self._member) if "select(" in actions or "backends=" in actions else []
+            if len(among) > 1 and choices.width(len(among)) <= choices.BITS:
+                split[key[:8]] = actions
+                del flows[key]
+                for index, (own, its) in enumerate(choices.split(flow["match"], flow["actions"], among)):
+                    flows[f"{key[:-4]}{index:04x}"] = {**flow, "match": own, "actions": its}
+            if flow["match"] != original or key[:8] in split:
                 self._matches[key[:8]] = original
         _add_static_macs(tables, self._static_macs)
         _open_gateways(tables)
@@ -148,15 +160,15 @@ class Exact:
         place = next(filter(None, (self._places.of(json.loads(name)) for name in RESIDENT.findall(match))), None)
         if not place or actions == "drop;":
             return match, actions
-        return match, f"{_CHASSIS} = {0 if returns(stage) else _number(place)}; {actions}"
+        return match, f"{_CHASSIS} = {0 if returns(stage) else self._number(place)}; {actions}"
 
     def _compare(self, found: re.Match[str]) -> str:
         place = self._places.of(json.loads(found[1]))
-        return f"({_CHASSIS} == {{0, {_number(place)}}})" if place else found[0]
+        return f"({_CHASSIS} == {{0, {self._number(place)}}})" if place else found[0]
 
     def _leave(self, found: re.Match[str]) -> str:
         place = self._gateways.get(found[1])
-        return f"{found[0]} {_CHASSIS} = {_number(place)};" if place else found[0]
+        return f"{found[0]} {_CHASSIS} = {self._number(place)};" if place else found[0]
 
 
 def _with_flags(text: str) -> str:

@@ -6,13 +6,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Optional
 
 from .._network._ports import Network
 from .._ovsdb._client import Client, Select
+from . import _choices as choices
 from ._balancers import balanced
 from ._causes import without_session
 from ._corrections import STATIC_MACS, Exact, omits
@@ -20,21 +21,29 @@ from ._packet import Packet
 from ._parse import NotATrace, Step, steps
 from ._places import Places
 from ._program import Crashed, Program, TraceFailed
-from ._verdict import DROPPED, UNRESOLVED, Verdict, judge, source_mac
+from ._verdict import DROPPED, UNKNOWN, UNRESOLVED, Verdict, judge, source_mac
 
+Pick = Callable[[Step, int], list[int]]  # returns the indexes of the options to follow, for a step and the number of its options
 _MATCHES = Select("Logical_Flow", (), ("match",))
 UNFINISHED = re.compile(r"ct_snat;|commit_lb_aff\(.*")  # actions after which ovn-trace ends the path too early
+_TOO_MANY = f"load balancers and ECMP routes give the packet more paths than the simulation follows (at most {2**choices.BITS})"
 
 
 @dataclass(frozen=True)
 class Traced:
-    """The path of a packet. C<backends> are those that the first load balancer can choose; C<any_backend> tells that ovn-trace has chosen one of several."""
+    """The path of a packet.
+
+    :param backends: those that the first load balancer can choose.
+    :param any_backend: whether ovn-trace has chosen one of several.
+    :param backend: the backend of the first load balancer on this path; `None` without a load balancer, and with `any_backend`.
+    """
 
     path: list[Step]
     text: str
     verdict: Verdict
     backends: list[str] = field(default_factory=list)
     any_backend: bool = False
+    backend: Optional[str] = None
 
 
 class Tracer:
@@ -47,7 +56,7 @@ class Tracer:
 
     def __init__(self, southbound: Client, network: Network, program: Program, states: list[str], member: int, quick: Callable[[str], str]) -> None:
         self.places = Places(southbound, network)
-        self._southbound, self._network = southbound, network
+        self._southbound, self._network, self._member = southbound, network, member
         self._quick = quick
         self._neighbors: dict[tuple[str, str], Optional[str]] = {}
         self._exact = Exact(program, southbound, self.places, states, member)
@@ -62,25 +71,80 @@ class Tracer:
 
     def trace(self, packet: Packet, backend: Optional[str] = None) -> Traced:
         """Trace a packet. C<backend> is the backend that load balancers choose; by default any."""
-        flow, chassis = packet.microflow(), self.places.of(packet.inport) or self.places.with_variable(packet.destination)
-        if not (backend or packet.protocol == "rs" or self.places.has_variable(chassis, packet.destination) or self._omits):
+        chassis = self._start(packet)
+        if backend:
+            return next(self._ways(packet, chassis, lambda step, count: [[*balanced(step)].index(backend) if backend in balanced(step) else 0]))
+        if not (packet.protocol == "rs" or self.places.has_variable(chassis, packet.destination) or self._omits):
             try:
-                found = self._read(self._quick(flow), packet, chassis)
+                found = self._read(self._quick(packet.microflow()), packet, chassis)
             except Crashed:
                 pass
             else:
                 if not self._is_wrong(found, packet.inport):
                     return found
-        found = self._read(self._exact.trace(flow, chassis, backend), packet, chassis)
-        self._exact.restore(found.path)
-        return found
+        return self._corrected(packet, chassis)
+
+    def ways(self, packet: Packet) -> list[Traced]:
+        """Return a trace for each combination of backends and ECMP members that a packet can meet. If they are too many, some have the verdict `unknown`."""
+        traced = self.trace(packet)
+        if not self._forks(traced):
+            return [traced]
+        chassis = self._start(packet)
+
+        def possible(step: Step, count: int) -> list[int]:
+            usable = self._usable(step, chassis)
+            return [index for index, backend in enumerate(balanced(step)) if backend in usable] if len(balanced(step)) > 1 else list(range(count))
+
+        return list(self._ways(packet, chassis, possible))
+
+    def _ways(
+        self, packet: Packet, chassis: Optional[str], wanted: Pick, made: tuple[tuple[int, int], ...] = (), traced: Optional[Traced] = None
+    ) -> Iterator[Traced]:
+        """Yield the traces that begin with the same choices.
+
+        :param made: the index of the option, and the number of options, of each choice so far.
+        :param traced: the trace with these choices, if it is known.
+        """
+        chosen = used = 0
+        for index, count in made:
+            chosen, used = chosen | index << used, used + choices.width(count)
+        traced = traced or self._corrected(packet, chassis, chosen)
+        forks = self._forks(traced)
+        if len(forks) <= len(made):
+            first = next((step for step in traced.path if not step.generated and balanced(step)), None)
+            index = next((index for (step, dummy), (index, dummy) in zip(forks, made) if step is first), 0)
+            yield replace(traced, any_backend=False, backend=[*balanced(first)][index] if first else None)
+            return
+        step, count = forks[len(made)]
+        if used + choices.width(count) > choices.BITS:
+            yield Traced(traced.path[: traced.path.index(step) + 1], traced.text, Verdict(UNKNOWN, [], step, _TOO_MANY), traced.backends)
+            return
+        for index in wanted(step, count):
+            yield from self._ways(packet, chassis, wanted, (*made, (index, count)), None if index else traced)
+
+    def _forks(self, traced: Traced) -> list[tuple[Step, int]]:
+        """Return the steps that choose a backend or member, with the number of their options."""
+        counts = ((step, len(choices.options(" ".join(step.actions), self._member))) for step in traced.path if step.changes and not step.generated)
+        return [(step, count) for step, count in counts if count > 1]
+
+    def _start(self, packet: Packet) -> Optional[str]:
+        """Return the chassis where a packet starts."""
+        return self.places.of(packet.inport) or self.places.with_variable(packet.destination)
+
+    def _corrected(self, packet: Packet, chassis: Optional[str], chosen: int = 0) -> Traced:
+        return self._read(self._exact.trace(packet.microflow(), chassis, chosen), packet, chassis, is_corrected=True)
+
+    def _usable(self, step: Step, chassis: Optional[str]) -> list[str]:
+        """Return the backends of a step that a chassis uses."""
+        backends = balanced(step)
+        return [backend for backend, port in backends.items() if not port or not chassis or self.places.of(port) == chassis] or list(backends)
 
     @cached_property
     def _omits(self) -> bool:
         """Whether ovn-controller omits a part of any match. A server cannot search for a part of a text."""
         return any(omits(row["match"]) for row in self._southbound.select(_MATCHES)[0])
 
-    def _read(self, text: str, packet: Packet, chassis: Optional[str]) -> Traced:
+    def _read(self, text: str, packet: Packet, chassis: Optional[str], is_corrected: bool = False) -> Traced:
         """Return the path and the verdict from the output of ovn-trace.
 
         :raises TraceFailed: the output is an error message.
@@ -90,12 +154,14 @@ class Tracer:
         except NotATrace as e:
             flow = packet.microflow()
             raise TraceFailed(f"ovn-trace cannot trace the packet {flow}: {str(e) or 'it has written no output'}", object=flow, details=str(e)) from e
-        choices = next((found for step in path if not step.generated and (found := balanced(step))), {})
-        local = [backend for backend, port in choices.items() if not port or not chassis or self.places.of(port) == chassis]
+        if is_corrected:
+            self._exact.restore(path, chassis)
         verdict = judge(path, packet.inport)
         if verdict.verdict == DROPPED and verdict.step and "ip_routing" in verdict.step.stage:
             verdict.reason = "; ".join(filter(None, [verdict.reason, without_session(self._network.northbound, verdict.step.datapath, packet)]))
-        return Traced(path, text, verdict, local or list(choices), len(choices) > 1)
+        first = next((step for step in path if not step.generated and balanced(step)), None)
+        backends, several = (self._usable(first, chassis), len(balanced(first)) > 1) if first else ([], False)
+        return Traced(path, text, verdict, backends, several, None if several else next(iter(backends), None))
 
     def complaints(self, quick: list[str]) -> list[str]:
         """Return the warnings of all ovn-trace processes, each once."""
