@@ -88,6 +88,8 @@ options:
     description:
       - Write in several transactions of about this many rows, instead of one. Each transaction is complete in itself. A root row and everything nested in it
         are always written together.
+      - The whole document is checked first, so a document that O(prune_limit) or another check refuses writes nothing. The last transaction prunes. If the
+        task is interrupted, some transactions may be written; run it again.
       - For clusters and documents with tens of thousands of new rows. A single transaction could keep the members busy for longer than their election timer.
     type: int
 seealso:

@@ -379,6 +379,31 @@ def test_batches_have_the_same_result(bench: Bench) -> None:
     bench.refused("topology", {"document": shop(), "batch": 0}, "batch", "0")
 
 
+def test_batches_write_nothing_of_a_refused_document(bench: Bench) -> None:
+    def switches(prefix: str, count: int) -> list[Document]:
+        return [{"name": f"{prefix}{number}"} for number in range(count)]
+
+    apply(bench, {"logical_switches": switches("old", 5)}, owner="shop")
+    apply(bench, {"logical_switches": switches("foreign", 1)})
+    before = bench.db.canonical()
+    for last, options, word in (
+        ([], {"prune": True, "prune_limit": "20%"}, "20% of 5 rows"),
+        ([], {"prune": True, "prune_limit": 4}, "5 would be removed"),
+        ([{"name": "last", "load_balancer": ["missing"]}], {}, "missing"),
+        ([{"name": "foreign0", "external_ids": {"a": "b"}}], {"only_own": True}, "only_own"),
+    ):
+        bench.refused("topology", {"document": {"logical_switches": [*switches("new", 30), *last]}, "owner": "shop", "batch": 10, **options}, word)
+        assert bench.db.canonical() == before
+
+
+def test_a_batch_that_needs_a_removal_is_written_with_it(bench: Bench) -> None:
+    apply(bench, {"logical_routers": [{"name": "r", "ports": [{"name": "p", "mac": f"{MAC}01", "networks": ["10.1.0.1/24"]}]}]}, owner="shop")
+    document = {"logical_switches": [{"name": "first"}, {"name": "s", "ports": [{"name": "p"}]}]}  # the Southbound has one name for both kinds of ports
+    done = bench.module("topology", {"document": document, "owner": "shop", "prune": True, "batch": 1})
+    assert done["counts"]["created"] == {"Logical_Switch": 2, "Logical_Switch_Port": 1}
+    assert done["counts"]["removed"] == {"Logical_Router": 1, "Logical_Router_Port": 1}
+
+
 def test_ten_concurrent_runs(bench: Bench) -> None:
     args = {"remotes": bench.db.remotes, "document": shop(), "owner": "shop", "prune": True}
     results = run_concurrently([[("topology", copy.deepcopy(args))] for dummy in range(10)])

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Callable, Optional
@@ -14,7 +15,7 @@ from typing import Any, Callable, Optional
 from .._match._acl_safety import check_acls
 from .._ovsdb._client import Client, guard_existence
 from .._ovsdb._commit import Done, commit
-from .._ovsdb._errors import InvalidValue, SchemaMismatch
+from .._ovsdb._errors import Conflict, InvalidValue, SchemaMismatch
 from .._ovsdb._schema import Schema
 from .._rows._current import Current
 from .._rows._expected import ExpectedRows
@@ -49,6 +50,7 @@ class Ownership:
     :param adopt: also mark existing rows.
     :param only: refuse to change existing rows of others.
     :param sets: the address sets and port groups in the matches of the document, with a path for each. They must not be pruned.
+    :param owned: the number of rows to which a percentage in `limit` refers; by default, those that the owner has now.
     """
 
     owner: Optional[str] = None
@@ -57,6 +59,7 @@ class Ownership:
     adopt: bool = False
     only: bool = False
     sets: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    owned: Optional[int] = None
 
 
 @dataclass
@@ -116,12 +119,13 @@ def apply_topology(
             plan.acl_guards = check_acls(client, plan.operations, acl_holders, refuse)
         return plan
 
-    if batch and refuse and not check:
-        whole()  # checks the ACLs before the first batch is written
-    parts = [
-        commit(client, partial(_plan_reliably, client, some, replace(ownership, prune=False)), request, "topology")
-        for some in (_batches(nodes, batch, client.schema) if batch and not check else ())
-    ]
+    parts = []
+    if batch and not check:
+        # Every check applies to the whole document and the rows before the task, as without batches.
+        ownership = replace(ownership, owned=whole().owned)
+        for some in _batches(nodes, batch, client.schema):
+            with suppress(InvalidValue, Conflict):  # a batch that is only valid with later rows or removals is left to the last transaction
+                parts.append(commit(client, partial(_plan_reliably, client, some, replace(ownership, prune=False)), request, "topology"))
     parts.append(commit(client, whole, request, "topology"))
     newest = next((part for part in reversed(parts) if part.changed), parts[-1])
     plans = [part.lost or part.last for part in parts]
@@ -211,6 +215,7 @@ def plan_topology(client: Client, nodes: list[Node], ownership: Ownership, expec
     known = _check_doubts(kinds, problems)  # only now is the existing row of each inline row known
     plan.guards += [*attachment_guards, *name_guards] if plan.operations else []
     if pruner:
+        plan.owned = pruner.owned if ownership.owned is None else ownership.owned
         pruner.add_to(plan, ownership.limit)
         gone = {uuid: Removed(row.kind.entity.table, row.label) for uuid, row in removed.items()}
         for dependent in dependents(client, gone):

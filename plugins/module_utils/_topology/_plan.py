@@ -45,6 +45,7 @@ class TreePlan:
     changes: list[Change] = field(default_factory=list)
     dropped: set[tuple[str, str, str]] = field(default_factory=set)  # removed inline rows: uuid of the parent, column, uuid of the row
     taken: set[str] = field(default_factory=set)  # inline rows that a parent holds
+    owned: int = 0  # with prune, the number of rows that the owner had before the task
 
 
 class TreePlanner:

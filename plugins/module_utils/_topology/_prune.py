@@ -110,14 +110,19 @@ class Pruner:
                     for wire in self.client.select(Select(entity.table, where, ("_uuid",)))[0]:
                         self.removed[wire["_uuid"][1]] = PrunedRow(kind, Row(wire["_uuid"][1], {}), name)
 
+    @property
+    def owned(self) -> int:
+        """The number of rows of the owner, after `find`."""
+        return sum(len(rows) for _kind, rows in self._owned) + self._listed
+
     def add_to(self, plan: TreePlan, limit: Optional[str]) -> None:
         """Plan the removals.
 
-        :param limit: the maximum number of removed rows: a number, or a percentage of all rows of the owner.
+        :param limit: the maximum number of removed rows: a number, or a percentage of `plan.owned`.
         :raises InvalidValue: the limit is exceeded.
         """
         removed = self.removed
-        _check_limit(limit, list(removed.values()), sum(len(rows) for _kind, rows in self._owned) + self._listed)
+        _check_limit(limit, list(removed.values()), plan.owned)
         plan.current.names.update({uuid: pruned.label for uuid, pruned in removed.items()})
         holders = self._holders()
         content = self._content() if len(removed) <= SHOWN else {}
