@@ -5,9 +5,106 @@
 
 from __future__ import annotations
 
+import re
+import socket
+from collections.abc import Iterable
+from ipaddress import IPv6Address, ip_interface
+from typing import NamedTuple, Optional
+
+_MAC = re.compile(r"[0-9A-Fa-f]{1,2}(?::[0-9A-Fa-f]{1,2}){5}")
+
+
+class Ip(NamedTuple):
+    """An IP address of a port in canonical form, and its prefix length if it has one."""
+
+    address: str
+    length: Optional[int] = None
+
+    @property
+    def interface(self) -> str:
+        """The address with its prefix length, if it has one."""
+        return self.address if self.length is None else f"{self.address}/{self.length}"
+
+    @property
+    def is_subnet(self) -> bool:
+        """Whether the host part is zero. In `port_security`, such a value permits all addresses of the subnet."""
+        interface = ip_interface(self.interface)
+        return interface.network.num_addresses > 1 and interface.ip == interface.network.network_address
+
+
+class Entry(NamedTuple):
+    """One element of `addresses`, `dynamic_addresses`, `port_security` or `networks`, or of `mac` in the Southbound.
+
+    :param mac: in canonical form; `None` if the element does not start with one, as `unknown` and `router` do.
+    :param dynamic: whether ovn-northd chooses a part of the addresses.
+    """
+
+    mac: Optional[str]
+    ips: tuple[Ip, ...]
+    dynamic: bool
+
+
+def parse_entry(text: str) -> Entry:
+    """Return the addresses in one element of a port's column. Other words are ignored."""
+    words = text.split()
+    mac = _mac(words[0]) if words else None
+    return Entry(mac, tuple(filter(None, map(_ip, words[1:] if mac else words))), "dynamic" in words)
+
+
+def ips_of(entries: Iterable[Optional[str]]) -> list[str]:
+    """Return the IP addresses in some elements, in their order and without prefix lengths. An element can be `None`, as an empty column is."""
+    return [ip.address for text in entries if text for ip in parse_entry(text).ips]
+
+
+def macs_of(entries: Iterable[Optional[str]]) -> list[str]:
+    """Return the MAC addresses in some elements, in their order."""
+    return [mac for text in entries if text and (mac := parse_entry(text).mac)]
+
+
+def _mac(word: str) -> Optional[str]:
+    if not _MAC.fullmatch(word):
+        return None
+    return word.lower() if len(word) == 17 else ":".join(part.zfill(2) for part in word.lower().split(":"))
+
+
+def _ip(word: str) -> Optional[Ip]:
+    address, slash, _length = word.partition("/")
+    family = socket.AF_INET6 if ":" in address else socket.AF_INET
+    try:  # several times as fast as ipaddress, which matters for 100,000 ports
+        return Ip(socket.inet_ntop(family, socket.inet_pton(family, address)), ip_interface(word).network.prefixlen if slash else None)
+    except (OSError, ValueError):
+        return None
+
+
+def is_address(text: str) -> bool:
+    """Return whether the text is a valid IP address without a prefix length."""
+    return "/" not in text and _ip(text) is not None
+
+
+def split_endpoint(endpoint: str) -> tuple[str, str]:
+    """Return the address and the port of a backend or virtual IP, such as `[2001:db8::1]:80`. The port is empty if there is none."""
+    if endpoint.startswith("["):
+        address, _bracket, port = endpoint[1:].partition("]")
+        return address, port.removeprefix(":")
+    address, _colon, port = endpoint.partition(":")
+    return (endpoint, "") if ":" in port else (address, port)
+
 
 def host(endpoint: str) -> str:
     """Return the address of a backend or virtual IP without its port."""
-    if endpoint.startswith("["):
-        return endpoint[1:].partition("]")[0]
-    return endpoint if endpoint.count(":") > 1 else endpoint.partition(":")[0]
+    return split_endpoint(endpoint)[0]
+
+
+def split_remote(remote: str) -> tuple[str, str]:
+    """Return the address and the port of a connection method, such as `ssl:192.0.2.1:6643`."""
+    return split_endpoint(remote.partition(":")[2])
+
+
+def link_local(mac: str) -> str:
+    """Return the IPv6 link-local address that a host forms from its MAC address."""
+    return str(IPv6Address(link_local_number(int(re.sub("[:-]", "", mac), 16))))
+
+
+def link_local_number(mac: int) -> int:
+    """Return the same as `link_local`, for addresses as numbers."""
+    return 0xFE80 << 112 | (mac >> 24 ^ 0x020000) << 40 | 0xFFFE << 24 | mac & 0xFFFFFF

@@ -18,7 +18,7 @@ from typing import Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from ._cluster._backup import read_backup, unpack
-from ._cluster._member import checked
+from ._cluster._member import run_tool
 from ._document_file import read
 from ._foreign import open_file
 from ._module import NORTHBOUND, SOUTHBOUND, only_leader, southbound_queries, tls
@@ -95,7 +95,7 @@ def run_copy(module: AnsibleModule, stack: ExitStack, seconds: float) -> tuple[s
 
 def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> None:
     """Refuse programs of another OVN release than that of the site, which can treat packets differently."""
-    own = checked(module.run_command, [northd, "--version"]).split()[1]
+    own = run_tool(module.run_command, [northd, "--version"]).split()[1]
     its = northbound.select(_RELEASE)[0][0]["options"][1]
     deployed = next((value for key, value in its if key == "northd_internal_version"), own)
     if own.split(".")[:2] != deployed.split(".")[:2]:
@@ -146,7 +146,7 @@ def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: li
     keys = [f"--private-key={files.private_key}", f"--certificate={files.certificate}", f"--ca-cert={files.ca_cert}"] if files else []
     options = ["-t", str(params["timeout"]), *keys, *([] if only_leader(params) else ["--no-leader-only"])]
     # The data does not pass through Python, because it may be large.
-    checked(module.run_command, ["sh", "-c", 'exec "$@" >"$0"', target, paths["ovsdb-client"], *options, "backup", ",".join(remotes), NORTHBOUND])
+    run_tool(module.run_command, ["sh", "-c", 'exec "$@" >"$0"', target, paths["ovsdb-client"], *options, "backup", ",".join(remotes), NORTHBOUND])
 
 
 def read_northbound(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str], southbound: str, option: str, target: str) -> None:
@@ -163,7 +163,7 @@ def read_northbound(module: AnsibleModule, daemons: Daemons, paths: Mapping[str,
     rows = nodes({"nb_global": {}, **document} if isinstance(document, dict) else document, problems)  # ovn-northd needs this row
     problems.raise_if_any()
     folder = os.path.dirname(target)
-    checked(module.run_command, [paths["ovsdb-tool"], "create", target, f"{os.path.dirname(southbound)}/ovn-nb.ovsschema"])
+    run_tool(module.run_command, [paths["ovsdb-tool"], "create", target, f"{os.path.dirname(southbound)}/ovn-nb.ovsschema"])
     # An export of the whole network has the marks of its owners, and only a task without an owner writes them.
     owner = None if names_owners(document) else module.params.get("owner")
     with closing(Site(daemons, paths, folder, southbound, target).client(NORTHBOUND)) as client:

@@ -179,7 +179,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server im
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status import ghosts, parse_status
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemons import Run
+from ansible_collections.northbound.ovn.plugins.module_utils._program._run import Run
 
 
 def look(run: Run, db: Database, params: dict[str, Any]) -> dict[str, Any]:

@@ -126,14 +126,10 @@ import socket
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._addresses import split_remote
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._file_format import read_log
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import DATABASES, database, settle
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-
-
-def host_of(remote: str) -> str:
-    """The address in a connection method, for instance 192.0.2.1 in ssl:192.0.2.1:6643."""
-    return remote.partition(":")[2].rpartition(":")[0].strip("[]")
 
 
 def is_foreign(address: str) -> bool:
@@ -156,7 +152,7 @@ def look(module: AnsibleModule) -> dict[str, Any]:
         if params["logs"] and member["storage"] == "clustered":
             log = read_log(db.file)
             member["log"] = {"term": log.term, "index": log.index}
-        member["stranded"] = bool(member["address"]) and is_foreign(host_of(member["address"]))
+        member["stranded"] = bool(member["address"]) and is_foreign(split_remote(member["address"])[0])
     return {"changed": False, "members": members, "foreign_addresses": [address for address in params["addresses"] if is_foreign(address)]}
 
 

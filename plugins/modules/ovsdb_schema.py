@@ -89,7 +89,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._backup import fetch
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, checked, database, patient
+from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database, patient, run_tool
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._rehearsal import rehearse
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import SERVER_SPEC, ask_server, compare_schema, served_schema
 from ansible_collections.northbound.ovn.plugins.module_utils._foreign import read_text
@@ -164,7 +164,7 @@ def convert(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
     convert_a_copy(module, db, file)
     if not module.check_mode:
         begin = time.monotonic()
-        checked(patient(run), ["ovsdb-client", "-t", str(params["timeout"]), "--no-leader-only", "convert", f"unix:{db.socket}", file])
+        run_tool(patient(run), ["ovsdb-client", "-t", str(params["timeout"]), "--no-leader-only", "convert", f"unix:{db.socket}", file])
         wait_until_converted(module, db, file, begin + params["timeout"])
         result["seconds"] = round(time.monotonic() - begin, 3)
     return result

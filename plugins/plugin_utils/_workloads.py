@@ -5,18 +5,15 @@
 
 from __future__ import annotations
 
-import ipaddress
-import re
-from collections.abc import Iterator
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._addresses import ips_of, macs_of
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Client, Select
 from ansible_collections.northbound.ovn.plugins.module_utils._southbound._read import native_rows
 
 SWITCHES = Select("Logical_Switch", (), ("name", "ports", "external_ids"))
 GROUPS = Select("Port_Group", (), ("name", "ports"))
 PORTS = Select("Logical_Switch_Port", (("type", "==", ""),), ("_uuid", "name", "addresses", "dynamic_addresses", "up", "enabled", "options", "external_ids"))
-_MAC = re.compile(r"([0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2}")
 
 
 def workloads(client: Client) -> list[dict[str, Any]]:
@@ -43,16 +40,6 @@ def workloads(client: Client) -> list[dict[str, Any]]:
     ]
 
 
-def _addresses(texts: list[str]) -> dict[str, list[str]]:
-    """Return the MAC and IP addresses among the words of a port's addresses. Words such as C<dynamic> are none."""
-    words = [word for text in texts for word in text.split()]
-    return {"macs": [word for word in words if _MAC.fullmatch(word)], "ips": [*_ips(words)]}
-
-
-def _ips(words: list[str]) -> Iterator[str]:
-    for word in words:
-        try:
-            ipaddress.ip_address(word)
-        except ValueError:
-            continue
-        yield word
+def _addresses(entries: list[str]) -> dict[str, list[str]]:
+    """Return the MAC and IP addresses of a port, each once: `dynamic_addresses` repeats the fixed part of `addresses`."""
+    return {"macs": [*dict.fromkeys(macs_of(entries))], "ips": [*dict.fromkeys(ips_of(entries))]}

@@ -111,7 +111,7 @@ def test_refusals(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) 
 def test_workloads(directory: Path, ca: CertificateAuthority) -> None:
     server = Ovsdb(directory, schemas("ovn-nb")[0], port=free_port(), identity=ca.identity("server"))
     add = [["ls-add", "web"], ["set", "Logical_Switch", "web", "external_ids:neutron\\:network_name=shop"]]
-    add += [["lsp-add", "web", "web-1"], ["lsp-set-addresses", "web-1", "02:00:00:00:00:01 10.1.0.11 fd00::11"]]
+    add += [["lsp-add", "web", "web-1"], ["lsp-set-addresses", "web-1", "02:00:00:00:00:01 10.1.0.11/24 fd00::11"]]
     add += [["lsp-add", "web", "5c1f"], ["lsp-set-addresses", "5c1f", "02:00:00:00:00:02 127.0.0.1"]]
     add += [["set", "Logical_Switch_Port", "5c1f", "external_ids:neutron\\:port_name=db"]]
     add += [["lsp-add", "web", "uplink"], ["lsp-set-type", "uplink", "localnet"], ["pg-add", "servers", "web-1"]]

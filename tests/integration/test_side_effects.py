@@ -78,7 +78,7 @@ def test_source_of_health_checks(bench: Bench, last: str) -> None:
     bench.both("ls-add web", "ls-add other", "lsp-add web web-1")
     tasks: dict[str, tuple[str, dict[str, Any]]] = {
         "balancer": ("load_balancer", {"name": "www", **CHECKED, "ip_port_mappings": {"10.1.0.11": "web-1:10.1.0.2"}}),
-        "port": ("logical_switch_port", {"switch": "web", "name": "client", "addresses": ["02:00:00:00:00:02 10.1.0.2"]}),
+        "port": ("logical_switch_port", {"switch": "web", "name": "client", "addresses": ["02:00:00:00:00:02 10.1.0.2/24"]}),
     }
     assert not _warnings(bench, "logical_switch_port", {"switch": "other", "name": "same", "addresses": ["02:00:00:00:00:02 10.1.0.2"]})
     (first,) = tasks.keys() - {last}

@@ -106,7 +106,7 @@ NETWORK = {
         _port("web-1", "10.1.0.11"),
         _port("web-2", "dynamic", dynamic_addresses="02:00:00:00:00:02 10.1.0.12"),
         _up("web"),
-        _port("db-1", "10.2.0.11"),
+        _port("db-1", "10.2.0.11/24"),
         _port("spare", "10.2.0.12"),
         _up("db"),
         _port("other-db", "10.2.0.11"),

@@ -5,12 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Callable
-
 from .._ovsdb._errors import printable
-
-Run = Callable[[Sequence[str]], tuple[int, str, str]]
+from .._program._run import Run
 
 _SECONDS = "10"  # for each answer
 _ASK = 'name=$1; shift; { timeout "$0" "$@" || echo "$name has not answered completely" >&2; } | head -c 10000000'

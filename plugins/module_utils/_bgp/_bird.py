@@ -10,7 +10,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from ._ask import Run, ask
+from .._program._run import Run
+from ._ask import ask
 
 _PROTOCOL = re.compile(r"^(?P<name>session_\w+) +BGP +\S+ +\S+ +(?P<since>\S+( \d\d:\S+)?) *(?P<info>.*)$", re.MULTILINE)
 _PREFIX = re.compile(r"^([0-9a-f.:]+/\d+) ", re.MULTILINE)

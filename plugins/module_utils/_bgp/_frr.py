@@ -12,7 +12,8 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from ._ask import Run, ask
+from .._program._run import Run
+from ._ask import ask
 
 CONFIGURATION = "/etc/ovn-frr.conf"  # exists if FRR runs instead of BIRD
 _SOCKETS = "/run/frr/ovn"

@@ -20,7 +20,7 @@ from dataclasses import dataclass
 from typing import IO, Optional
 
 from .._foreign import open_file, read_text
-from .._vswitch._daemons import Run
+from .._program._run import Run
 from ._content import Content, open_backup, read_content
 from ._member import ClusterError, Database, patient
 

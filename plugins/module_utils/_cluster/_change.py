@@ -10,9 +10,9 @@ import os
 import time
 from typing import Any
 
-from .._vswitch._daemons import Run
+from .._program._run import Run
 from ._backup import sync_directory, unpack
-from ._member import ClusterError, Database, checked
+from ._member import ClusterError, Database, run_tool
 from ._removal import refuse_to_leave
 from ._server import member_status
 from ._workspace import workspace
@@ -28,7 +28,7 @@ def stop_server(run: Run, db: Database, unit: str | None) -> None:
     """Stop the server that has the database file open."""
     if not unit:
         raise ClusterError(f"{db.file} is in use by a running server. Set the option 'unit' to its systemd unit.")
-    checked(run, ["systemctl", "stop", unit])
+    run_tool(run, ["systemctl", "stop", unit])
 
 
 def move_aside(db: Database, why: str, successor: str | None = None) -> str:
@@ -46,10 +46,10 @@ def create(run: Run, db: Database, address: str | None, election_timer: int | No
     """Create a standalone database, or the first member of a new cluster, from a schema or another database."""
     os.makedirs(db.data_directory, exist_ok=True)
     if address is None:
-        checked(run, ["ovsdb-tool", "create", db.file, contents])
+        run_tool(run, ["ovsdb-tool", "create", db.file, contents])
         return
     timer = [f"--election-timer={election_timer}"] if election_timer else []
-    checked(run, ["ovsdb-tool", *timer, "create-cluster", db.file, contents, address])
+    run_tool(run, ["ovsdb-tool", *timer, "create-cluster", db.file, contents, address])
 
 
 def restore(run: Run, db: Database, address: str | None, election_timer: int | None, backup: str) -> None:
@@ -68,7 +68,7 @@ def join(run: Run, db: Database, address: str, remotes: list[str], cid: str | No
     """Create the file of a member that joins the cluster of these servers when its server starts."""
     os.makedirs(db.data_directory, exist_ok=True)
     known = [f"--cid={cid}"] if cid else []
-    checked(run, ["ovsdb-tool", *known, "join-cluster", db.file, db.name, address, *remotes])
+    run_tool(run, ["ovsdb-tool", *known, "join-cluster", db.file, db.name, address, *remotes])
 
 
 def leave(run: Run, db: Database, patience: int = _LEAVING, check_mode: bool = False) -> None:
@@ -84,8 +84,8 @@ def leave(run: Run, db: Database, patience: int = _LEAVING, check_mode: bool = F
         raise ClusterError(refusal)
     if not check_mode:
         hand_over(run, db, status["election_timer"] / 1000)
-        checked(run, ["ovs-appctl", "-T", "10", "-t", db.control, "cluster/leave", db.name])
-        checked(run, ["ovsdb-client", "-t", str(patience), "wait", f"unix:{db.socket}", db.name, "removed"])
+        run_tool(run, ["ovs-appctl", "-T", "10", "-t", db.control, "cluster/leave", db.name])
+        run_tool(run, ["ovsdb-client", "-t", str(patience), "wait", f"unix:{db.socket}", db.name, "removed"])
 
 
 def hand_over(run: Run, db: Database, patience: float) -> None:

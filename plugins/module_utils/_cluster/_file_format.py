@@ -22,8 +22,8 @@ from dataclasses import dataclass
 from typing import IO, Any
 
 from .._foreign import open_file
-from .._vswitch._daemons import Run
-from ._member import ClusterError, checked
+from .._program._run import Run
+from ._member import ClusterError, run_tool
 
 # The kind of each record in its header: in a standalone database or a backup, and in the file of a Raft member.
 STANDALONE = b"JSON"
@@ -96,7 +96,7 @@ def extract(run: Run, file: str, target: str) -> None:
         for begin, end in log.records:
             source.seek(begin)
             sound.write(source.read(end - begin))
-    checked(run, ["ovsdb-tool", "cluster-to-standalone", target, copy])
+    run_tool(run, ["ovsdb-tool", "cluster-to-standalone", target, copy])
     os.unlink(copy)
 
 

@@ -18,8 +18,8 @@ import os
 import tempfile
 from typing import Any
 
-from .._vswitch._daemons import Run
-from ._member import ClusterError, Database, checked
+from .._program._run import Run
+from ._member import ClusterError, Database, run_tool
 
 _STRINGS = {"type": {"key": "string", "value": "string", "min": 0, "max": "unlimited"}}
 _SCHEMA = {
@@ -98,16 +98,16 @@ def write_listeners(run: Run, db: Database, online: bool, operations: list[dict[
         with tempfile.NamedTemporaryFile("w", suffix=".ovsschema") as schema:
             json.dump(_SCHEMA, schema)
             schema.flush()
-            checked(run, ["ovsdb-tool", "create", db.listeners_file, schema.name])
+            run_tool(run, ["ovsdb-tool", "create", db.listeners_file, schema.name])
     _transact(run, db, online, operations, write=True)
 
 
 def _transact(run: Run, db: Database, online: bool, operations: list[dict[str, Any]], *, write: bool) -> list[Any]:
     text = json.dumps(["Local_Config", *operations])
     if online:
-        out = checked(run, ["ovsdb-client", "-t", "30", "transact", f"unix:{db.socket}", text])
+        out = run_tool(run, ["ovsdb-client", "-t", "30", "transact", f"unix:{db.socket}", text])
     else:
-        out = checked(run, ["ovsdb-tool", "transact" if write else "query", db.listeners_file, text])
+        out = run_tool(run, ["ovsdb-tool", "transact" if write else "query", db.listeners_file, text])
     results: list[Any] = json.loads(out)
     failed = [result for result in results if result and "error" in result]
     if failed:

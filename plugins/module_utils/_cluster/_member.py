@@ -14,7 +14,7 @@ from typing import Any, Optional
 
 from .._foreign import read_process, read_text
 from .._ovsdb._errors import OvsdbError
-from .._vswitch._daemons import Run
+from .._program._run import Run, run_checked
 from ._status import gave_up, parse_status, parse_sync
 
 
@@ -74,12 +74,9 @@ def database(name: str, data_directory: str = "/var/lib/ovn", run_directory: str
     return Database(name, f"{stem}_relay" if relay else stem, f"{_SCHEMAS}/{schema}.ovsschema", content, data_directory, run_directory)
 
 
-def checked(run: Run, command: list[str]) -> str:
-    """Run a command and return its output. A failure raises an error."""
-    code, out, error = run(command)
-    if code != 0:
-        raise ClusterError(f"'{' '.join(command)}' failed: {(error or out).strip() or f'exit code {code} without a message'}")
-    return out.strip()
+def run_tool(run: Run, command: list[str]) -> str:
+    """Run a tool for databases, and return its output without surrounding white space."""
+    return run_checked(run, command, ClusterError).strip()
 
 
 def patient(run: Run) -> Run:
@@ -129,7 +126,7 @@ def observe(run: Run, db: Database) -> dict[str, Any]:
 
 def replication(run: Run, db: Database) -> str:
     """Whether the server of a standalone database is active or a backup."""
-    return parse_sync(checked(run, ["ovs-appctl", "-T", "10", "-t", db.control, "ovsdb-server/sync-status"]))
+    return parse_sync(run_tool(run, ["ovs-appctl", "-T", "10", "-t", db.control, "ovsdb-server/sync-status"]))
 
 
 def _break(db: Database, member: dict[str, Any], error: str) -> None:
@@ -162,8 +159,8 @@ def _ask_server(run: Run, db: Database, member: dict[str, Any]) -> bool:
 
 
 def _read_clustered(run: Run, db: Database, member: dict[str, Any], gone: bool) -> None:
-    member["sid"] = checked(run, ["ovsdb-tool", "db-sid", db.file])
-    member["address"] = checked(run, ["ovsdb-tool", "db-local-address", db.file])
+    member["sid"] = run_tool(run, ["ovsdb-tool", "db-sid", db.file])
+    member["address"] = run_tool(run, ["ovsdb-tool", "db-local-address", db.file])
     # A server that is still joining does not know its cluster yet.
     code, out, dummy = run(["ovsdb-tool", "db-cid", db.file])
     member["cid"] = out.strip() if code == 0 else None
@@ -183,7 +180,7 @@ def _read_clustered(run: Run, db: Database, member: dict[str, Any], gone: bool) 
 def _has_content(run: Run, db: Database) -> bool:
     for table in db.content:
         query = f'["{db.name}",{{"op":"select","table":"{table}","where":[],"columns":["_uuid"]}}]'
-        if '"_uuid"' in checked(run, ["ovsdb-tool", "query", db.file, query]):
+        if '"_uuid"' in run_tool(run, ["ovsdb-tool", "query", db.file, query]):
             return True
     return False
 

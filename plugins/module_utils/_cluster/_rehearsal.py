@@ -11,8 +11,8 @@ import os
 import signal
 
 from .._foreign import read_text
-from .._vswitch._daemons import Run
-from ._member import checked
+from .._program._run import Run
+from ._member import run_tool
 
 
 def rehearse(run: Run, program: str, directory: str, schema: str, timeout: int) -> None:
@@ -20,10 +20,10 @@ def rehearse(run: Run, program: str, directory: str, schema: str, timeout: int) 
     control, socket, pid_file = (f"{directory}/{name}" for name in ("ctl", "sock", "pid"))
     quiet = ["-vsyslog:off", "-vconsole:off", "-vfile:off"]
     try:
-        checked(
+        run_tool(
             run, [program, "--detach", "--no-chdir", *quiet, f"--pidfile={pid_file}", f"--unixctl={control}", f"--remote=punix:{socket}", f"{directory}/copy"]
         )
-        checked(run, ["ovsdb-client", "-t", str(timeout), "convert", f"unix:{socket}", schema])
+        run_tool(run, ["ovsdb-client", "-t", str(timeout), "convert", f"unix:{socket}", schema])
     finally:
         _stop(run, control, pid_file)
 

@@ -10,8 +10,8 @@ import json
 from collections.abc import Sequence
 from typing import Any, Optional
 
-from .._vswitch._daemons import Run
-from ._member import DATABASES, ClusterError, Database, checked, patient
+from .._program._run import Run
+from ._member import DATABASES, ClusterError, Database, patient, run_tool
 from ._status import parse_status
 
 # The options that all modules for database servers have.
@@ -37,14 +37,14 @@ def ask_server(run: Run, remote: str, name: str, timeout: int, tls: Sequence[str
 
 def served_schema(run: Run, remote: str, name: str, timeout: int, tls: Sequence[str] = ()) -> dict[str, Any]:
     """The current schema of a database. After the conversion of a standalone database, _Server still has the old one."""
-    answer = checked(patient(run), ["ovsdb-client", "-t", str(timeout), "--no-leader-only", *tls, "get-schema", remote, name])
+    answer = run_tool(patient(run), ["ovsdb-client", "-t", str(timeout), "--no-leader-only", *tls, "get-schema", remote, name])
     schema: dict[str, Any] = json.loads(answer)
     return schema
 
 
 def appctl(run: Run, db: Database, *command: str) -> str:
     """Run an ovs-appctl command on the server, and return its output."""
-    return checked(run, ["ovs-appctl", "-T", "10", "-t", db.control, *command])
+    return run_tool(run, ["ovs-appctl", "-T", "10", "-t", db.control, *command])
 
 
 def member_status(run: Run, db: Database) -> dict[str, Any]:
@@ -62,8 +62,8 @@ def compare_schema(run: Run, db: Database, file: Optional[str], timeout: int) ->
     version = served_schema(run, f"unix:{db.socket}", db.name, timeout)["version"]
     found: dict[str, Any] = {"version": version, "file": file, "wanted": None, "needs_conversion": False}
     if file:
-        found["wanted"] = checked(run, ["ovsdb-tool", "schema-version", file])
-        answer = checked(patient(run), ["ovsdb-client", "-t", str(timeout), "--no-leader-only", "needs-conversion", f"unix:{db.socket}", file])
+        found["wanted"] = run_tool(run, ["ovsdb-tool", "schema-version", file])
+        answer = run_tool(patient(run), ["ovsdb-client", "-t", str(timeout), "--no-leader-only", "needs-conversion", f"unix:{db.socket}", file])
         found["needs_conversion"] = answer.splitlines()[-1] == "yes"
     return found
 

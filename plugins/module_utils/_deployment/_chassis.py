@@ -11,8 +11,8 @@ from typing import Any
 from .._ovsdb._client import Client, Select
 from .._ovsdb._connection import Tls
 from .._ovsdb._errors import Conflict, OvsdbError
+from .._program._run import Run
 from .._vswitch import _bridges, _controller_config, _controller_options, _controller_state, _controller_status, _interfaces, _snapshot
-from .._vswitch._daemons import Run
 from .._vswitch._host import open_vswitch, running_release
 
 Settings = Mapping[str, Any]

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from .._foreign import read_file, read_text
-from .._vswitch._daemons import Run
+from .._program._run import Run
 
 _ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
 

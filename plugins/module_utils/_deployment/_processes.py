@@ -17,7 +17,7 @@ from typing import Any, NamedTuple, Optional
 
 from .._foreign import Process, open_file, read_file, read_process, read_text
 from .._ovsdb._errors import OvsdbError
-from .._vswitch._daemons import Run
+from .._program._run import Run
 from ._json_rpc import ask
 
 Row = dict[str, Any]

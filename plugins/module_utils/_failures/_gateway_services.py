@@ -13,7 +13,7 @@ from itertools import chain
 from operator import attrgetter
 from typing import Any, NamedTuple, Optional
 
-from .._addresses import host
+from .._addresses import host, split_endpoint
 from .._network._ports import Address, Network, is_address
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
@@ -173,9 +173,8 @@ class Services:
         for row in (self._balancers[uuid] for uuid in used):
             protocol = row["protocol"] or "tcp"
             for vip, backends in row["vips"].items():
-                address = host(vip)
+                address, port = split_endpoint(vip)
                 if is_address(address) and not any(address in network for network in inside):
-                    port = vip.removeprefix("[").removeprefix(address).strip("]:")
                     what = f"load balancer {vip}{'' if protocol == 'tcp' else f'/{protocol}'}"
                     workloads = self._workloads(router, *map(host, backends.split(",")))
                     requests = ((protocol, int(port)),) if port else self._requests

@@ -10,8 +10,8 @@ import re
 from collections.abc import Iterator
 
 from .._foreign import read_text
-from .._vswitch._daemons import Run
-from ._rules import FirewallError, Opening, Rules, checked
+from .._program._run import Run
+from ._rules import FirewallError, Opening, Rules, run_firewall
 
 NAME = "firewalld"
 POLICY = "northbound-ovn"
@@ -37,7 +37,7 @@ def read(run: Run) -> tuple[list[Rules], list[Opening]]:
 
 def _blocks(run: Run, options: list[str]) -> dict[str, str]:
     """The descriptions of zones or policies, by name. Not all releases separate them by empty lines, but all indent their contents."""
-    return {text.split()[0]: text for text in re.split(r"^(?=\S)", checked(run, ["firewall-cmd", *options]), flags=re.MULTILINE) if text.strip()}
+    return {text.split()[0]: text for text in re.split(r"^(?=\S)", run_firewall(run, ["firewall-cmd", *options]), flags=re.MULTILINE) if text.strip()}
 
 
 def _own(policies: dict[str, str]) -> Rules:
@@ -92,7 +92,7 @@ def change(run: Run, after: Rules) -> None:
         added = [f"--add-rich-rule={_rule(key, port)}" for key in after for port in sorted(after[key] - before.get(key, set()))]
         removed = [f"--remove-rich-rule={_rule(key, port)}" for key in before for port in sorted(before[key] - after.get(key, set()))]
         for options in filter(None, (added, removed)):
-            checked(run, ["firewall-cmd", *store, f"--policy={POLICY}", *options])
+            run_firewall(run, ["firewall-cmd", *store, f"--policy={POLICY}", *options])
         # With several options, firewall-cmd reports success although some fail.
         if _own(_blocks(run, [*store, "--list-all-policies"])) != after:
             raise FirewallError(f"firewalld: the policy {POLICY} does not have all rules. Its log in the journal has the reason.")
@@ -100,11 +100,11 @@ def change(run: Run, after: Rules) -> None:
 
 def _create(run: Run) -> None:
     """Create the policy, or complete it. firewalld knows it only after a reload."""
-    if POLICY not in checked(run, ["firewall-cmd", "--permanent", "--get-policies"]).split():
-        checked(run, ["firewall-cmd", "--permanent", f"--new-policy={POLICY}"])
-    checked(run, ["firewall-cmd", "--permanent", f"--policy={POLICY}", "--add-ingress-zone=ANY"])
-    checked(run, ["firewall-cmd", "--permanent", f"--policy={POLICY}", "--add-egress-zone=HOST"])
-    checked(run, ["firewall-cmd", "--reload"])
+    if POLICY not in run_firewall(run, ["firewall-cmd", "--permanent", "--get-policies"]).split():
+        run_firewall(run, ["firewall-cmd", "--permanent", f"--new-policy={POLICY}"])
+    run_firewall(run, ["firewall-cmd", "--permanent", f"--policy={POLICY}", "--add-ingress-zone=ANY"])
+    run_firewall(run, ["firewall-cmd", "--permanent", f"--policy={POLICY}", "--add-egress-zone=HOST"])
+    run_firewall(run, ["firewall-cmd", "--reload"])
 
 
 def _rule(key: tuple[str, str], port: int) -> str:

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from .._foreign import read_text
 from .._ovsdb._errors import InvalidValue
-from .._vswitch._daemons import Run
+from .._program._run import Run
 from ._rules import merged
 
 TABLE = "inet northbound_ovn"

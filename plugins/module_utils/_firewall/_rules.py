@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple, Union
 
 from .._ovsdb._errors import InvalidValue, OvsdbError
-from .._vswitch._daemons import Run
+from .._program._run import Run, run_checked
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 Rules = dict[tuple[str, str], set[int]]  # the ports that each source may reach, by protocol and source; 0 for a protocol without ports
@@ -91,9 +91,6 @@ def _admits(opening: Opening, protocol: str, port: int, source: str) -> bool:
     return inner.version == outer.version and inner.subnet_of(outer)  # type: ignore[arg-type]
 
 
-def checked(run: Run, command: list[str]) -> str:
+def run_firewall(run: Run, command: list[str]) -> str:
     """Run a command of the firewall and return its output."""
-    status, output, error = run(command)
-    if status:
-        raise FirewallError(f"{' '.join(command)}: {(error or output).strip()}")
-    return output
+    return run_checked(run, command, FirewallError)

@@ -10,8 +10,8 @@ import shlex
 from collections.abc import Iterator, Sequence
 
 from .._foreign import read_text
-from .._vswitch._daemons import Run
-from ._rules import Opening, Rules, checked
+from .._program._run import Run
+from ._rules import Opening, Rules, run_firewall
 
 NAME = "ufw"
 MARK = "northbound.ovn"
@@ -34,7 +34,7 @@ def read(run: Run) -> tuple[list[Rules], list[Opening]]:
     """The own rules, which ufw has only once, and those of the administrator."""
     own: Rules = {}
     others: list[Opening] = []
-    for line in checked(run, ["ufw", "show", "added"]).splitlines():
+    for line in run_firewall(run, ["ufw", "show", "added"]).splitlines():
         words = shlex.split(line)
         openings = list(parse(words[1:])) if words[:1] == ["ufw"] else []
         if words[-1:] == [MARK]:
@@ -70,10 +70,10 @@ def change(run: Run, after: Rules) -> None:
     before = read(run)[0][0]
     for key in after:
         if after[key] != before.get(key):
-            checked(run, ["ufw", "allow", *_words(key, after[key]), "comment", MARK])
+            run_firewall(run, ["ufw", "allow", *_words(key, after[key]), "comment", MARK])
     for key in before:
         if after.get(key) != before[key]:
-            checked(run, ["ufw", "delete", "allow", *_words(key, before[key])])
+            run_firewall(run, ["ufw", "delete", "allow", *_words(key, before[key])])
 
 
 def _words(key: tuple[str, str], ports: set[int]) -> list[str]:

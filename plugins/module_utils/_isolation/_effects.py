@@ -12,6 +12,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple, Optional
 
+from .._addresses import split_endpoint
 from .._match._fields import FIELDS
 from .._match._lexer import NUMBER, STRING, TEMPLATE, Number, tokens
 from ._actions import FUNCTIONS, GENERATED, TRACKED, WITHOUT_EFFECT, Action, actions_of
@@ -249,12 +250,7 @@ class Effects:
 
 def backends(text: str) -> Iterator[tuple[str, str]]:
     """Return the address and the port of each backend of a load balancer. The port is empty if the load balancer keeps that of the packet."""
-    for entry in filter(None, _PORT_NAME.sub("", text).replace("backends=", "").replace(" ", "").split(",")):
-        if entry.startswith("["):
-            address, _end, port = entry[1:].partition("]")
-        else:
-            address, _colon, port = entry.partition(":") if entry.count(":") == 1 else (entry, "", "")
-        yield address, port.lstrip(":")
+    return map(split_endpoint, filter(None, _PORT_NAME.sub("", text).replace("backends=", "").replace(" ", "").split(",")))
 
 
 def _unknown(header: Header, *roots: str) -> Header:

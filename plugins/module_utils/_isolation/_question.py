@@ -14,13 +14,13 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Optional
 
+from .._addresses import link_local_number
 from .._match._lexer import NUMBER, Number, tokens
 from ._bdd import ALL, NOTHING, Sets
 from ._conditions import Ports
 from ._header import IN, OUT, PACKET, PORT, Bits, Header, is_sent, number, row, stored, width
 from ._model import OUTSIDE, Flow, Model, ends
 from ._propagate import Spread
-from ._security import link_local
 
 # Neighbor discovery and multicast listener messages, which OVN lets pass in every switch.
 _NEIGHBORS = "icmp6.type == {130, 131, 132, 133, 134, 135, 136, 143}"
@@ -264,7 +264,7 @@ class Question:
         """Return the addresses of a port, with those that every IPv6 host has."""
         yield from self._addresses(name)
         if self.version == 6:
-            yield from ((mac, link_local(mac)) for mac, _addresses in self._entries(name))
+            yield from ((mac, link_local_number(mac)) for mac, _addresses in self._entries(name))
 
     def _entries(self, name: str, model: Optional[Model] = None) -> Iterator[tuple[int, list[Number]]]:
         """Return the MAC addresses of a port, each with its IP addresses."""

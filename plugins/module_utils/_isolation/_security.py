@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Optional
 
+from .._addresses import link_local_number
 from .._match._lexer import NUMBER, Number, tokens
 from ._bdd import Sets
 from ._conditions import Conditions, Ports
@@ -32,11 +33,6 @@ def _numbers(addresses: Iterable[str], version: int, with_broadcast: bool) -> It
             yield value, whole if value & hosts else whole ^ hosts
             if with_broadcast and value & hosts:
                 yield value | hosts, whole
-
-
-def link_local(mac: int) -> int:
-    """Return the IPv6 address that a host forms from its MAC address."""
-    return 0xFE80 << 112 | ((mac >> 24 ^ 0x020000) << 40 | 0xFFFE << 24 | mac & 0xFFFFFF)
 
 
 class Security:
@@ -88,7 +84,7 @@ def parts_of_rule(rule: str, incoming: bool, version: int) -> tuple[list[Masked]
         return [(mac, _MAC)], None
     allowed = list(_numbers(words[1:], version, not incoming))
     if version == 6 and allowed:
-        allowed.append((link_local(mac), (1 << 128) - 1))
+        allowed.append((link_local_number(mac), (1 << 128) - 1))
     if not incoming and allowed:
         allowed += _numbers(_TO_ALL[version], version, False)
     return [(mac, _MAC)], allowed

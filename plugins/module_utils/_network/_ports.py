@@ -14,11 +14,14 @@ from typing import Any, Optional
 with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
     import netaddr
 
+from .._addresses import is_address, link_local, parse_entry
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import NotFound
 from .._southbound._ports import DATAPATHS, datapath_of, datapath_uuid
 from .._southbound._read import native_rows, where
 from ._dhcp import Routes, dhcp_routes
+
+__all__ = ["PORTS", "Address", "Network", "Row", "addresses", "is_address", "is_mac", "link_local"]
 
 Row = dict[str, Any]
 PORTS = Select(
@@ -32,7 +35,7 @@ GROUPS = Select("Port_Group", (), ("_uuid", "name", "ports"))
 
 @dataclass(frozen=True)
 class Address:
-    """An address of a port. C<network> includes the prefix length; it is only known for router ports."""
+    """An address of a port. `network` is set if the address has a prefix length: always for router ports, and for some workloads."""
 
     mac: str
     ip: Optional[str]
@@ -44,11 +47,6 @@ class Address:
         return None if self.ip is None else 6 if ":" in self.ip else 4
 
 
-def is_address(text: str) -> bool:
-    """Return whether the text is a valid IP address."""
-    return bool(netaddr.valid_ipv4(text, netaddr.INET_PTON) or netaddr.valid_ipv6(text))
-
-
 def is_mac(text: str) -> bool:
     """Return whether the text is a valid MAC address."""
     return len(text) == 17 and bool(netaddr.valid_mac(text))
@@ -56,21 +54,12 @@ def is_mac(text: str) -> bool:
 
 def addresses(port: Row) -> list[Address]:
     """Return the addresses of a port binding in their configured order."""
-    found: list[Address] = []
-    for entry in port["mac"]:
-        words = entry.split()
-        if not words or not is_mac(words[0]):
-            continue  # the keywords "unknown" and "router"
-        ips = [word for word in words[1:] if is_address(word.partition("/")[0])]
-        found += [Address(words[0], str(netaddr.IPAddress(ip.partition("/")[0])), netaddr.IPNetwork(ip) if "/" in ip else None) for ip in ips]
-        if not ips:
-            found.append(Address(words[0], None))
-    return found
-
-
-def link_local(mac: str) -> str:
-    """Return the IPv6 link-local address that belongs to a MAC address."""
-    return str(netaddr.EUI(mac).ipv6_link_local())
+    return [
+        Address(entry.mac, ip.address if ip else None, netaddr.IPNetwork(ip.interface) if ip and ip.length is not None else None)
+        for entry in map(parse_entry, port["mac"])
+        if entry.mac
+        for ip in entry.ips or (None,)
+    ]
 
 
 class Network:

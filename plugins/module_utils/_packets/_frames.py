@@ -63,12 +63,6 @@ def group_mac(address: str) -> Optional[str]:
     return _mac(b"\x01\x00\x5e" + bytes([data[1] & 127]) + data[2:]) if data[0] >> 4 == 14 else None
 
 
-def link_local(mac: str) -> str:
-    """Return the IPv6 address that each host has without configuration."""
-    data = mac_bytes(mac)
-    return _address(b"\xfe\x80" + bytes(6) + bytes([data[0] ^ 2]) + data[1:3] + b"\xff\xfe" + data[3:])
-
-
 class Frame(NamedTuple):
     """An Ethernet frame."""
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Optional
 
-from .._addresses import host
+from .._addresses import split_endpoint
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import few
 from .._southbound._read import native_rows
@@ -36,7 +36,7 @@ def bypassed(southbound: Client, way: Way) -> Iterator[Cause]:
     (monitors,) = native_rows(southbound, _OFFLINE)
     offline = {(monitor["ip"], str(monitor["port"])) for monitor in monitors}
     backends = row["row"]["vips"][_vip(row, packet)].split(",")
-    if all((host(backend), backend.rpartition(":")[2]) in offline for backend in backends if backend):
+    if all(split_endpoint(backend) in offline for backend in backends if backend):
         yield without_backend(row, packet)
         return
     gateways = " and ".join(f"{port['logical_port']} ({port['chassis']})" for port in way.gateways)
@@ -48,5 +48,5 @@ def bypassed(southbound: Client, way: Way) -> Iterator[Cause]:
 def _vip(row: Row, packet: Row) -> Optional[str]:
     """Return the virtual address of a load balancer that a packet has as its destination."""
     port = str(packet["destination_port"]) if (row["row"]["protocol"] or "tcp") == packet["protocol"] else ""
-    own = (vip for vip in row["row"]["vips"] if host(vip) == packet["destination"])
-    return next((vip for vip in own if vip in (packet["destination"], f"[{packet['destination']}]") or vip.rpartition(":")[2] == port), None)
+    wanted = (packet["destination"], port), (packet["destination"], "")
+    return next((vip for vip in row["row"]["vips"] if split_endpoint(vip) in wanted), None)

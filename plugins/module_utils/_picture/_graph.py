@@ -9,6 +9,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from .._addresses import ips_of
+
 Row = Mapping[str, Any]
 NAMED = 20  # ports of a switch that are shown by name; more become one part with their number
 DETAILS = 4  # NAT rules, routes and addresses that a router shows; more become their number
@@ -123,8 +125,8 @@ def _ports(found: Graph, switch: str, rows: list[Row], router_ports: Mapping[str
 
 
 def _addresses(port: Row) -> list[str]:
-    """Return the IP addresses of a port, which follow its MAC address."""
-    return _few([word for entry in port.get("addresses") or [] for word in str(entry).split()[1:]], "addresses")
+    """Return the IP addresses of a port."""
+    return _few(ips_of(map(str, port.get("addresses") or [])), "addresses")
 
 
 def _networks(port: Row, groups: Mapping[str, Row]) -> str:

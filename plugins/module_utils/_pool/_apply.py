@@ -11,11 +11,11 @@ this state is older than the claim, and the program sees that the key is gone, o
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass
-from ipaddress import ip_interface
+from ipaddress import ip_address
 from typing import Optional
 
+from .._addresses import ips_of
 from .._ovsdb._client import MANY, Client, Select, guard, guard_existence
 from .._ovsdb._commit import commit
 from .._ovsdb._errors import Conflict, Timeout
@@ -241,9 +241,7 @@ def _used(bindings: Iterable[Row]) -> set[str]:
 
 def _addresses(texts: Iterable[str]) -> Iterator[Address]:
     """Return the IP addresses in values of C<addresses> or C<networks>."""
-    for word in " ".join(texts).split():
-        with suppress(ValueError):
-            yield ip_interface(word).ip
+    return map(ip_address, ips_of(texts))
 
 
 def listed(names: Iterable[str]) -> str:

@@ -14,8 +14,9 @@ from .._isolation._model import OUTSIDE
 from .._isolation._question import Example
 from .._network._ports import Network
 from .._ovsdb._client import Client
+from .._program._run import Run
 from .._questions._every_packet import traces
-from .._trace._program import Program, RunCommand, Server
+from .._trace._program import Program, Server
 from .._trace._reader import Reader
 from .._trace._report import deciding_step
 from .._trace._rows import hints, read_rows, rows_of
@@ -53,7 +54,7 @@ class Witness:
     :param timeout: returns the seconds that are left.
     """
 
-    def __init__(self, stack: ExitStack, site: Site, run: RunCommand, executable: Optional[str], timeout: Callable[[], float]) -> None:
+    def __init__(self, stack: ExitStack, site: Site, run: Run, executable: Optional[str], timeout: Callable[[], float]) -> None:
         self.site, self.answers = site, dict[str, Answer]()  # by the matches of the examples
         self._stack, self._run, self._executable, self._timeout = stack, run, executable, timeout
 

@@ -11,6 +11,7 @@ from contextlib import closing
 from itertools import islice
 from typing import Any, NamedTuple, Optional
 
+from .._addresses import ips_of
 from .._isolation._effects import backends
 from .._isolation._model import OUTSIDE, Model
 from .._isolation._question import Question, many_frames
@@ -185,7 +186,7 @@ def compiled(site: Site, witness: Witness) -> Network:
         entries = [entry for port in model.ports.values() for entry in (*port.addresses, *port.security)]
         translated, balanced = northbound.select(_TRANSLATED, _BALANCED)
         to_native = northbound.schema.column("Load_Balancer", "vips").to_native
-        addresses = {word.partition("/")[0] for entry in entries for word in entry.split()}
+        addresses = set(ips_of(entries))
         addresses.update(row["external_ip"] for row in translated)
         addresses.update(address for row in balanced for vip in to_native(row["vips"]) for address, _port in backends(vip))
         return Network(model, addresses, Labels(northbound), witness)

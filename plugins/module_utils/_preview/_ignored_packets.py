@@ -9,6 +9,7 @@ import ipaddress
 from collections.abc import Collection, Iterable, Iterator
 from typing import Union
 
+from .._addresses import ips_of, parse_entry
 from .._isolation._bdd import Sets
 from .._isolation._header import row, stored
 from .._isolation._model import Model
@@ -30,7 +31,7 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
             if network.version == version:
                 networks[network] = complete and networks.get(network, True)
     for_many = [*map(ipaddress.ip_network, _FOR_MANY[version]), *(ipaddress.ip_network(network.broadcast_address) for network in networks if version == 4)]
-    hosts = [ipaddress.ip_network(address) for address in taken if _is_address(address)]
+    hosts = [ipaddress.ip_network(address) for address in ips_of(taken)]
     to_many = _to(sets, for_many)
     to_hosts = _to(sets, (one for one in hosts if one.version == version))
     unused = sets.without(_to(sets, (network for network, complete in networks.items() if complete)), sets.either(to_hosts, to_many))
@@ -41,20 +42,13 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
 
 def _networks(model: Model) -> Iterator[tuple[Network, bool]]:
     """Return the networks of router ports, and whether the addresses of all hosts there are known."""
-    entries = {port: [word for entry in port.addresses for word in entry.split()] for port in model.ports.values()}
-    incomplete = {port.datapath for port, some in entries.items() if not port.peer and not any(map(_is_address, some))}
+    entries = {port: [ip for entry in port.addresses for ip in parse_entry(entry).ips] for port in model.ports.values()}
+    incomplete = {port.datapath for port, some in entries.items() if not port.peer and not some}
     for port, some in entries.items():
         if port.peer in model.ports:
-            for word in some:
-                if "/" in word:
-                    yield ipaddress.ip_interface(word).network, model.ports[port.peer].datapath not in incomplete
-
-
-def _is_address(word: str) -> bool:
-    try:
-        return bool(ipaddress.ip_address(word.partition("/")[0]))
-    except ValueError:
-        return False
+            for ip in some:
+                if ip.length is not None:
+                    yield ipaddress.ip_interface(ip.interface).network, model.ports[port.peer].datapath not in incomplete
 
 
 def _to(sets: Sets, networks: Iterable[Network]) -> int:

@@ -15,7 +15,7 @@ from .._network._ports import Network
 from .._packets._formats import sctp, tcp, udp
 from .._packets._frames import ICMP, ICMPV6, SCTP, TCP, UDP, Packet
 from .._program._daemons import Daemons
-from .._trace._program import RunCommand
+from .._program._run import Run
 from .._twin._conversation import Answer
 from .._twin._delivery import Probe, deliver
 from .._twin._hosts import ExternalHost, Population
@@ -48,7 +48,7 @@ class Packets:
     :param daemons: those that have compiled the networks.
     """
 
-    def __init__(self, run: RunCommand, programs: Mapping[str, str], schema: str, daemons: Daemons) -> None:
+    def __init__(self, run: Run, programs: Mapping[str, str], schema: str, daemons: Daemons) -> None:
         self._run, self._programs, self._schema, self._daemons = run, programs, schema, daemons
 
     def send(self, sites: Iterable[Site], samples: Sequence[Sample], known: Collection[str]) -> list[dict[str, Answer]]:

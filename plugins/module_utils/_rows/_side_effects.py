@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from .._addresses import ips_of, split_endpoint
 from .._match._check import check
 from .._match._parser import shown
 from .._match._warnings import needing_ports
@@ -185,8 +186,8 @@ def _addresses_of_routers(client: Client, operations: Operations) -> Iterator[st
         types.setdefault((router_of.get(rule["_uuid"], ""), rule["external_ip"]), set()).add(rule["type"])
     networks = {row["_uuid"]: row["networks"] for row in ports}
     for router in routers:
-        accepted = _words(text for key, text in router["options"].items() if key.endswith("_force_snat_ip"))
-        own = {network.partition("/")[0] for port in router["ports"] for network in networks[port]}
+        accepted = set(ips_of(text for key, text in router["options"].items() if key.endswith("_force_snat_ip")))
+        own = {ip for port in router["ports"] for ip in ips_of(networks[port])}
         for address in sorted(written & own - accepted):
             if "snat" not in types.get((router["_uuid"], address), {"snat"}) and not router["load_balancer"] and not router["load_balancer_group"]:
                 yield (
@@ -232,14 +233,14 @@ def _addresses_of_probes(client: Client, operations: Operations) -> Iterator[str
     routers, switches, ports, router_ports = _preview(client, operations, *_NETWORK)
     router_of = {uuid: router["name"] for router in routers for uuid in router["ports"]}
     owner = {row["name"]: router_of.get(row["_uuid"], "") for row in router_ports}
-    networks = {row["name"]: [network.partition("/")[0] for network in row["networks"]] for row in router_ports}
+    networks = {row["name"]: ips_of(row["networks"]) for row in router_ports}
     by_uuid = {row["_uuid"]: row for row in ports}
     for switch in switches:
         own = [by_uuid[uuid] for uuid in switch["ports"]]
         concerned = [probe for probe in probes if any(row["name"] == probe.port for row in own)]
         for row in own if concerned else ():
             peer = row["options"].get("router-port", "") if row["type"] == "router" else ""
-            addresses = networks.get(peer, []) if peer else _words([*row["addresses"], row["dynamic_addresses"] or ""])
+            addresses = networks.get(peer, []) if peer else ips_of([*row["addresses"], row["dynamic_addresses"]])
             taken = {probe.source: probe.port for probe in concerned if probe.source in addresses and owner.get(peer) not in probe.routers}
             for source, port in sorted(taken.items()):
                 yield (
@@ -262,7 +263,7 @@ def _probes(client: Client, operations: Operations) -> set[_Probe]:
             router["name"] for router in own if row["_uuid"] in {*router["load_balancer"], *(b for g in router["load_balancer_group"] for b in members[g])}
         )
         mappings = filter(None, map(_MAPPING.match, row["ip_port_mappings"].values()))
-        found |= {_Probe(mapping[1], mapping[2].strip("[]"), with_it) for mapping in mappings}
+        found |= {_Probe(mapping[1], split_endpoint(mapping[2])[0], with_it) for mapping in mappings}
     if others:
         sources = {row["_uuid"]: row["src_ip"] for row in others[1]}
         found |= {_Probe(row["name"], sources[uuid], frozenset()) for row in others[0] for uuid in row["health_checks"]}
@@ -272,8 +273,4 @@ def _probes(client: Client, operations: Operations) -> set[_Probe]:
 def _port_addresses(operations: Operations) -> set[str]:
     """Return the addresses that operations give to switch ports."""
     given = (operation["row"].get("addresses", "") for operation in operations if operation.get("table") == "Logical_Switch_Port" and "row" in operation)
-    return _words(text for value in given for text in (value[1] if isinstance(value, list) else [value]))
-
-
-def _words(texts: Iterable[str]) -> set[str]:
-    return {word for text in texts for word in text.split()}
+    return set(ips_of(text for value in given for text in (value[1] if isinstance(value, list) else [value])))

@@ -15,6 +15,7 @@ from contextlib import suppress
 from ipaddress import ip_interface, ip_network
 from typing import Any
 
+from .._addresses import ips_of, split_endpoint
 from .._ovsdb._client import Client, Select
 from .._tables._releases import older, release
 from ._read import Row, items, native_of
@@ -59,18 +60,13 @@ def _enables(operation: dict[str, Any]) -> bool:
     return operation.get("table") in ("Logical_Router", "NB_Global") and any(key in str(options) for key in ("dynamic-routing", "ecmp_nexthop_monitor"))
 
 
-def _address(text: str) -> str:
-    """Return the address of a virtual address, without the port."""
-    return text[1:].partition("]")[0] if text.startswith("[") else text.partition(":")[0] if text.count(":") == 1 else text
-
-
 def _repeated(values: Iterable[str]) -> list[str]:
     return [value for value, count in Counter(values).items() if count > 1]
 
 
 def repeated_addresses(addresses: Iterable[str]) -> list[str]:
-    """Return the IP addresses that a switch port has twice."""
-    return _repeated(word for element in addresses for word in element.split()[1:])
+    """Return the IP addresses that a port has twice."""
+    return _repeated(ips_of(addresses))
 
 
 class _Network:
@@ -131,7 +127,7 @@ class _Network:
     def _twice(self, port: Row) -> Iterator[tuple[str, str]]:
         """Return the addresses that one of the connected ports has twice."""
         for other in self._around.get(port["_uuid"], ()):
-            for address in _repeated(network.partition("/")[0] for network in other["networks"]):
+            for address in repeated_addresses(other["networks"]):
                 yield address, f'Logical_Router_Port "{other["name"]}"'
         for host in self._hosts.get(port["_uuid"], ()):
             for address in repeated_addresses(host["addresses"]):
@@ -143,10 +139,10 @@ class _Network:
         near = {one["_uuid"]: one for one in (router, *(self._router_of[other["_uuid"]] for other in around if other["_uuid"] in self._router_of))}.values()
         translated = {row["external_ip"] for one in near for row in self._known(one["nat"])}
         groups = {balancer for one in near for group in self._known(one["load_balancer_group"]) for balancer in group["load_balancer"]}
-        balanced = {_address(vip) for row in self._known(groups.union(*(one["load_balancer"] for one in near))) for vip in row["vips"]}
+        balanced = {split_endpoint(vip)[0] for row in self._known(groups.union(*(one["load_balancer"] for one in near))) for vip in row["vips"]}
         found: list[str] = []
         if HOSTS in modes:
-            own = {network.partition("/")[0] for other in around for network in other["networks"]}
+            own = {ip for other in around for ip in ips_of(other["networks"])}
             found += [*(own | translated), *balanced]
         elif "connected" in modes:
             found += port["networks"]

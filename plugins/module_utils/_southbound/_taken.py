@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from .._addresses import ips_of, macs_of
 from .._ovsdb._client import MANY, Client, Select
 from .._tables._named import NAME_KEY
 from ._read import Row, native_rows, rows_of, where
@@ -107,9 +108,9 @@ def taken_addresses(southbound: Client, ports: Mapping[str, str]) -> Iterator[st
     for row in inside:
         peer = row["options"].get("peer", "")
         name = peer if peer in routers else row["logical_port"]
-        for address in {word.partition("/")[0].lower() for element in [*row["mac"], *routers.get(peer, ())] for word in element.split()}:
-            if "." in address or ":" in address:
-                holders.setdefault((row["datapath"], address), []).append(name)
+        entries = [*row["mac"], *routers.get(peer, ())]
+        for address in {*macs_of(entries), *ips_of(entries)}:
+            holders.setdefault((row["datapath"], address), []).append(name)
     for (_switch, address), names in holders.items():
         for name in names if len(names) > 1 else ():
             other = next((other for other in names if other != name), None)

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Any, Optional
 
+from .._addresses import parse_entry
 from . import _syntax
 from ._columns import EXTERNAL_IDS, OPTIONS
 from ._declare import Child, Children, Column, Entity, Foreign, Parent, Ref
@@ -86,8 +87,7 @@ def _check_health_checks(desired: dict[str, Any], current: dict[str, Any], check
 
 def _fixed_addresses(elements: Iterable[str]) -> set[str]:
     """Return the IP addresses of a port, except dynamic ones, which OVN does not check."""
-    words = [element.split() for element in elements]
-    return {_canonical(word.partition("/")[0]) for element in words if "dynamic" not in element for word in element[1:]}
+    return {ip.address for entry in map(parse_entry, elements) if not entry.dynamic for ip in entry.ips}
 
 
 def _canonical(address: str) -> str:

@@ -18,20 +18,14 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Optional, Protocol
+from typing import Any, Optional
 
 from .._foreign import read_text
+from .._program._run import Run
 
 DAY = 86400  # seconds
 CHASSIS = "ovn-chassis.invalid"  # the subject alternative name of certificates that must not open the Northbound
 PEM = re.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
-
-
-class Run(Protocol):
-    """Runs commands."""
-
-    def __call__(self, command: list[str], data: Optional[str] = None) -> tuple[int, str, str]:
-        """Run a command, with data as its input, and return its exit code, output and error output."""
 
 
 @dataclass

@@ -14,7 +14,8 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from .._ovsdb._errors import few
-from ._files import PEM, Files, Run, certificates, fingerprint
+from .._program._run import Run
+from ._files import PEM, Files, certificates, fingerprint
 
 
 def staged(path: str) -> str:

@@ -13,6 +13,7 @@ import ssl
 import time
 from collections.abc import Iterable
 
+from .._addresses import split_remote
 from ._files import Files, certificates, fingerprint
 
 # A server refuses a certificate only after the handshake, so its first reply shows that it accepted the certificate.
@@ -35,8 +36,8 @@ def served_fingerprint(files: Files, endpoint: str, timeout: float) -> str:
     context.check_hostname = False  # OVN's daemons check the CA of a certificate, not its names
     context.load_verify_locations(files.ca_cert)
     context.load_cert_chain(files.certificate, files.private_key)
-    host, dummy, port = endpoint.partition(":")[2].rpartition(":")
-    with socket.create_connection((host.strip("[]"), int(port)), timeout) as plain:
+    host, port = split_remote(endpoint)
+    with socket.create_connection((host, int(port)), timeout) as plain:
         try:
             with context.wrap_socket(plain) as secure:
                 secure.sendall(_ECHO)

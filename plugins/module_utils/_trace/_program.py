@@ -13,7 +13,6 @@ import signal
 import socket
 import tempfile
 import time
-from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Optional
 
@@ -21,6 +20,7 @@ from .._foreign import open_file, read_text
 from .._ovsdb._client import Client
 from .._ovsdb._connection import Connection, Tls
 from .._ovsdb._errors import ConnectionLost, InvalidValue, OvsdbError, Timeout
+from .._program._run import Run
 from .._southbound._read import GLOBAL, Progress, native_rows
 
 # ovn-trace reads the connection tracking states from its command line, and uses up one each time that a packet enters connection tracking.
@@ -31,9 +31,6 @@ TEMPLATE = re.compile(r"\^([A-Za-z_]\w*)")  # a variable of Chassis_Template_Var
 # Warnings of ovn-trace that are not about rows: about its connection or a busy host, and tables that an older Southbound does not have yet.
 _UNRELATED = re.compile(r"[^|]*\|\d+\|(?:timeval|ovs_rcu|reconnect|jsonrpc|socket_util|stream_\w+|ovsdb_cs)\||\(database needs upgrade\?\)$")
 FLAGS = ("new", "est", "rel", "rpl", "inv", "snat", "dnat")
-
-
-RunCommand = Callable[..., tuple[int, str, str]]  # AnsibleModule.run_command
 
 
 class ProgramMissing(OvsdbError):
@@ -117,7 +114,7 @@ def checked_states(states: list[str]) -> list[str]:
 class Program:
     """ovn-trace on this host, for one Southbound."""
 
-    def __init__(self, run_command: RunCommand, executable: Optional[str], server: Server, southbound: Client) -> None:
+    def __init__(self, run_command: Run, executable: Optional[str], server: Server, southbound: Client) -> None:
         self.path = find(executable)
         self.deadline = southbound.deadline
         self._run_command = run_command

@@ -9,8 +9,9 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from ipaddress import ip_address, ip_interface, ip_network
 from typing import Optional
 
+from .._addresses import link_local
 from .._packets._formats import read, write
-from .._packets._frames import BROADCAST, Frame, Packet, Resolution, group_mac, link_local, request
+from .._packets._frames import BROADCAST, Frame, Packet, Resolution, group_mac, request
 from .._packets._message import Message
 
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from typing import Any, Optional
 
 from .._ovsdb._errors import OvsdbError
-from .._vswitch._daemons import Run
+from .._program._run import Run, run_checked
 
 SOURCES = ("ovn", "openvswitch")
 _FIELDS = "${source:Package} ${Package} ${db:Status-Want} ${db:Status-Status} ${Version}\n"
@@ -28,12 +28,12 @@ class PackageError(OvsdbError):
 def packages(run: Run, wanted: Optional[str]) -> list[dict[str, Any]]:
     """The packages of OVN and Open vSwitch on this host, each with its installed and its offered version."""
     found: list[dict[str, Any]] = []
-    for line in _checked(run, ["dpkg-query", "--show", f"--showformat={_FIELDS}"]).splitlines():
+    for line in run_checked(run, ["dpkg-query", "--show", f"--showformat={_FIELDS}"], PackageError).splitlines():
         source, name, wish, status, version = f"{line} ".split(" ")[:5]
         if source in SOURCES and status not in ("not-installed", "config-files"):
             found.append({"name": name, "source": source, "installed": version, "complete": status == "installed", "held": wish == "hold"})
     if found:
-        known = offered(_checked(run, ["apt-cache", "policy", *(package["name"] for package in found)]))
+        known = offered(run_checked(run, ["apt-cache", "policy", *(package["name"] for package in found)], PackageError))
         for package in found:
             candidate, versions = known.get(package["name"], (None, []))
             package["versions"] = versions
@@ -66,7 +66,7 @@ def consequences(run: Run, names: list[str]) -> tuple[list[str], int]:
     """The packages that installing these versions would remove, and the bytes of disk space that it needs. Installs nothing."""
     # --simulate prints no sizes, and --assume-no alone installs if apt has no question.
     return read_consequences(
-        _checked(run, ["apt-get", "--print-uris", "--assume-no", "--no-install-recommends", "-o", "Debug::NoLocking=1", "install", *names])
+        run_checked(run, ["apt-get", "--print-uris", "--assume-no", "--no-install-recommends", "-o", "Debug::NoLocking=1", "install", *names], PackageError)
     )
 
 
@@ -77,10 +77,3 @@ def read_consequences(text: str) -> tuple[list[str], int]:
     grown = re.search(r"^After this operation, ([\d.,]+) (\S+) of additional disk space will be used", text, re.M)
     needed = sum(int(float(found[1].replace(",", "")) * _UNITS[found[2]]) for found in (fetched, grown) if found)
     return (removed[1].replace("*", "").split() if removed else [], needed)
-
-
-def _checked(run: Run, command: list[str]) -> str:
-    code, out, error = run(command)
-    if code != 0:
-        raise PackageError(f"'{' '.join(command)}' failed: {error.strip() or out.strip()}")
-    return out

@@ -14,7 +14,7 @@ from itertools import islice
 from typing import Any, NamedTuple
 
 from .._foreign import read_text
-from ._daemons import Run
+from .._program._run import Run
 
 PEERS = 1000  # addresses that are listed for the same service
 NUMBERS = 100  # services that are listed for the same two addresses

@@ -11,8 +11,8 @@ from typing import Any
 
 from .._ovsdb._client import Client
 from .._ovsdb._connection import Tls
+from .._program._run import Run
 from . import _controller_status, _mtu, _tunnels
-from ._daemons import Run
 from ._host import open_vswitch
 
 TIMEOUT = "--timeout=5"  # for each command

@@ -9,13 +9,11 @@ from __future__ import annotations
 import glob
 import os
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any
 
 from .._foreign import read_process, read_text
-
-# Runs a command and returns its exit code, output and error output.
-Run = Callable[[list[str]], tuple[int, str, str]]
+from .._program._run import Run
 
 
 def daemons(run: Run, directories: Iterable[str]) -> dict[str, dict[str, Any]]:

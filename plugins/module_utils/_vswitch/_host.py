@@ -14,7 +14,7 @@ from typing import Any
 
 from .._foreign import read_text
 from .._ovsdb._client import Client
-from ._daemons import Run
+from .._program._run import Run
 
 DB = "unix:/var/run/openvswitch/db.sock"
 PID_FILE = "/var/run/ovn/ovn-controller.pid"

@@ -13,10 +13,11 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from .._addresses import link_local
 from .._ovsdb._errors import NotFound
-from .._packets._frames import Frame, Resolution, link_local, request
+from .._packets._frames import Frame, Resolution, request
+from .._program._run import Run
 from ._capture import listen, mtu
-from ._daemons import Run
 from ._probe import LARGE, SMALL, Passed, Probe
 
 _AGAIN = 0.4  # seconds until a packet is sent again

@@ -16,9 +16,9 @@ from typing import Any, NamedTuple
 from .._ovsdb._client import Client, Select
 from .._ovsdb._connection import Tls
 from .._ovsdb._errors import NotFound
+from .._program._run import Run
 from .._southbound._read import native_rows
 from ._controller_status import southbound_remotes
-from ._daemons import Run
 from ._host import open_vswitch
 
 # The logical flow tables in which each packet of a connection matches one flow of its rule, or the first packet one of its load balancer.

@@ -15,7 +15,7 @@ import time
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ._daemons import Run
+from .._program._run import Run
 
 _FRAME = "ffffffffffff02000000000188b5".ljust(120, "0")  # the EtherType is one for local experiments
 _PAUSE = 0.5  # seconds in which another host answers an ARP request

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-import ipaddress
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
+from ansible_collections.northbound.ovn.plugins.module_utils._addresses import ips_of, parse_entry
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._conntrack import NUMBERS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._picture._traffic import page
 
@@ -87,12 +87,8 @@ class _Network:
 
 def _addresses(row: Mapping[str, Any]) -> Iterator[str]:
     """Return the IP addresses of a port, with those that port security lets it use."""
-    for entry in [*row["addresses"], *row["port_security"], row["dynamic_addresses"] or ""]:
-        for word in entry.split()[1:]:
-            try:
-                yield str(ipaddress.ip_address(word))
-            except ValueError:  # a network, or a word such as dynamic
-                continue
+    yield from ips_of([*row["addresses"], row["dynamic_addresses"]])
+    yield from (ip.address for entry in row["port_security"] for ip in parse_entry(entry).ips if not ip.is_subnet)
 
 
 def connections_record(hostvars: Mapping[str, Any], chassis: Sequence[str], network: Mapping[str, Any], earlier: Any = None) -> Row:

@@ -12,6 +12,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._addresses import split_remote
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import database
 
 Row = dict[str, Any]
@@ -103,7 +104,7 @@ def _templates(variables: Row) -> Iterator[str]:
 def _central(rows: Mapping[str, Row]) -> Row:
     """Return the variables of a central host."""
     address = next((row["address"] for name, row in rows.items() if name in _RAFT and row["address"]), None)
-    return {"ovn_address": address.partition(":")[2].rpartition(":")[0].strip("[]")} if address else {}
+    return {"ovn_address": split_remote(address)[0]} if address else {}
 
 
 def _chassis(keys: Mapping[str, str]) -> Row:

@@ -167,8 +167,10 @@ def choose_addresses(entries: Sequence[str], wanted: Wanted) -> tuple[str, Seque
     """The MAC and IP addresses of a workload, from the addresses of its port and the settings of the platform."""
     if any("dynamic" in entry for entry in entries):
         raise Problem("the port has dynamic addresses, which only the Northbound contains; set fixed ones")
-    mac, *ips = next((entry.split() for entry in entries if re.match("([0-9a-fA-F]{2}:){5}", entry)), [""])
-    if mac and wanted.mac and wanted.mac.lower() != mac.lower():
+    mac, *words = next((entry.split() for entry in entries if re.match(r"\s*([0-9a-fA-F]{1,2}:){5}", entry)), [""])
+    mac = mac and ":".join(part.zfill(2) for part in mac.lower().split(":"))
+    ips = [str(ipaddress.ip_interface(word).ip) for word in words]  # OVN ignores a prefix length
+    if mac and wanted.mac and wanted.mac.lower() != mac:
         raise Problem(f"the port has {mac}, not {wanted.mac}", "mac")
     if ips and {ipaddress.ip_address(ip) for ip in wanted.ips} - {ipaddress.ip_address(ip) for ip in ips}:
         raise Problem(f"the port has {', '.join(ips)}, not {', '.join(wanted.ips)}", "ip")
