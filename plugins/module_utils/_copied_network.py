@@ -68,7 +68,7 @@ def compile_copy(module: AnsibleModule, stack: ExitStack) -> str:
     :param module: has the options C<ANSWER_SPEC>.
     """
     paths = find_programs(module, [*_site.PROGRAMS, "ovsdb-client"])
-    daemons = stack.enter_context(closing(Daemons(module.run_command, time.monotonic() + module.params["timeout"])))
+    daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + module.params["timeout"]))
     site, dummy = copy_site(module, daemons, paths)
     site.compile()
     return site.remote
@@ -82,15 +82,17 @@ def run_copy(module: AnsibleModule, stack: ExitStack, seconds: float) -> tuple[s
     """
     failed = module.params["without"]
     paths = find_programs(module, [*_site.PROGRAMS, *_chassis.PROGRAMS, "ovsdb-client"])
-    daemons = stack.enter_context(closing(Daemons(module.run_command, time.monotonic() + seconds)))
-    site, bindings = copy_site(module, daemons, paths)
-    with closing(site.client(NORTHBOUND)) as northbound:
-        if not module.params["src"]:
-            _check_release(module, paths["ovn-northd"], northbound)
-        check_chassis(failed, northbound, bindings)
-        keep_active_gateways(northbound, bindings, failed)
-    site.start()
-    return site.remote, Tester(daemons, paths, schema(paths, "ovs-vswitchd", "vswitch"), site, bindings, failed).observe
+    daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + seconds))
+    with daemons.explained():
+        site, bindings = copy_site(module, daemons, paths)
+        with closing(site.client(NORTHBOUND)) as northbound:
+            if not module.params["src"]:
+                _check_release(module, paths["ovn-northd"], northbound)
+            check_chassis(failed, northbound, bindings)
+            keep_active_gateways(northbound, bindings, failed)
+        site.start()
+    tester = Tester(daemons, paths, schema(paths, "ovs-vswitchd", "vswitch"), site, bindings, failed)
+    return site.remote, daemons.explained()(tester.observe)
 
 
 def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> None:

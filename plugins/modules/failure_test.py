@@ -156,7 +156,6 @@ untested:
 """
 
 import time
-from contextlib import closing
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._copied_network import copy_site, find_programs, schema
@@ -188,7 +187,7 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         scope = Scope(params["only"], params["chassis"], params["limit"], params["interruption"])
-        with closing(Daemons(module.run_command, time.monotonic() + params["timeout"])) as daemons:
+        with Daemons(module.run_command, time.monotonic() + params["timeout"]) as daemons:
             params["timeout"] = min(params["timeout"], DATABASES)
             programs = find_programs(module, [*_site.PROGRAMS, *_chassis.PROGRAMS, "ovsdb-client"])
             site, bindings = copy_site(module, daemons, programs)

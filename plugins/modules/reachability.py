@@ -296,7 +296,6 @@ complaints:
   elements: str
 """
 
-import signal
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, Tools, answer
@@ -345,8 +344,6 @@ def main() -> None:
     """Run the module."""
     module = start({**ANSWER_SPEC, **MATRIX})
     params = module.params
-    # Exit normally on SIGTERM, so that the ovn-trace in the background ends with the task.
-    signal.signal(signal.SIGTERM, lambda *dummy: module.fail_json(msg="the task was stopped"))
 
     def question(tools: Tools) -> dict[str, Any]:
         (state,) = checked_states([params["ct_state"]])

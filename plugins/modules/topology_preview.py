@@ -178,7 +178,6 @@ markdown:
 
 import os
 import shutil
-import signal
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing
@@ -237,8 +236,6 @@ def main() -> None:
     )
     params = module.params
     deadline = time.monotonic() + params["timeout"]
-    # Exit normally on SIGTERM, so that the ovn-trace in the background ends with the task.
-    signal.signal(signal.SIGTERM, lambda *dummy: module.fail_json(msg="the task was stopped"))
 
     def work() -> dict[str, Any]:
         if params["limit"] < 1:
@@ -249,7 +246,7 @@ def main() -> None:
         paths = find_programs(module, (*PROGRAMS, "ovsdb-client"), params["northd"])
         params["schema"] = params["schema"] or schema(paths, "ovn-northd", "ovn-sb")
         with ExitStack() as stack:
-            daemons = stack.enter_context(closing(Daemons(module.run_command, deadline)))
+            daemons = stack.enter_context(Daemons(module.run_command, deadline))
             folder = daemons.folder
             for name in ("base", "before", "after"):
                 os.mkdir(f"{folder}/{name}")
@@ -261,7 +258,7 @@ def main() -> None:
             chassis = {name: module.get_bin_path(name, opt_dirs=[os.path.dirname(paths["ovn-northd"])]) for name in CHASSIS}
             packets = None
             if all(chassis.values()):
-                packets = Packets(module.run_command, {**paths, **chassis}, schema(chassis, "ovs-vswitchd", "vswitch"), daemons)
+                packets = Packets({**paths, **chassis}, schema(chassis, "ovs-vswitchd", "vswitch"), daemons)
             sites: list[Site] = []
             for name in ("before", "after"):
                 file = f"{folder}/{name}/northbound.db"

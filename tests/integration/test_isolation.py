@@ -62,9 +62,9 @@ def ask(site: Site, senders: Result, receivers: Result, **more: Any) -> Result:
     return dict(entry)
 
 
-def run(command: list[str], **_options: Any) -> tuple[int, str, str]:
+def run(command: list[str], **more: Any) -> tuple[int, str, str]:
     """Run a command as AnsibleModule does."""
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, capture_output=True, text=True, check=False, **more)
     return done.returncode, done.stdout, done.stderr
 
 

@@ -219,7 +219,7 @@ def running(site: Site) -> list[str]:
 
 
 def test_ovn_trace_ends_with_the_task(site: Site, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(tempfile, "tempdir", str(directory))
+    monkeypatch.setenv("TMPDIR", str(directory))
     stamps = site.sb.stamp(), site.nb.stamp()
     check(site, expect("allow", WEB, DB, 80))
     check(site, expect("deny", WEB, DB, 80), fails=True)

@@ -18,7 +18,6 @@ from typing import Any, cast
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Select
-from ansible_collections.northbound.ovn.plugins.module_utils._program import _daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import DaemonFailed, Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import Bindings, keep_active_gateways, layout
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
@@ -104,9 +103,10 @@ def test_requested_host() -> None:
         assert arrives(running, "web-1", near, b"tunnel") == ("web-2", "10.1.0.11 > 10.1.0.12:6")
 
 
-def test_without_namespaces(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_namespaces(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Some containers allow no network namespace, or lack unshare."""
-    monkeypatch.setattr(_daemons, "_ALONE", ("missing-program",))
+    (tmp_path / "unshare").symlink_to("/bin/false")
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
     with twin(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, _layout):
         near = frame(b"tunnel", destination="10.1.0.12", destination_mac="02:00:00:00:01:12")
         assert arrives(running, "web-1", near, b"tunnel") == ("web-2", "10.1.0.11 > 10.1.0.12:6")
@@ -237,7 +237,7 @@ def test_long_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_failed_daemon() -> None:
     daemons = Daemons(subprocess.run, time.monotonic() + 60)
     pid = daemons.start(daemons.folder, ["sh", "-c", "echo wrong schema >&2; exit 1"])
-    with pytest.raises(DaemonFailed, match=r"^sh has ended: wrong schema$"):
+    with pytest.raises(DaemonFailed, match=r"^in the copy of the network: sh has ended: wrong schema$"):
         daemons.connect(pid, f"{daemons.folder}/socket")
     daemons.close()
     assert not Path(daemons.folder).exists()

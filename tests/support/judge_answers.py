@@ -172,9 +172,9 @@ def _alive(running: Twin, hosts: Mapping[str, Sequence[Host]]) -> Iterator[None]
     answering.result()
 
 
-def run(command: list[str], **_options: Any) -> tuple[int, str, str]:
+def run(command: list[str], **options: Any) -> tuple[int, str, str]:
     """Run a command as AnsibleModule does."""
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
     return done.returncode, done.stdout, done.stderr
 
 

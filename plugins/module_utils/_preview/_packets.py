@@ -15,7 +15,6 @@ from .._network._ports import Network
 from .._packets._formats import sctp, tcp, udp
 from .._packets._frames import ICMP, ICMPV6, SCTP, TCP, UDP, Packet
 from .._program._daemons import Daemons
-from .._program._run import Run
 from .._twin._conversation import Answer
 from .._twin._delivery import Probe, deliver
 from .._twin._hosts import ExternalHost, Population
@@ -48,8 +47,8 @@ class Packets:
     :param daemons: those that have compiled the networks.
     """
 
-    def __init__(self, run: Run, programs: Mapping[str, str], schema: str, daemons: Daemons) -> None:
-        self._run, self._programs, self._schema, self._daemons = run, programs, schema, daemons
+    def __init__(self, programs: Mapping[str, str], schema: str, daemons: Daemons) -> None:
+        self._programs, self._schema, self._daemons = programs, schema, daemons
 
     def send(self, sites: Iterable[Site], samples: Sequence[Sample], known: Collection[str]) -> list[dict[str, Answer]]:
         """Return for each network where the examples arrive, by their matches.
@@ -70,7 +69,7 @@ class Packets:
             some = [one for one in samples if one.example.sender in types and all(types.get(name, "") in _ENDS for name in one.ports)]
             places = layout(southbound, network, sorted({name for one in some for name in one.ports if name in types}))
             strangers = [ExternalHost(address, None, one.receivers[0]) for one in some if (address := _destination(one.example)) not in known]
-            with closing(Daemons(self._run, self._daemons.deadline)) as own, closing(Twin(own, self._programs, self._schema, site, places, deliver)) as twin:
+            with self._daemons.inner() as own, closing(Twin(own, self._programs, self._schema, site, places, deliver)) as twin:
                 hosts = Population(northbound, network, places, strangers).hosts()
                 answers = twin.ask(hosts, [probe(one.example, places, number) for number, one in enumerate(some)])
         for answer in answers:

@@ -1,49 +1,50 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Daemons that end with the task, however it ends, and leave no files behind."""
+"""The daemons of a copy of the network. They cannot change the host's network, end with the task, and leave no files behind."""
 
 from __future__ import annotations
 
 import os
 import shlex
 import time
-from collections.abc import Callable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from glob import glob
-from typing import Any
+from typing import Any, Optional
 
-from .._foreign import read_text
+from .._foreign import open_file, read_text
 from .._ovsdb._connection import Connection
-from .._ovsdb._errors import ConnectFailed, OvsdbError
+from .._ovsdb._errors import ConnectFailed, OvsdbError, Timeout
+from ._shell import DaemonFailed, Shell
 
-# Without this, changes of the machine's routes would reach Open vSwitch. Not every container allows it.
-_ALONE = ("unshare", "--user", "--map-root-user", "--net")
-# Starts a shell in a session of its own, in which it gets no signal of a terminal, with two pipes.
-_START = """commands=/proc/self/fd/$1 answers=/proc/self/fd/$2
-shift 2
-"$@" true && set -- "$@" sh || set -- sh
-setsid "$@" <$commands >$answers 2>/dev/null &
+__all__ = ["PATIENCE", "DaemonFailed", "Daemons", "NotIsolated", "is_running"]
+
+# Runs a command in a network namespace of its own, or else without capabilities, or not at all: ovn-controller writes routes, and Open vSwitch reads them.
+_ISOLATE = """for way in "unshare --user --map-root-user --net" "unshare --net"; do
+    $way true && exec $way "$@"
+done
+drop="setpriv --no-new-privs --inh-caps=-all"
+for way in "$drop --bounding-set=-all" "$drop" env; do
+    $way grep -q '^CapPrm:[[:space:]]*0*$' /proc/self/status && exec $way "$@"
+done
+exec env OVN_NOT_ISOLATED=1 "$@"
 """
-# The shell is the parent of the daemons, and runs the commands that it reads. Its input ends when this process closes it, or is killed.
-# If it cannot create the directory, it ends without an answer, which C<_ask> reports.
-_BEGIN = """trap '' HUP INT TERM
-folder=$(mktemp -d "${TMPDIR:-/tmp}/ovn-twin-XXXXXX") || exit
-trap 'exec 2>/dev/null; kill -KILL $daemons; wait; rm -rf "$folder"' EXIT
-echo "$folder"
-"""
+_NICE = 5  # the real daemons of the host get the CPU first, and the OOM killer takes those of the copy first
 _PATH = 80  # characters: a socket can have 107
 _LOG = 1000  # characters of a log in an error
+_COPY = "in the copy of the network: "
+PATIENCE = 0.1  # seconds between two checks of the daemons during a wait
 
 
-class DaemonFailed(OvsdbError):
-    """A daemon has ended or does not respond."""
+class NotIsolated(OvsdbError):
+    """The daemons would run with privileges in the network of the host."""
 
-    code = "daemon_failed"
+    code = "not_isolated"
 
 
 class Daemons:
-    """Running programs, and the temporary directory C<folder> for their files.
+    """Running programs, and the temporary directory C<folder> for their files. As a context manager, it explains errors and closes itself.
 
     :param run: C<run_command> of a module.
     :param deadline: C<time.monotonic()> until which the programs must respond.
@@ -51,25 +52,85 @@ class Daemons:
 
     def __init__(self, run: Callable[..., Any], deadline: float) -> None:
         self.deadline = deadline
+        self._run = run
         self._logs: dict[int, str] = {}
-        (commands, own), (answers, its) = os.pipe(), os.pipe()
-        run(["sh", "-c", _START, "sh", str(commands), str(its), *_ALONE], pass_fds=[commands, its])
-        os.close(commands)
-        os.close(its)
-        self._commands, self._answers = os.fdopen(own, "w"), os.fdopen(answers)
-        self.folder = self._ask(_BEGIN)
+        self._inner: list[Daemons] = []
+        self._watched = 0.0
+        self._shell = Shell(run, "ovn-twin", ["sh", "-c", _ISOLATE, "sh"])
+        self.folder = self._shell.folder
+        if self._shell.ask('echo "$OVN_NOT_ISOLATED"\n'):
+            self.close()
+            raise NotIsolated(
+                "a copy of the network could change the routes of this host, which allows it neither to create a network namespace nor to drop its"
+                " capabilities; install unshare and setpriv (util-linux), or run the task without root privileges"
+            )
         if len(self.folder) > _PATH:
             self.close()
-            raise DaemonFailed(f"the path {self.folder} is too long for sockets; set the environment variable TMPDIR to a shorter one")
+            raise DaemonFailed(f"{_COPY}the path {self.folder} is too long for sockets; set the environment variable TMPDIR to a shorter one")
 
-    def _ask(self, commands: str) -> str:
-        """Let the shell run commands, and return the line that they print."""
-        self._commands.write(commands)
-        self._commands.flush()
-        line = self._answers.readline()
-        if not line:
-            raise DaemonFailed("cannot create a temporary directory; set the environment variable TMPDIR to one with free space")
-        return line.rstrip("\n")
+    def __enter__(self) -> Daemons:
+        return self
+
+    def __exit__(self, kind: object, error: Optional[BaseException], traceback: object) -> None:
+        try:
+            if error:
+                self._explain(error)
+        finally:
+            self.close()
+
+    @contextmanager
+    def explained(self) -> Iterator[None]:
+        """Replace an error by its cause, if the directory is full or a daemon has ended, and mark the errors of the copy as such."""
+        try:
+            yield
+        except (OSError, OvsdbError) as e:
+            self._explain(e)
+            raise
+
+    def _explain(self, error: BaseException) -> None:
+        if not isinstance(error, (OSError, OvsdbError)):
+            return
+        self._check_space(str(error))
+        if isinstance(error, OSError):
+            self._check_daemons()
+        elif isinstance(error, DaemonFailed):
+            _mark(error)
+        elif self.folder in (error.remote or "") or (isinstance(error, Timeout) and not error.remote):  # not the options, and not the databases of the site
+            self._check_daemons()
+            _mark(error)
+
+    @contextmanager
+    def inner(self) -> Iterator[Daemons]:
+        """Return further daemons that end earlier. Until then, `watch` includes them."""
+        with Daemons(self._run, self.deadline) as daemons:
+            self._inner.append(daemons)
+            try:
+                yield daemons
+            finally:
+                self._inner.remove(daemons)
+
+    def watch(self) -> None:
+        """Check that a wait can still succeed. Frequent calls cost nothing.
+
+        :raises DaemonFailed: a program has ended, or the directory is full.
+        """
+        if time.monotonic() - self._watched >= PATIENCE:
+            for daemons in (self, *self._inner):
+                daemons._check_space()
+                daemons._check_daemons()
+            self._watched = time.monotonic()
+
+    def _check_space(self, *texts: str) -> None:
+        try:
+            self._shell.check_space(*texts, *map(_end, self._logs.values()))
+        except DaemonFailed as e:
+            _mark(e)
+            raise
+
+    def _check_daemons(self) -> None:
+        for pid in self._logs:
+            if not is_running(pid):
+                raise self.failed(pid)
 
     def start(self, folder: str, *commands: Sequence[str]) -> int:
         """Start a program in the foreground, and return its process ID.
@@ -80,8 +141,8 @@ class Daemons:
         *before, program = map(shlex.join, commands)
         log = f"{folder}/{os.path.basename(commands[-1][0])}.log"
         directories = " ".join(f"{name}_RUNDIR={shlex.quote(folder)}" for name in ("OVS", "OVN"))
-        steps = " && ".join([f"export {directories}", *before, f"exec {program}"])
-        pid = int(self._ask(f'({steps}) >{shlex.quote(log)} 2>&1 & daemons="$daemons $!"; echo $!\n'))
+        steps = " && ".join([f"export {directories}", *before, f"exec nice -n {_NICE} {program}"])
+        pid = int(self._shell.ask(f'(echo 1000 >/proc/self/oom_score_adj; {steps}) >{shlex.quote(log)} 2>&1 & daemons="$daemons $!"; echo $!\n'))
         self._logs[pid] = log
         return pid
 
@@ -104,7 +165,7 @@ class Daemons:
         """Return the error for a program that has ended or does not respond."""
         log = self._logs[pid]
         what = "does not respond in time; raise timeout" if is_running(pid) else "has ended"
-        return DaemonFailed(f"{os.path.basename(log)[:-4]} {what}: {read_text(log)[-_LOG:].strip()}", object=log)
+        return DaemonFailed(f"{_COPY}{os.path.basename(log)[:-4]} {what}: {_end(log)}".removesuffix(": "), object=log)
 
     def are_busy(self) -> bool:
         """Return whether a program has work: one of its threads runs, or waits for a processor or a disk.
@@ -122,9 +183,21 @@ class Daemons:
 
     def close(self) -> None:
         """End all programs and remove their files."""
-        self._commands.close()
-        self._answers.read()  # until the shell has ended
-        self._answers.close()
+        self._shell.close()
+
+
+def _mark(error: OvsdbError) -> None:
+    """Begin a message with the copy, so that it is not taken for one about the site."""
+    error.message = _COPY + error.message.removeprefix(_COPY)
+    error.args = (error.message,)
+
+
+def _end(log: str) -> str:
+    """Return the last lines of a log."""
+    with suppress(OSError), open_file(log) as file:
+        file.seek(max(0, file.seek(0, os.SEEK_END) - _LOG))
+        return file.read().decode(errors="replace").strip()
+    return ""
 
 
 def is_running(pid: int) -> bool:

@@ -12,7 +12,7 @@ from __future__ import annotations
 import json
 import re
 import uuid
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from typing import Any, Optional
 
 from .._match._fields import OMITTED
@@ -84,7 +84,8 @@ class Exact:
             self._gateways = {json.dumps(port, ensure_ascii=False): place for port, place in self._places.gateways().items()}
             (self._static_macs,) = self._southbound.select(STATIC_MACS)
             with ExitStack() as stack:
-                view = stack.enter_context(View(self._southbound.remote or "", lambda tables: self._correct(tables, key), self._program.deadline))
+                folder = stack.enter_context(closing(self._program.shell())).folder
+                view = stack.enter_context(View(self._southbound.remote or "", folder, lambda tables: self._correct(tables, key), self._program.deadline))
                 daemon = self._program.daemon(self._states, self._member, Server((view.remote,)), FEW)
                 stack.callback(daemon.close)
                 self.complaints += daemon.complaints

@@ -5,22 +5,20 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import shutil
-import signal
 import socket
-import tempfile
 import time
 from dataclasses import dataclass
 from typing import Optional
 
-from .._foreign import open_file, read_text
+from .._foreign import open_file
 from .._ovsdb._client import Client
 from .._ovsdb._connection import Connection, Tls
 from .._ovsdb._errors import ConnectionLost, InvalidValue, OvsdbError, Timeout
 from .._program._run import Run
+from .._program._shell import PIDFILE, Shell
 from .._southbound._read import GLOBAL, Progress, native_rows
 
 # ovn-trace reads the connection tracking states from its command line, and uses up one each time that a packet enters connection tracking.
@@ -138,7 +136,8 @@ class Program:
         left = max(self.deadline - time.monotonic(), 0.1)
         code, output, errors = self._run_command([_which("timeout") or "timeout", "--kill-after=2", f"{left:.1f}", *command], errors="replace")
         if code in (124, 137):
-            raise Timeout("ovn-trace did not finish in time; it reads the whole Southbound database, so raise timeout if the database is large")
+            text = "ovn-trace did not finish in time; it reads the whole Southbound database, so raise timeout if the database is large"
+            raise Timeout(text, remote=",".join(self._server.remotes))
         if code:
             raise (Crashed if code < 0 or code > 128 else TraceFailed)(
                 f"ovn-trace failed with exit code {code}: {errors.strip()[-1000:]}", details=errors.strip()
@@ -164,6 +163,10 @@ class Program:
                 )
         return found
 
+    def shell(self) -> Shell:
+        """Return a shell that removes a temporary directory, and ends the ovn-trace in it, when the task ends."""
+        return Shell(self._run_command, "ovn-trace")
+
     def daemon(self, states: list[str], member: int = 1, server: Optional[Server] = None, repeat: int = STATES) -> Daemon:
         """Start an ovn-trace daemon, which has then read the database. The parameters are those of C<command>."""
         return Daemon(self, self.command("", states, repeat, member, server)[:-1])
@@ -180,17 +183,13 @@ class Daemon:
         self.complaints: list[str] = []
         self._start()
 
-    @property
-    def _pidfile(self) -> str:
-        return os.path.join(self._folder, "pid")
-
     def _start(self) -> None:
-        self._folder = tempfile.mkdtemp(prefix="ovn-trace-")  # always a new directory: the previous daemon may still be running
-        control = os.path.join(self._folder, "ctl")
+        self._shell = self._program.shell()
         # warnings go to a file, since a pipe would stay open as long as the daemon runs
-        log = os.path.join(self._folder, "log")
-        options = ["-vconsole:off", "-vfile:warn", f"--log-file={log}", "--detach", "--no-chdir", f"--unixctl={control}", f"--pidfile={self._pidfile}"]
+        control, log, pidfile = (f"{self._shell.folder}/{name}" for name in ("ctl", "log", PIDFILE))
+        options = ["-vconsole:off", "-vfile:warn", f"--log-file={log}", "--detach", "--no-chdir", f"--unixctl={control}", f"--pidfile={pidfile}"]
         try:
+            self._shell.check_space()  # a log that ovn-trace cannot write would hide its warnings
             self._program.run([*self._command, *options])
             try:
                 with open_file(log) as file:
@@ -227,13 +226,9 @@ class Daemon:
     def close(self) -> None:
         """Stop the daemon and remove its files."""
         if self._connection is not None:
-            with contextlib.suppress(OvsdbError):
-                self._connection.call("exit", [], time.monotonic() + 2)
             self._connection.close()
             self._connection = None
-        with contextlib.suppress(OSError, ValueError):
-            os.kill(int(read_text(self._pidfile)), signal.SIGTERM)  # a daemon that has already exited has removed this file
-        shutil.rmtree(self._folder, ignore_errors=True)
+        self._shell.close()
 
 
 def complaints(text: str) -> list[str]:

@@ -7,10 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-import os
-import shutil
 import socket
-import tempfile
 import threading
 from collections.abc import Callable
 from typing import Any
@@ -25,16 +22,16 @@ class View:
     """Forwards the requests of ovn-trace to a server, and corrects the rows in its replies.
 
     :param remote: the server.
+    :param folder: the directory for the socket.
     :param correct: changes the rows in place.
     :param deadline: C<time.monotonic()> until which ovn-trace must have read the database.
     """
 
-    def __init__(self, remote: str, correct: Callable[[Tables], None], deadline: float) -> None:
+    def __init__(self, remote: str, folder: str, correct: Callable[[Tables], None], deadline: float) -> None:
         self._correct = correct
         self._deadline = deadline
         self._server = remote
-        self._folder = tempfile.mkdtemp(prefix="ovn-trace-")
-        path = os.path.join(self._folder, "sb")
+        path = f"{folder}/sb"
         self.remote = f"unix:{path}"
         self._listener = socket.socket(socket.AF_UNIX)
         self._listener.bind(path)
@@ -50,7 +47,6 @@ class View:
             self._listener.shutdown(socket.SHUT_RDWR)
         self._thread.join()
         self._listener.close()
-        shutil.rmtree(self._folder, ignore_errors=True)
 
     def _serve(self) -> None:
         with contextlib.suppress(OSError):

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping
-from contextlib import closing
+from contextlib import closing, suppress
 from ipaddress import ip_address, ip_interface
 from typing import Any
 
 from .._ovsdb._client import Client, Select, guard
-from .._program._daemons import Daemons
+from .._ovsdb._errors import GuardFailed
+from .._program._daemons import PATIENCE, Daemons
 from .._southbound._read import native_rows
 from .._southbound._wait import synchronise
 
@@ -28,6 +29,29 @@ def wait_until(client: Client, select: Select, rows: list[dict[str, Any]]) -> No
     """Wait until a select returns these rows (in wire format)."""
     left = {"timeout": int((client.deadline - time.monotonic()) * 1000)}
     client.transact([{**guard(select, rows), **left}])
+
+
+class _Watching(Client):
+    """A client of the copy, whose waits end as soon as a daemon has ended or the directory is full."""
+
+    def __init__(self, daemons: Daemons, database: str, remote: str) -> None:
+        super().__init__(database, [remote], timeout=daemons.left)
+        self._daemons = daemons
+
+    def transact(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Run a transaction. A long `wait` becomes many short ones."""
+        if len(operations) == 1 and operations[0].get("timeout"):
+            end = time.monotonic() + operations[0]["timeout"] / 1000
+            operations = [{**operations[0], "timeout": int(PATIENCE * 1000)}]
+            while time.monotonic() + PATIENCE < end:
+                with suppress(GuardFailed):
+                    return self._transact(operations)
+        return self._transact(operations)
+
+    def _transact(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        self._daemons.watch()
+        with self._daemons.explained():
+            return super().transact(operations)
 
 
 class Server:
@@ -49,7 +73,7 @@ class Server:
     def client(self, database: str) -> Client:
         """Return a client of one of the databases."""
         self._daemons.connect(self.pid, self._path).close()
-        return Client(database, [self.remote], timeout=self._daemons.left)
+        return _Watching(self._daemons, database, self.remote)
 
 
 class Site(Server):
@@ -66,7 +90,7 @@ class Site(Server):
 
     def start(self) -> None:
         """Start ovn-northd, and wait until it has compiled the Northbound."""
-        with closing(self.client("OVN_Northbound")) as northbound:
+        with self._daemons.explained(), closing(self.client("OVN_Northbound")) as northbound:
             northbound.transact([{"op": "mutate", "table": "NB_Global", "where": [], "mutations": [["options", "delete", ["set", list(_SLOW)]]]}])
             self._daemons.start(self._folder, self._northd)
             for dummy in range(2):  # first, ovn-northd only writes the VLANs and addresses that it chooses into the Northbound
