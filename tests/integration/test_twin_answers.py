@@ -279,5 +279,5 @@ def test_busy_daemons() -> None:
         os.kill(spinning, signal.SIGSTOP)
         wait_for(lambda: not daemons.are_busy(), "the other program has stopped")
         daemons.start(daemons.folder, ["false"])
-        with pytest.raises(DaemonFailed, match=r"^false has ended"):
+        with pytest.raises(DaemonFailed, match=r": false has ended"):
             wait_for(lambda: not daemons.are_busy() and False, "the program has ended")
