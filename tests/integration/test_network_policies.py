@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.twin import install
 
 PODS = [f"{namespace}/{pod}" for namespace in "xyz" for pod in "abc"]
 ADDRESSES = {pod: f"10.{1 + number // 3}.0.{10 + number % 3}" for number, pod in enumerate(PODS)}
@@ -264,6 +265,19 @@ DENY = "{ingress: [{action: Deny, from: [{namespaces: {}}]}]}"
 def test_probes(site: Site, policies: list[dict[str, Any]]) -> None:
     """No policy blocks the node, which is here in the place of a pod."""
     check(site, policies, lambda a, b, port: b[0] != "x" or a == "z/c", [80], probes_from=["2001:db8::1", ADDRESSES["z/c"]])
+
+
+def test_replies_pass_policies_that_only_deny(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each namespace has a switch of its own, which must track connections although its policy allows nothing."""
+    install(site.release, monkeypatch)
+    closed = admin(DENY, subject="{namespaces: {matchLabels: {ns: z}}}")
+    policies = [policy("{policyTypes: [Ingress]}"), policy("{policyTypes: [Egress]}", namespace="y"), closed]
+    document = kubernetes_objects(policies, WORKLOADS, NAMESPACES)
+    run_module("topology", {"remotes": site.nb.remotes, "document": document, "owner": "policies", "prune": True})
+    site.settle()
+    expectation = {"from": {"ports": ["x/a", "z/a"]}, "to": {"ports": ["y/a"]}, "protocol": "tcp", "destination_ports": [80], "expect": "allow"}
+    arguments = {"src": str(site.nb.file), "executable": ovn_trace(site.release), "answer_by": "packets", "timeout": 60}
+    assert run_module("reachability", {**arguments, "expectations": [expectation]})["total"] == 2
 
 
 def check(site: Site, policies: list[dict[str, Any]], allowed: Allowed, ports: list[int], **options: Any) -> None:

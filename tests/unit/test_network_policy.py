@@ -148,6 +148,8 @@ def test_types_of_a_policy() -> None:
         ([{"metadata": {"name": "a"}, "spec": {}}], "manifests[0].kind: None must be the kind of an object"),
         ({"kind": "NetworkPolicy", "spec": {}}, "manifests.metadata: needs name, the name of the NetworkPolicy"),
         ({"kind": "NetworkPolicy", "metadata": {"name": "a"}, "ingress": []}, "manifests (NetworkPolicy a): ingress is not one of apiVersion, kind"),
+        (manifest(apiVersion="networking.k8s.io/v1", kind="NETWORKPOLICY"), "manifests.kind: 'NETWORKPOLICY' must be NetworkPolicy"),
+        (manifest(kind="NetworkPolicies"), "manifests.kind: 'NetworkPolicies' must be NetworkPolicy"),
         (manifest(apiVersion="networking/v1"), "manifests.apiVersion: 'networking/v1' must be networking.k8s.io/v1 for NetworkPolicy"),
         ([manifest(), manifest("{ingress: [{}]}")], "manifests[1]: NetworkPolicy shop/only-web is given twice, and the contents differ"),
         (manifest("{policyTypes: [ingress]}"), "NetworkPolicy shop/only-web: spec.policyTypes: 'ingress' must be Ingress or Egress"),

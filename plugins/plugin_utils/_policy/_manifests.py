@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import difflib
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
@@ -30,6 +31,7 @@ _VERSIONS = {
     "Service": ("v1",),
 }
 _NAMESPACED = ("EgressFirewall", "EgressQoS", "EgressService", "EndpointSlice", "NetworkPolicy", "Service")
+_SIMILAR = 0.85  # NetworkPolicies is this close to a known kind; Endpoints and EgressNetworkPolicy are not
 _SHOWN = 5  # objects that a notice names
 _MOST = 20000  # objects in one call
 
@@ -130,13 +132,24 @@ def _each(given: Any, place: str) -> Iterator[tuple[str, Mapping[Any, Any]]]:
 
 def _is_known(kind: str, version: Any, place: str) -> bool:
     """Whether the filter reads this kind. Without an API version, the name of the kind decides."""
-    versions = _VERSIONS.get(kind, ())
-    if version is None or version in versions:
-        return bool(versions)
-    group = str(version).rpartition("/")[0]
-    other = "." in group and group not in [known_version.rpartition("/")[0] for known_version in versions]
-    expect(not versions or other, f"{place}.apiVersion", f"{shown(version)} must be {versions[0] if versions else ''} for {kind}")
-    return False
+    meant = _meant(kind, version)
+    if meant is None:
+        return False
+    versions = _VERSIONS[meant]
+    group = str(version or "").rpartition("/")[0]
+    if "." in group and group not in [known_version.rpartition("/")[0] for known_version in versions]:
+        return False  # of another product
+    expect(kind == meant, f"{place}.kind", f"{shown(kind)} must be {meant}")
+    expect(version is None or version in versions, f"{place}.apiVersion", f"{shown(version)} must be {versions[0]} for {kind}")
+    return True
+
+
+def _meant(kind: str, version: Any) -> str | None:
+    """Return the known kind that differs at most in case or by a typo. A misspelled policy must not leave workloads open."""
+    if kind.endswith("List"):
+        return None  # without items
+    kinds = {name.lower(): name for name, versions in _VERSIONS.items() if name.lower() == kind.lower() or version is None or version in versions}
+    return next((kinds[name] for name in difflib.get_close_matches(kind.lower(), kinds, 1, _SIMILAR)), None)
 
 
 def _manifest(content: Mapping[str, Any], place: str) -> Manifest:

@@ -71,7 +71,8 @@ def port_groups(groups: Mapping[str, Any], prefix: str, notices: Notices) -> lis
     if rows and not members:
         notices.add("no security group has a port, so nothing is filtered", prefix)
     if rows:
-        rows.append({"name": prefix, "ports": [*members], "acls": [*_text.isolation("to-lport", prefix), *_text.isolation("from-lport", prefix)]})
+        acls = [acl for direction in ("to-lport", "from-lport") for acl in _text.isolation(direction, prefix, tracked=False)]  # the rules decide that
+        rows.append({"name": prefix, "ports": [*members], "acls": acls})
     return rows
 
 

@@ -73,11 +73,15 @@ def rule(direction: str, group: str, terms: Iterable[str], action: str = "allow-
     return {"direction": direction, "priority": ALLOW, "match": match, "action": action}
 
 
-def needed(direction: str, group: str) -> Row:
-    """Return the ACL that allows the packets without which a port of a port group has no network."""
-    return rule(direction, group, [_NEEDED[direction]], "allow")
+def needed(direction: str, group: str, tracked: bool = True) -> Row:
+    """Return the ACL that allows the packets without which a port of a port group has no network.
+
+    :param tracked: make the switches of the group track connections. A switch without any `allow-related` does not, and then drops replies as well.
+    """
+    return rule(direction, group, [_NEEDED[direction]], "allow-related" if tracked else "allow")
 
 
-def isolation(direction: str, group: str) -> list[Row]:
+def isolation(direction: str, group: str, tracked: bool = True) -> list[Row]:
     """Return the ACLs that drop all other packets of a port group in one direction."""
-    return [needed(direction, group), {"direction": direction, "priority": DROP, "match": f"{_PORT[direction]} == @{group} && ip", "action": "drop"}]
+    drop = {"direction": direction, "priority": DROP, "match": f"{_PORT[direction]} == @{group} && ip", "action": "drop"}
+    return [needed(direction, group, tracked), drop]
