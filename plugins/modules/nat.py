@@ -50,7 +50,13 @@ options:
     description: Internal IP address. For the type V(snat) also a network in CIDR notation. Needed unless O(uuid) is given.
     type: str
   external_port_range:
-    description: Range of external ports from which the source port is chosen, for instance V(20000-30000). If not given or empty, OVN does not restrict it.
+    description:
+      - Range of ports after the translation, for instance V(20000-30000). It does not select the packets to which the rule applies. If not given or empty, OVN
+        does not restrict the ports.
+      - With V(snat), outgoing connections get a source port in this range.
+      - With V(dnat), incoming connections to B(all) ports of O(external_ip) get a destination port in this range. V(dnat_and_snat) does both. The module warns
+        about these two types. To forward one port, use M(northbound.ovn.load_balancer).
+      - It has no effect with C(stateless) in O(options).
     type: str
   gateway_port:
     description:

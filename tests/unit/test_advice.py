@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import oldest_and
 ENTITIES = {entity.table: entity for entity in entities() if entity.database == "OVN_Northbound"}
 OLD, NEW = (Schema(path.read_text()) for path in oldest_and_newest("ovn-nb"))
 PORT: dict[str, Any] = {"switch": "web", "name": "web-1"}
+NAT = {"router": "edge", "external_ip": "192.0.2.11", "logical_ip": "10.1.0.11", "external_port_range": "22-22"}
 
 
 def _advice(table: str, args: dict[str, Any], schema: Schema = NEW) -> str:
@@ -59,6 +60,9 @@ def test_options_of_other_releases() -> None:
         ("Logical_Switch_Port", {**PORT, "type": "virtual", "options": {"virtual-ip": "10.1.0.5"}}, "virtual-parents is missing"),
         ("Logical_Switch_Port", {**PORT, "type": "router", "options": {"router-port": "edge-web"}, "addresses": []}, 'set them to ["router"]'),
         ("Logical_Switch", {"name": "web", "other_config": {"mcast_snoop": True, "mcast_querier": True}}, "without mcast_eth_src and mcast_ip4_src"),
+        ("NAT", {**NAT, "type": "dnat"}, "sends connections to all ports of external_ip"),
+        ("NAT", {**NAT, "type": "dnat_and_snat"}, "sends connections to all ports of external_ip"),
+        ("NAT", {**NAT, "type": "dnat_and_snat", "options": {"stateless": True}}, "external_port_range: has no effect with stateless"),
         ("Logical_Router", {"name": "edge", "options": {"dynamic-routing-redistribute": "nat"}}, "no effect without dynamic-routing;"),
         ("Logical_Router_Port", {"router": "edge", "name": "e", "ipv6_ra_configs": {"send_periodic": True}}, "address_mode is missing"),
         ("Load_Balancer", {"name": "www", "options": {"template": True, "add_route": True}}, "add_route: OVN does not support true for templates"),

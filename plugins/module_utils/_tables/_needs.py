@@ -123,6 +123,18 @@ def _dhcp_options(row: Row) -> Iterator[str]:
         yield f"options: {', '.join(missing)} missing, so OVN answers no {'DHCPv6' if ':' in cidr else 'DHCPv4'} requests; set them, too"
 
 
+def _nat(row: Row) -> Iterator[str]:
+    if not row.get("external_port_range"):
+        return
+    if row.get("options", {}).get("stateless") == "true":
+        yield "external_port_range: has no effect with stateless in options, and all ports are translated; remove it"
+    elif row.get("type") in ("dnat", "dnat_and_snat"):
+        yield (
+            f"external_port_range: with the type {row['type']}, OVN sends connections to all ports of external_ip to a port in this range; "
+            "to forward one port, use a load balancer instead"
+        )
+
+
 def _network_function_group(row: Row) -> Iterator[str]:
     if row.get("network_function") == []:
         yield "network_function: missing, so the group has no effect; set the names of its network functions"
@@ -136,5 +148,6 @@ NEEDS: Mapping[str, Callable[[Row], Iterator[str]]] = {
     "Logical_Router_Port": _router_port,
     "Logical_Switch": _switch,
     "Logical_Switch_Port": _switch_port,
+    "NAT": _nat,
     "Network_Function_Group": _network_function_group,
 }
