@@ -71,8 +71,8 @@ def port_groups(groups: Mapping[str, Any], prefix: str, notices: Notices) -> lis
     if rows and not members:
         notices.add("no security group has a port, so nothing is filtered", prefix)
     if rows:
-        acls = [acl for direction in ("to-lport", "from-lport") for acl in _text.isolation(direction, prefix, tracked=False)]  # the rules decide that
-        rows.append({"name": prefix, "ports": [*members], "acls": acls})
+        drops = [acl for direction in ("to-lport", "from-lport") for acl in _text.isolation(direction, prefix, tracked=False)]  # the rules decide that
+        rows.append({"name": prefix, "ports": [*members], "acls": drops})
     return rows
 
 
