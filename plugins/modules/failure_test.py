@@ -15,8 +15,8 @@ description:
     after how many seconds, and through which gateway.
   - This happens in a copy of the network in a temporary directory. C(ovn-northd), C(ovn-controller) and Open vSwitch run it there, and the module acts as the
     hosts. It needs no root privileges, opens no network port, and sends and changes nothing in the network itself.
-  - The module finds the services by itself. These are the floating IPs and load balancers of routers with a port in a physical network, and the way from
-    a workload behind each of these routers to the outside.
+  - The module finds the services by itself. These are the floating IPs and load balancers of routers with a port in a physical network, and each path from
+    the workloads behind these routers to the outside, for each switch and IP version.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -159,7 +159,7 @@ import time
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._copied_network import copy_site, find_programs, schema
-from ansible_collections.northbound.ovn.plugins.module_utils._failures._report import Scope, as_data, problems, rehearse
+from ansible_collections.northbound.ovn.plugins.module_utils._failures._report import Scope, as_data, problems, run_failure_test
 from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, NB_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import printable
@@ -192,7 +192,7 @@ def main() -> None:
             programs = find_programs(module, [*_site.PROGRAMS, *_chassis.PROGRAMS, "ovsdb-client"])
             site, bindings = copy_site(module, daemons, programs)
             site.start()
-            report = rehearse(daemons, programs, schema(programs, "ovs-vswitchd", "vswitch"), site, bindings, scope)
+            report = run_failure_test(daemons, programs, schema(programs, "ovs-vswitchd", "vswitch"), site, bindings, scope)
         result = {"changed": False, **as_data(report)}
         found = problems(report, params["fail_on"], params["allowed"])
         if found:

@@ -249,8 +249,85 @@ def test_other_routers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         "floating IP 192.0.2.11 (pod-1)",
         "load balancer [2001:db8:9::80]:80 (pod-1)",
         "gr to the outside (pod-1)",
+        "gr to the outside over IPv6 (pod-1)",
     }
     assert after(result, "gw1 loses a")["two to the outside (pc)"] == (True, "gw2"), "BFD has found out that the first provider is lost"
+
+
+def two_gateways(number: int, name: str, *switches: str, **columns: Any) -> Result:
+    """Return a router with one uplink on the chassis "safe" and one on "lone", and its switches with two workloads each.
+
+    The uplinks are in 198.18.1.0/24 and 198.18.2.0/24, and the first switch has 10.NUMBER.0.0/24.
+    """
+    ports: list[Result] = []
+    document: Result = {"logical_routers": [{"name": name, "ports": ports, **columns}], "logical_switches": []}
+
+    def connect(switch: str, mac: str, networks: list[str], others: list[Result], **more: object) -> None:
+        ports.append({"name": f"to-{switch}", "mac": mac, "networks": networks, **more})
+        own = {"name": f"{switch}-router", "type": "router", "addresses": ["router"], "options": {"router-port": f"to-{switch}"}}
+        document["logical_switches"].append({"name": switch, "ports": [own, *others]})
+
+    def physical(switch: str, network: str, **more: object) -> Result:
+        return {"name": f"{switch}-net", "type": "localnet", "addresses": ["unknown"], "options": {"network_name": network}, **more}
+
+    for index, chassis in enumerate(("safe", "lone"), 1):
+        networks = [f"198.18.{index}.{number}/24", *([f"2001:db8:{index}::1/64"] if name == "versions" else [])]
+        outside = [physical(f"{name}-{chassis}", "public", tag_request=number * 10 + index)]
+        connect(f"{name}-{chassis}", f"02:00:01:0{number}:0{index}:01", networks, outside, gateway_chassis=[{"chassis_name": chassis, "priority": 1}])
+    for index, switch in enumerate(switches):
+        mac, prefix = f"02:00:02:0{number}:0{index}", f"{number}.{index}"
+        workloads = [{"name": f"{switch}-{n}", "addresses": [f"{mac}:1{n} 10.{prefix}.1{n}/24 fd00:{number}:{index}::1{n}"]} for n in (1, 2)]
+        options = {"table": {"route_table": "own"}, "vlan": {"reside-on-redirect-chassis": "true"}}.get(switch, {})
+        vlan = [physical(switch, "public", tag_request=7)] if switch == "vlan" else []
+        connect(switch, f"{mac}:01", [f"10.{prefix}.1/24", f"fd00:{number}:{index}::1/64"], [*workloads, *vlan], options=options)
+    return document
+
+
+def test_each_path_to_the_outside(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each router depends on one chassis in another way, which its first workload or its first route does not show."""
+    install(NEWEST, monkeypatch)
+    safe, lone = ({"ip_prefix": "0.0.0.0/0", "nexthop": f"198.18.{index}.254"} for index in (1, 2))
+    distributed = {"type": "dnat_and_snat", "external_ip": "198.18.2.11", "logical_ip": "10.1.0.11", "logical_port": "a-1", "external_mac": "02:00:03:00:00:01"}
+    reroute = {"priority": 1, "match": "ip4.src == $rerouted", "action": "reroute", "nexthops": [lone["nexthop"]]}
+    floating = {"type": "dnat_and_snat", "external_ip": "198.18.2.71", "logical_ip": "10.7.0.11"}
+    routers = [
+        two_gateways(1, "snat", "a", static_routes=[lone], nat=[distributed, {"type": "snat", "external_ip": "198.18.2.1", "logical_ip": "10.1.0.0/24"}]),
+        two_gateways(2, "tables", "b", "table", static_routes=[safe, {**lone, "route_table": "own"}]),
+        two_gateways(3, "versions", "c", static_routes=[safe, {"ip_prefix": "::/0", "nexthop": "2001:db8:2::fe"}]),
+        two_gateways(4, "sources", "d", "e", static_routes=[safe, {**lone, "ip_prefix": "10.4.0.12/32", "policy": "src-ip"}], policies=[reroute]),
+        two_gateways(5, "ecmp", "f", static_routes=[safe, lone]),
+        two_gateways(6, "office", "g", static_routes=[safe, {**lone, "ip_prefix": "172.16.0.0/12"}]),
+        two_gateways(7, "vlans", "vlan", static_routes=[lone], nat=[floating]),
+        two_gateways(8, "acls", "h", static_routes=[lone]),
+    ]
+    del routers[6]["logical_routers"][0]["ports"][0], routers[6]["logical_switches"][0]  # reside-on-redirect-chassis needs a single gateway port
+    closed = {"direction": "from-lport", "priority": 1, "match": "inport == @closed && ip", "action": "drop"}
+    document = {
+        "address_sets": [{"name": "rerouted", "addresses": ["10.4.1.12"]}],
+        "port_groups": [{"name": "closed", "ports": ["h-1"], "acls": [closed]}],
+        **{table: [row for router in routers for row in router[table]] for table in ("logical_routers", "logical_switches")},
+    }
+    (tmp_path / "network.json").write_text(json.dumps(document))
+    result = run_module("failure_test", {"src": str(tmp_path / "network.json"), "chassis": ["lone"], "interruption": 1})
+    assert all(entry["answers"] for entry in result["services"]), result["summary"]
+    assert {entry["name"]: entry["reason"] for entry in result["failures"][0]["services"] if not entry["answers"]} == {
+        "ecmp to the outside (f-1)": "ECMP still uses the route through lone",
+        **dict.fromkeys(
+            (
+                "snat to the outside (a-2)",
+                "tables to the outside (table-1)",
+                "versions to the outside over IPv6 (c-1)",
+                "sources to the outside (d-2)",
+                "sources to the outside (e-2)",
+                "office to office-lone (g-1)",
+                "vlans to the outside (vlan-1)",
+                "vlans to the outside (vlan-2)",
+                "floating IP 198.18.2.71 (vlan-1)",
+                "acls to the outside (h-2)",
+            ),
+            "the router has no other gateway chassis",
+        ),
+    }
 
 
 def test_names_of_openstack(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:

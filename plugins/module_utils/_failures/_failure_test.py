@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import islice
 from typing import NamedTuple, Optional
 
+from .._network._routers import Uplink
 from .._ovsdb._client import Client, Select
 from .._program._daemons import DaemonFailed
 from .._southbound._read import HA_CHASSIS, HA_GROUPS, candidates, native_rows
@@ -17,7 +19,7 @@ from .._twin._conversation import Answer, Question
 from .._twin._ip_stack import Host
 from .._twin._placement import Layout
 from .._twin._twin import Twin
-from ._gateway_services import Edge, Service
+from ._gateway_services import Service
 
 _CHASSIS = Select("Chassis", (), ("_uuid", "name"))
 _SESSIONS = Select("BFD", (), ("_uuid",))
@@ -33,7 +35,7 @@ class Failure(NamedTuple):
 
 
 @dataclass
-class Outcome:
+class ServiceState:
     """What has happened to a service.
 
     :param seconds: until it answered again.
@@ -53,7 +55,7 @@ class FailureTest:
     :param hosts: those of the twin, to which the clients in the physical networks are added.
     :param homes: the chassis of each workload.
     :param taken: addresses that belong to OVN.
-    :param far: addresses that do not.
+    :param far: an address that does not, by IP version.
     :param patience: the seconds after which a service that still does not answer has ended.
     """
 
@@ -65,30 +67,30 @@ class FailureTest:
         hosts: Mapping[str, list[Host]],
         homes: Mapping[str, str],
         taken: Collection[str],
-        far: Sequence[str],
+        far: Mapping[int, str],
         patience: float,
     ) -> None:
         self._twin, self._southbound, self._places, self._hosts, self._homes = twin, southbound, places, hosts, homes
         self._taken, self._far, self._patience = taken, far, patience
         self._clients: dict[str, dict[int, str]] = {}  # the addresses of the client behind each port of a router
-        self._questions: dict[Service, Question] = {}
-        self._before: dict[Service, Outcome] = {}
+        self._questions: dict[Service, list[Question]] = {}
+        self._before: dict[Service, ServiceState] = {}
 
-    def begin(self, services: Sequence[Service]) -> list[Outcome]:
+    def begin(self, services: Sequence[Service]) -> list[ServiceState]:
         """Ask for all services while nothing has failed, and return the answers. Later questions are about those that answer."""
-        for edge in dict.fromkeys(service.edge for service in services):
-            self._clients[edge.port] = self._client(edge)
+        for uplink in dict.fromkeys(service.uplink for service in services):
+            self._clients[uplink.port] = self._client(uplink)
         possible = {service: self._possible(service) for service in services}
-        found = {service: Outcome(service) for service in services}
+        found = {service: ServiceState(service) for service in services}
         for first, last in ((0, 1), (1, None)):
-            asked = [(service, question) for service, some in possible.items() if not found[service].answers for question in some[first:last]]
-            for (service, question), answer in zip(asked, self._twin.ask(self._hosts, [question for dummy, question in asked])):
+            asked = [(service, *attempt) for service, some in possible.items() if not found[service].answers for attempt in some[first:last]]
+            for (service, chosen, questions), answer in zip(asked, self._ask_all(self._twin.ask, [questions for _service, _chosen, questions in asked])):
                 if not found[service].answers and (answer.connects or not first):
-                    found[service], self._questions[service] = self._outcome(service, answer), question
-        self._before = {service: outcome for service, outcome in found.items() if outcome.answers}
+                    found[service], self._questions[chosen] = self._outcome(chosen, answer), questions
+        self._before = {outcome.service: outcome for outcome in found.values() if outcome.answers}
         return [*found.values()]
 
-    def test(self, failure: Failure) -> list[Outcome]:
+    def test(self, failure: Failure) -> list[ServiceState]:
         """Let a chassis fail or lose a network, and return what happens to the services. Afterwards, all is as before."""
         chassis, network = failure
         services = [*self._before]
@@ -98,8 +100,8 @@ class FailureTest:
             self._twin.stop_chassis(chassis)
             # A workload that fails itself says nothing about the way to the outside, if there is another one behind the router.
             lost = [service for service in services if not service.address and self._homes[service.workloads[0]] == chassis]
-            others = {service.edge.router for service in services if not service.address and service not in lost}
-            services = [service for service in services if service not in lost or service.edge.router not in others]
+            others = {service.uplink.router for service in services if not service.address and service not in lost}
+            services = [service for service in services if service not in lost or service.uplink.router not in others]
         found = self._wait(services, failure)
         for outcome in found:
             if not outcome.answers:
@@ -111,11 +113,11 @@ class FailureTest:
         self._restore()
         return found
 
-    def _wait(self, services: Sequence[Service], failure: Failure) -> list[Outcome]:
+    def _wait(self, services: Sequence[Service], failure: Failure) -> list[ServiceState]:
         """Ask until OVN has noticed the failure and all services answer, or until time is up."""
         # Without BFD sessions to next hops, OVN never notices that a physical network is lost.
         patience = 0.0 if failure.network and not native_rows(self._southbound, _SESSIONS)[0] else self._patience
-        start, found = time.monotonic(), dict[Service, Outcome]()
+        start, found = time.monotonic(), dict[Service, ServiceState]()
         while services:
             is_noticed = failure.network or self._twin.has_noticed()
             seconds = time.monotonic() - start if found else 0.0  # what answers at once was not interrupted
@@ -127,7 +129,12 @@ class FailureTest:
         return [*found.values()]
 
     def _ask(self, services: Iterable[Service]) -> list[Answer]:
-        return self._twin.ask_at_once(self._hosts, [self._questions[service] for service in services])
+        return self._ask_all(self._twin.ask_at_once, [self._questions[service] for service in services])
+
+    def _ask_all(self, ask: Callable[..., list[Answer]], groups: Sequence[Sequence[Question]]) -> list[Answer]:
+        """Return one answer for each group of questions: one that does not connect, if there is one."""
+        answers = iter(ask(self._hosts, [question for group in groups for question in group]))
+        return [min([*islice(answers, len(group))], key=lambda answer: answer.connects) for group in groups]
 
     def _restore(self) -> None:
         """Wait until each service answers through the same gateway as before the failure."""
@@ -137,7 +144,7 @@ class FailureTest:
             if time.monotonic() > end:
                 raise DaemonFailed("the gateways do not work as before, although the failure is over")
 
-    def _reason(self, outcome: Outcome, failure: Failure) -> str:
+    def _reason(self, outcome: ServiceState, failure: Failure) -> str:
         """Return why a service has ended."""
         service, (failed, lost) = outcome.service, failure
         if lost:
@@ -147,23 +154,23 @@ class FailureTest:
             return f"the workload is on {failed}"
         chassis, ports, groups, members = native_rows(self._southbound, _CHASSIS, _BOUND, HA_GROUPS, HA_CHASSIS)
         names, rows = {row["_uuid"]: row["name"] for row in chassis}, {row["_uuid"]: row for row in members}
-        (port,) = [row for row in ports if row["logical_port"] == f"cr-{service.edge.port}"] or [
-            row for row in ports if row["logical_port"] == service.edge.port
-        ]
-        active = names.get(port["chassis"] or "")
-        gateways = [one["name"] for group in groups if group["_uuid"] == port["ha_chassis_group"] for one in candidates(group, rows, names)]
         left = {place.name: place.networks for place in self._places.chassis if place.name != failed}
-        if active == failed and not left.keys() & gateways:
-            return "the router has no other gateway chassis"
-        if len(left) == 1 and len(gateways) > 1:
-            return f"{next(iter(left))} is the only chassis left, and stops since it assumes that it has lost its own links; use a third chassis"
-        network = self._places.networks[self._port(service.edge)][0]
-        return f"{active} is now the gateway, and has no bridge for {network}" if active in left and network not in left[active] else outcome.reason
+        for port in (row for row in ports if row["logical_port"] in service.gateways):
+            active = names.get(port["chassis"] or "")
+            gateways = [one["name"] for group in groups if group["_uuid"] == port["ha_chassis_group"] for one in candidates(group, rows, names)]
+            if active == failed and not left.keys() & gateways:
+                is_spread = len(self._questions[service]) > 1
+                return f"ECMP still uses the route through {failed}" if is_spread else "the router has no other gateway chassis"
+            if len(left) == 1 and len(gateways) > 1:
+                return f"{next(iter(left))} is the only chassis left, and stops since it assumes that it has lost its own links; use a third chassis"
+            if active in left and port["logical_port"].removeprefix("cr-") == service.uplink.port and service.uplink.physical not in left[active]:
+                return f"{active} is now the gateway, and has no bridge for {service.uplink.physical}"
+        return outcome.reason
 
-    def _outcome(self, service: Service, answer: Answer, seconds: float = 0.0) -> Outcome:
+    def _outcome(self, service: Service, answer: Answer, seconds: float = 0.0) -> ServiceState:
         if not answer.connects:
-            return Outcome(service, reason=answer.doubt or answer.reason)
-        return Outcome(service, True, round(seconds, 1), self._gateway(service))
+            return ServiceState(service, reason=answer.doubt or answer.reason)
+        return ServiceState(service, True, round(seconds, 1), self._gateway(service))
 
     def _gateway(self, service: Service) -> Optional[str]:
         """Return the chassis through which a service has answered. One chassis of the twin can have the workloads of several."""
@@ -172,29 +179,33 @@ class FailureTest:
         here = [name for place in self._places.chassis if place.name == chassis for name in place.ports if name in service.workloads]
         return self._homes[here[0]] if here else chassis
 
-    def _port(self, edge: Edge) -> str:
-        return self._places.others.get(edge.outside, edge.outside)
+    def _port(self, uplink: Uplink) -> str:
+        return self._places.others.get(uplink.localnet, uplink.localnet)
 
-    def _client(self, edge: Edge) -> dict[int, str]:
+    def _client(self, uplink: Uplink) -> dict[int, str]:
         """Add a host outside that uses the router as its gateway, and return its addresses by IP version. For a full network, it is far away."""
-        port, interfaces, found = self._port(edge), list[str](), dict[int, str]()
+        port, interfaces, found = self._port(uplink), list[str](), dict[int, str]()
         hosts = self._hosts[port]
         taken = {*self._taken, *(address for host in hosts for address in host.own)}
-        for router in edge.addresses:
+        routers = [address for address in uplink.addresses if address.network is not None and not address.is_link_local]
+        for router in routers:
             network = router.network
             free = next((str(network[-index]) for index in range(2, network.size) if str(network[-index]) not in taken), None)
             interfaces += [f"{free}/{network.prefixlen}"] if free else []
-            found.setdefault(6 if ":" in str(router.ip) else 4, free or next((ip for ip in self._far if (":" in ip) == (":" in str(router.ip))), ""))
+            found.setdefault(network.version, free or self._far.get(network.version, ""))
         number = len(self._clients)
-        mac, gateways = f"0e:02:00:00:{number >> 8:02x}:{number & 255:02x}", [str(router.ip) for router in edge.addresses]
+        mac, gateways = f"0e:02:00:00:{number >> 8:02x}:{number & 255:02x}", [str(router.ip) for router in routers]
         hosts.append(Host(mac, interfaces, gateways, self._places.networks[port][1]))
         return found
 
-    def _possible(self, service: Service) -> list[Question]:
-        """Return the questions by which a service can prove that it works."""
-        clients = self._clients[service.edge.port]
+    def _possible(self, service: Service) -> list[tuple[Service, list[Question]]]:
+        """Return the ways in which a service or a substitute can prove that it works, each with the questions that must all connect."""
+        client = self._clients[service.uplink.port].get(service.version)
         if service.address:
-            source = clients.get(6 if ":" in service.address else 4)
-            return [Question(self._port(service.edge), source, service.address, *request) for request in service.requests]
-        (sender,) = service.workloads
-        return [Question(sender, None, to, *request) for to in (*self._far, *clients.values()) for request in service.requests]
+            return [(service, [Question(self._port(service.uplink), client, service.address, *request)]) for request in service.requests]
+        return [
+            (one, [Question(one.workloads[0], None, to, *request) for to in destinations])
+            for destinations in filter(None, (service.destinations, [client] if client else []))
+            for one in (service, *service.substitutes)
+            for request in service.requests
+        ]

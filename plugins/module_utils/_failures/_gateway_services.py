@@ -8,45 +8,31 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from ipaddress import ip_address, ip_network
 from itertools import chain
-from operator import attrgetter
 from typing import Any, NamedTuple, Optional
 
-from .._addresses import host, split_endpoint
-from .._network._ports import Address, Network, is_address
+from .._addresses import host, is_address, split_endpoint
+from .._network._ports import GROUPS, Network, Row
+from .._network._routers import Router, Routers, Uplink, is_distributed
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
+from ._ways_out import WayOut, WaysOut
 
-Row = dict[str, Any]
 FLOATING_IP, LOAD_BALANCER, OUTBOUND = "floating_ip", "load_balancer", "outbound"
 _ROWS = (
-    Select("Logical_Router", (), ("_uuid", "name", "nat", "load_balancer", "load_balancer_group", "static_routes", "external_ids")),
-    Select("NAT", (), ("_uuid", "type", "external_ip", "logical_ip", "external_mac")),
-    Select("Load_Balancer", (), ("_uuid", "name", "vips", "protocol")),
-    Select("Load_Balancer_Group", (), ("_uuid", "load_balancer")),
-    Select("Logical_Router_Static_Route", (), ("_uuid", "ip_prefix", "nexthop")),
+    Select("Load_Balancer", (), ("vips",)),
     Select("Logical_Switch_Port", (("type", "==", ""), ("external_ids", "!=", ["map", []])), ("name", "external_ids")),
     Select("ACL", (("action", "!=", "drop"),), ("match",)),
 )
 _OPEN = re.compile(r"\b(tcp|udp|sctp)\.dst *[=>]= *\{?([\d, ]+)")
-_DEFAULT = ("0.0.0.0/0", "::/0")
 _TRIED = 10  # of the destination ports that rules allow
 _FAR = ("203.0.113.254", "198.51.100.254", "192.0.2.254", "198.19.255.254", "2001:db8:ffff:ffff::fffe")  # reserved for examples and tests
+_SPREAD = 12  # destinations for each route of ECMP: all of them miss a route with a probability below 1 in 100,000
+_SUBSTITUTES = 3
 Request = tuple[str, Optional[int]]  # the protocol and the destination port
-
-
-@dataclass(frozen=True)
-class Edge:
-    """The port of a router in a physical network.
-
-    :param outside: the port that leads to the physical network.
-    """
-
-    router: str
-    port: str
-    outside: str
-    addresses: tuple[Address, ...]
 
 
 @dataclass(frozen=True)
@@ -54,34 +40,45 @@ class Service:
     """What a gateway provides.
 
     :param names: by which users select it: its router, address and workloads.
-    :param address: to which the packets from outside go. Without one, they go from the workload to the outside.
+    :param version: of IP.
+    :param gateways: the port bindings of the gateways that its packets pass.
     :param exits: where its packets can leave OVN: the port to the physical network, and the MAC address of the sender.
     :param requests: what to ask; the first one that is answered counts.
+    :param address: to which the packets from outside go. Without one, they go from the workload to the outside.
+    :param destinations: to which the workload sends. If they do not all answer, it sends to a host in the network of the uplink.
+    :param substitutes: the same service for other workloads, in case this one may not use it.
+    :param is_repetition: whether another service has the same path from another switch.
     """
 
     kind: str
     title: str
     names: frozenset[str]
-    edge: Edge
+    router: str
+    uplink: Uplink
     workloads: tuple[str, ...]
-    address: Optional[str]
+    version: int
+    gateways: tuple[str, ...]
     exits: tuple[tuple[str, str], ...]
     requests: tuple[Request, ...]
+    address: Optional[str] = None
+    destinations: tuple[str, ...] = ()
+    substitutes: tuple[Service, ...] = ()
+    is_repetition: bool = False
 
 
-class _Router(NamedTuple):
-    """A router with ports in physical networks.
+class _Senders(NamedTuple):
+    """Workloads of one switch whose packets have the same path to the outside.
 
-    :param inside: the datapaths behind it, the nearest ones first.
+    :param source: the address of the first one.
     """
 
-    row: Row
-    edges: list[Edge]
-    inside: list[str]
+    way: WayOut
+    source: str
+    ports: list[Row]
 
-    def edge(self, *addresses: str) -> Edge:
-        """Return the port in whose network one of the addresses is, or else the first one."""
-        return next((edge for edge in self.edges for own in edge.addresses if any(address in own.network for address in addresses)), self.edges[0])
+    @property
+    def version(self) -> int:
+        return ip_address(self.source).version
 
 
 class Services:
@@ -91,109 +88,165 @@ class Services:
     :param gateways: chassis whose workloads are a bad choice to ask for others.
     """
 
-    def __init__(self, northbound: Client, network: Network, homes: Mapping[str, str], gateways: Collection[str]) -> None:
+    def __init__(self, northbound: Client, southbound: Client, network: Network, homes: Mapping[str, str], gateways: Collection[str]) -> None:
         self._network, self._homes, self._gateways = network, homes, gateways
-        self._members, self._owners = defaultdict[str, list[Row]](list), defaultdict[str, list[Row]](list)
-        self._networks = set[Any]()  # of the routers
+        self._routers = Routers(network)
+        self._ways = WaysOut(southbound, network, self._routers)
+        self._owners = defaultdict[str, list[Row]](list)
         for row in network.load():
-            self._members[row["datapath"]].append(row)
-            own = network.addresses(row)
-            self._networks |= {address.network for address in own if address.network is not None}
-            for ip in [row["options"]["virtual-ip"]] if row["type"] == "virtual" else [address.ip for address in own if address.ip]:
+            for ip in [row["options"]["virtual-ip"]] if row["type"] == "virtual" else [address.ip for address in network.addresses(row) if address.ip]:
                 self._owners[ip].append(row)
-        self._routers, self._nats, balancers, groups, self._routes, ports, acls = native_rows(northbound, *_ROWS)
-        self._balancers, self._groups = {row["_uuid"]: row for row in balancers}, {row["_uuid"]: row["load_balancer"] for row in groups}
+        balancers, ports, acls = native_rows(northbound, *_ROWS)
         self._backends = defaultdict[str, list[str]](list)
         for vip, backends in chain.from_iterable(row["vips"].items() for row in balancers):
             self._backends[host(vip)] += map(host, backends.split(","))
+        self._groups = defaultdict[str, set[str]](set)
+        for group in native_rows(southbound, GROUPS)[0]:
+            for name in group["ports"]:
+                self._groups[name].add(group["name"])
         # OpenStack has names of its own.
-        self._titles = {
-            row["name"]: row["external_ids"].get(f"neutron:{kind}_name") for kind, rows in (("port", ports), ("router", self._routers)) for row in rows
-        }
+        self._titles = {row["name"]: row["external_ids"].get("neutron:port_name") for row in ports}
+        self._titles |= {router.name: router.external_ids.get("neutron:router_name") for router in self._routers}
         tried = Counter((protocol, int(port)) for row in acls for protocol, some in _OPEN.findall(row["match"]) for port in re.findall(r"\d+", some))
         self._requests: tuple[Request, ...] = (("icmp", None), ("tcp", 80), *(request for request, dummy in tried.most_common(_TRIED)))
-
-    @property
-    def addresses(self) -> set[str]:
-        """The addresses that belong to OVN."""
-        return {*self._owners, *(row["external_ip"] for row in self._nats), *self._backends}
-
-    @property
-    def far(self) -> list[str]:
-        """An address for each IP version that is in no network of OVN."""
-        free = [ip for ip in _FAR if not any(ip in network for network in self._networks)]
-        return [*[ip for ip in free if ":" not in ip][:1], *[ip for ip in free if ":" in ip]]
+        self.addresses = {*self._owners, *(row["external_ip"] for router in self._routers for row in router.nat), *self._backends}  # those of OVN
+        self.far: dict[int, str] = {ip_address(ip).version: ip for ip in reversed(_FAR) if self._is_free(ip)}  # in no network of OVN, by IP version
 
     def find(self) -> list[Service]:
         """Return all services. Those of each router and kind take turns, so that the first ones have some of each."""
         found = defaultdict[tuple[str, str], list[Service]](list)
-        for router in self._with_edges():
-            for service in chain(self._floating(router), self._balanced(router), self._outbound(router)):
-                found[service.edge.router, service.kind].append(service)
-        ranked = [(rank, service) for some in found.values() for rank, service in enumerate(sorted(some, key=attrgetter("title")))]
-        return [service for dummy, service in sorted(ranked, key=lambda entry: entry[0])]
+        for service in chain(self._inbound(), self._outbound()):
+            found[service.uplink.router, service.kind].append(service)
+        ordered = (sorted(some, key=lambda service: (service.is_repetition, service.title)) for some in found.values())
+        ranked = [(rank, service.router, service) for some in ordered for rank, service in enumerate(some)]
+        return [service for _rank, _router, service in sorted(ranked, key=lambda entry: entry[:2])]
 
-    def _with_edges(self) -> Iterator[_Router]:
-        """Return the routers that have ports in physical networks."""
-        edges = defaultdict[str, list[Edge]](list)
-        outside = {row["datapath"]: row["logical_port"] for row in self._network.load() if row["type"] == "localnet"}
-        for datapath, name in outside.items():
-            for port, own in self._network.routers(datapath):
-                addresses = tuple(address for address in own if address.network is not None)
-                if addresses:
-                    edges[port["datapath"]].append(Edge(self._network.datapath(port["datapath"])[0], port["logical_port"], name, addresses))
-        rows = {row["_uuid"]: row for row in self._routers}
-        for datapath, some in edges.items():
-            inside = [datapath]
-            for one in inside:
-                peers = [self._network.find(row["options"].get("peer", "")) for row in self._members[one]]
-                inside += dict.fromkeys(peer["datapath"] for peer in peers if peer and peer["datapath"] not in {*inside, *outside})
-            yield _Router(rows[self._network.datapath(datapath)[2] or ""], some, inside)
+    def _is_free(self, ip: str) -> bool:
+        return ip not in self.addresses and not any(ip in subnet for subnet in self._routers.subnets)
 
-    def _service(self, kind: str, what: str, edge: Edge, workloads: Sequence[str], **more: Any) -> Service:
-        titles = [*map(self._title, workloads)]
-        names = frozenset({edge.router, self._title(edge.router), *workloads, *titles, more.get("address") or edge.router})
-        own = {"address": None, "exits": ((edge.outside, edge.addresses[0].mac),), "requests": self._requests}
-        return Service(kind, f"{what} ({', '.join(titles) or 'no workload'})", names, edge, tuple(workloads), **{**own, **more})
+    def _service(self, kind: str, what: str, uplink: Uplink, workloads: Sequence[str], **more: Any) -> Service:
+        router, titles = self._routers[uplink.router], [*map(self._title, workloads)]
+        names = frozenset({router.name, self._title(router.name), *workloads, *titles, more.get("address") or router.name})
+        own = {"gateways": (router.gateways.get(uplink.port, uplink.port),), "exits": (_exit(uplink),), "requests": self._requests}
+        return Service(kind, f"{what} ({', '.join(titles) or 'no workload'})", names, router.name, uplink, tuple(workloads), **{**own, **more})
 
     def _title(self, name: str) -> str:
         return self._titles.get(name) or name
 
-    def _floating(self, router: _Router) -> Iterator[Service]:
-        for row in self._nats:
-            address, inner = row["external_ip"], row["logical_ip"]
-            if row["_uuid"] in router.row["nat"] and row["type"] == "dnat_and_snat" and is_address(address):
-                edge, workloads = router.edge(address), self._workloads(router, inner, *self._backends.get(inner, ()))
-                exits = ((edge.outside, row["external_mac"] or edge.addresses[0].mac),)
-                yield self._service(FLOATING_IP, f"floating IP {address}", edge, workloads, address=address, exits=exits)
+    def _inbound(self) -> Iterator[Service]:
+        for router in self._routers:
+            if router.uplinks:
+                behind = set(self._routers.behind(router))
+                yield from self._floating(router, behind)
+                yield from self._balanced(router, behind)
 
-    def _balanced(self, router: _Router) -> Iterator[Service]:
-        used = dict.fromkeys(chain(router.row["load_balancer"], *(self._groups[uuid] for uuid in router.row["load_balancer_group"])))
-        inside = self._networks - {own.network for edge in router.edges for own in edge.addresses}
-        for row in (self._balancers[uuid] for uuid in used):
+    def _floating(self, router: Router, behind: Collection[str]) -> Iterator[Service]:
+        for row in router.nat:
+            address, inner = row["external_ip"], row["logical_ip"]
+            if row["type"] == "dnat_and_snat" and is_address(address):
+                uplink, workloads = _uplink(router, router.port_of_nat(row), address), self._workloads(behind, inner, *self._backends.get(inner, ()))
+                exits = ((uplink.localnet, row["external_mac"]),) if is_distributed(row) else ()
+                more = {"address": address, "version": ip_address(address).version, "exits": (*exits, _exit(uplink))}
+                yield self._service(FLOATING_IP, f"floating IP {address}", uplink, workloads, **more)
+
+    def _balanced(self, router: Router, behind: Collection[str]) -> Iterator[Service]:
+        inside = self._routers.subnets - {own.network.cidr for uplink in router.uplinks for own in uplink.addresses if own.network is not None}
+        for row in router.balancers:
             protocol = row["protocol"] or "tcp"
             for vip, backends in row["vips"].items():
                 address, port = split_endpoint(vip)
-                if is_address(address) and not any(address in network for network in inside):
+                if is_address(address) and not any(address in subnet for subnet in inside):
                     what = f"load balancer {vip}{'' if protocol == 'tcp' else f'/{protocol}'}"
-                    workloads = self._workloads(router, *map(host, backends.split(",")))
-                    requests = ((protocol, int(port)),) if port else self._requests
-                    yield self._service(LOAD_BALANCER, what, router.edge(address), workloads, address=address, requests=requests)
+                    workloads = self._workloads(behind, *map(host, backends.split(",")))
+                    more = {"address": address, "version": ip_address(address).version, "requests": ((protocol, int(port)),) if port else self._requests}
+                    yield self._service(LOAD_BALANCER, what, _uplink(router, router.port_to(address), address), workloads, **more)
 
-    def _outbound(self, router: _Router) -> Iterator[Service]:
-        """Return the way out for one workload that is not on a gateway, or else for one on each of two gateways."""
-        chosen: dict[str, str] = {}
-        for row in chain.from_iterable(self._members[datapath] for datapath in router.inside):
-            if row["logical_port"] in self._homes and any(address.ip for address in self._network.addresses(row)):
-                chosen.setdefault(self._homes[row["logical_port"]], row["logical_port"])
-        routes = [row for row in self._routes if row["_uuid"] in router.row["static_routes"] and row["ip_prefix"] in _DEFAULT]
-        edge = router.edge(*(row["nexthop"] for row in routes if is_address(row["nexthop"])))
-        exits = tuple((one.outside, one.addresses[0].mac) for one in (edge, *router.edges))
-        others = [name for chassis, name in chosen.items() if chassis not in self._gateways]
-        for name in others[:1] or [*chosen.values()][:2]:
-            yield self._service(OUTBOUND, f"{self._title(edge.router)} to the outside", edge, [name], exits=exits)
-
-    def _workloads(self, router: _Router, *addresses: str) -> list[str]:
+    def _workloads(self, behind: Collection[str], *addresses: str) -> list[str]:
         """Return the workload ports behind a router that have one of the addresses."""
-        rows = [row for address in addresses for row in self._owners.get(address, ()) if row["datapath"] in router.inside]
+        rows = [row for address in addresses for row in self._owners.get(address, ()) if row["datapath"] in behind]
         return [*dict.fromkeys(row["logical_port"] for row in rows if row["type"] in ("", "virtual"))]
+
+    def _outbound(self) -> Iterator[Service]:
+        """Return a service for each path to the outside, and for each uplink with a gateway that only leads to certain networks."""
+        groups, known = self._senders(), set[tuple[WayOut, int]]()
+        for senders in groups:
+            destinations = self._spread(self.far[senders.version], len(senders.way.uplinks))
+            for service in self._from(senders, "the outside", destinations):
+                yield replace(service, is_repetition=(senders.way, senders.version) in known)
+            known.add((senders.way, senders.version))
+        used = {uplink for senders in groups for uplink in senders.way.uplinks[: None if senders.way.is_routed else 1]}
+        for router in self._routers:
+            for uplink in router.uplinks:
+                if uplink not in used and uplink.port in router.gateways:
+                    yield from self._through(router, uplink, groups)
+
+    def _senders(self) -> list[_Senders]:
+        """Return the workloads by switch, IP version and path."""
+        found: dict[tuple[str, int, WayOut], _Senders] = {}
+        for name in sorted(self._homes):
+            port = self._network.port(name, "only")
+            sources = {own.version: own.ip for own in reversed(self._network.addresses(port)) if not own.is_link_local}
+            for version, far in self.far.items():
+                source = sources.get(version)
+                if source and (way := self._ways.of(port, source, far)):
+                    found.setdefault((port["datapath"], version, way), _Senders(way, source, [])).ports.append(port)
+        return [*found.values()]
+
+    def _spread(self, far: str, routes: int) -> list[str]:
+        """Return enough destinations to use each route."""
+        addresses = (str(ip_address(far) - offset) for offset in range(1 if routes == 1 else min(_SPREAD * routes, 250)))
+        return [*filter(self._is_free, addresses)]
+
+    def _through(self, router: Router, uplink: Uplink, groups: Sequence[_Senders]) -> list[Service]:
+        """Return the service for the first workloads whose packets to a network behind an uplink pass it."""
+        routed = list[str]()
+        for route in router.routes:
+            if route["policy"] != "src-ip" and router.port_to(route["nexthop"], route["output_port"]) == uplink.port:
+                with suppress(ValueError):  # OVN ignores such a route
+                    routed.append(str(next(iter(ip_network(route["ip_prefix"], strict=False).hosts()))))
+        behind = set(self._routers.behind(router))
+        for to in [*routed, *(own.ip for own in uplink.addresses if own.ip and not own.is_link_local)]:
+            for senders in groups:
+                port = senders.ports[0]
+                way = self._ways.of(port, senders.source, to) if port["datapath"] in behind and senders.version == ip_address(to).version else None
+                if way and way.is_routed and way.uplinks == (uplink,):
+                    return [*self._from(senders._replace(way=way), self._network.datapath(uplink.switch)[0], [to] if to in routed else [])]
+        return []
+
+    def _from(self, senders: _Senders, where: str, destinations: Sequence[str]) -> Iterator[Service]:
+        """Return the service for a workload that is not on a gateway, or else for one on each of two gateways."""
+        places = defaultdict[Optional[str], list[str]](list)
+        for name in (port["logical_port"] for port in senders.ports):
+            places[self._homes[name] if self._homes[name] in self._gateways else None].append(name)
+        way, (uplink, *_others) = senders.way, senders.way.uplinks
+        router = self._routers[uplink.router]
+        what = f"{self._title(router.name)} to {where}{' over IPv6' if senders.version == 6 else ''}"
+        more = {"version": senders.version, "gateways": way.gateways, "destinations": tuple(destinations)}
+        for names in [places[None]] if None in places else [*places.values()][:2]:
+            first, *others = (
+                self._service(OUTBOUND, what, uplink, [name], exits=(*self._own_exits(router, name), *map(_exit, (*way.uplinks, *router.uplinks))), **more)
+                for name in self._diverse(names)[: 1 + _SUBSTITUTES]
+            )
+            yield replace(first, substitutes=tuple(others))
+
+    def _own_exits(self, router: Router, workload: str) -> list[tuple[str, str]]:
+        """Return where the packets of a workload's distributed floating IPs leave."""
+        own = [row for row in router.nat if row["logical_port"] == workload and is_distributed(row)]
+        return [(_uplink(router, router.port_of_nat(row), row["external_ip"]).localnet, row["external_mac"]) for row in own]
+
+    def _diverse(self, workloads: Sequence[str]) -> list[str]:
+        """Return some workloads, first one for each combination of port groups, since these have different ACLs."""
+        first: dict[frozenset[str], str] = {}
+        for name in workloads:
+            first.setdefault(frozenset(self._groups[name]), name)
+        return [*dict.fromkeys([*first.values(), *workloads])]
+
+
+def _uplink(router: Router, port: Optional[str], address: str) -> Uplink:
+    """Return the uplink with a name, or else the main one for the IP version of an address."""
+    version = 6 if ":" in address else 4
+    return min(router.uplinks, key=lambda uplink: (uplink.port != port, version not in uplink.versions))
+
+
+def _exit(uplink: Uplink) -> tuple[str, str]:
+    return uplink.localnet, uplink.addresses[0].mac

@@ -19,7 +19,7 @@ from .._twin._hosts import Population
 from .._twin._placement import Bindings, gateway_chassis, layout, witnesses, workload_homes
 from .._twin._site import Site
 from .._twin._twin import Twin
-from ._failure_test import RETURN, Failure, FailureTest, Outcome
+from ._failure_test import RETURN, Failure, FailureTest, ServiceState
 from ._gateway_services import Services
 
 _LISTED = 20  # names in an error
@@ -51,13 +51,13 @@ class Report:
     :param untested: failures for which there was no time.
     """
 
-    before: list[Outcome]
+    before: list[ServiceState]
     left_out: int = 0
-    after: dict[Failure, list[Outcome]] = field(default_factory=dict)
+    after: dict[Failure, list[ServiceState]] = field(default_factory=dict)
     untested: list[Failure] = field(default_factory=list)
 
 
-def rehearse(daemons: Daemons, programs: Mapping[str, str], schema: str, databases: Site, site: Optional[Bindings], scope: Scope) -> Report:
+def run_failure_test(daemons: Daemons, programs: Mapping[str, str], schema: str, databases: Site, site: Optional[Bindings], scope: Scope) -> Report:
     """Let the gateways of a network fail, one at a time.
 
     :param databases: those of the network, which ovn-northd has compiled.
@@ -67,7 +67,7 @@ def rehearse(daemons: Daemons, programs: Mapping[str, str], schema: str, databas
         network = Network(southbound, northbound)
         gateways, homes = gateway_chassis(southbound, network, site), workload_homes(southbound, network, site)
         _check(scope.chassis, gateways, "chassis", "gateway chassis")
-        finder = Services(northbound, network, homes, gateways)
+        finder = Services(northbound, southbound, network, homes, gateways)
         found = finder.find()
         if not found or not gateways:
             raise NotFound("the network has no gateway chassis, or no router with a port in a physical network, so there is nothing to test")
@@ -76,23 +76,23 @@ def rehearse(daemons: Daemons, programs: Mapping[str, str], schema: str, databas
         services = found[: scope.limit]
         silent = [service for service in services if service.workloads and not homes.keys() & service.workloads]
         asked = [service for service in services if service not in silent]
-        needed = [name for service in asked for name in service.workloads if name in homes]
+        needed = [name for service in asked for one in (service, *service.substitutes) for name in one.workloads if name in homes]
         places = layout(southbound, network, [*needed, *witnesses(network, homes, gateways)], site, gateways=gateways)
         northbound.transact([_FREE])  # each port is where it is plugged in
         with closing(Twin(daemons, programs, schema, databases, places)) as twin:
             if claim(twin, network, places):
                 network = Network(southbound, northbound)
             hosts = Population(northbound, network, places, []).hosts()
-            rehearsal = FailureTest(twin, southbound, places, hosts, homes, finder.addresses, finder.far, scope.patience)
-            off = [Outcome(service, reason="bound to no chassis") for service in silent]
-            report = Report([*rehearsal.begin(asked), *off], len(found) - len(services))
+            test = FailureTest(twin, southbound, places, hosts, homes, finder.addresses, finder.far, scope.patience)
+            off = [ServiceState(service, reason="bound to no chassis") for service in silent]
+            report = Report([*test.begin(asked), *off], len(found) - len(services))
             networks = {place.name: place.networks for place in places.chassis}
             for chassis in (scope.chassis or gateways) if any(outcome.answers for outcome in report.before) else ():
                 for failure in (Failure(chassis), *(Failure(chassis, name) for name in networks[chassis])):
                     if daemons.left < scope.patience + RETURN:
                         report.untested.append(failure)
                     else:
-                        report.after[failure] = rehearsal.test(failure)
+                        report.after[failure] = test.test(failure)
             return report
 
 
@@ -131,13 +131,13 @@ def problems(report: Report, fail_on: Collection[str], allowed: Collection[str])
     return untested + [f"{name}: {len(services)} services do not answer and are not allowed to end" for name, services in ended.items() if services]
 
 
-def _entry(outcome: Outcome) -> dict[str, Any]:
+def _entry(outcome: ServiceState) -> dict[str, Any]:
     """Return an outcome as data."""
     service = outcome.service
     return {
         "name": service.title,
         "kind": service.kind,
-        "router": service.edge.router,
+        "router": service.router,
         "address": service.address,
         "workloads": [*service.workloads],
         "answers": outcome.answers,
@@ -174,7 +174,7 @@ def _lines(report: Report) -> list[str]:
     return [*found, f"not tested for lack of time: {', '.join(map(_title, report.untested))}; raise timeout"] if report.untested else found
 
 
-def _reasons(outcomes: Sequence[Outcome]) -> list[str]:
+def _reasons(outcomes: Sequence[ServiceState]) -> list[str]:
     """Return a line for each reason, with the services."""
     names = defaultdict[str, list[str]](list)
     for outcome in outcomes:

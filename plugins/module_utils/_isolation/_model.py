@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple, Optional
 
 from .._match._lexer import Number
+from .._network._walk import walk
 
 # Types of ports that lead to networks which OVN does not control.
 OUTSIDE = ("localnet", "l2gateway", "vtep", "remote")
@@ -78,7 +79,7 @@ def on_the_way(ports: Iterable[Port], switches: Collection[str], senders: Collec
         elif port.type in OUTSIDE:
             links.setdefault(port.datapath, []).append("")
             links.setdefault("", []).append(port.datapath)
-    found = _reachable(links, senders)
+    found = set(walk(senders, lambda datapath: links.get(datapath, ())))
     if found.isdisjoint(receivers):
         return set()
     ends = {*senders, *receivers}
@@ -87,12 +88,3 @@ def on_the_way(ports: Iterable[Port], switches: Collection[str], senders: Collec
         if not useless:
             return found - {""}
         found -= useless
-
-
-def _reachable(links: Mapping[str, list[str]], starts: Iterable[str]) -> set[str]:
-    found, left = set(starts), list(starts)
-    while left:
-        new = {other for other in links.get(left.pop(), ()) if other not in found}
-        found |= new
-        left += new
-    return found

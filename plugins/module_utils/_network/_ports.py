@@ -20,6 +20,7 @@ from .._ovsdb._errors import NotFound
 from .._southbound._ports import DATAPATHS, datapath_of, datapath_uuid
 from .._southbound._read import native_rows, where
 from ._dhcp import Routes, dhcp_routes
+from ._walk import walk
 
 __all__ = ["PORTS", "Address", "Network", "Row", "addresses", "is_address", "is_mac", "link_local"]
 
@@ -45,6 +46,15 @@ class Address:
     def version(self) -> Optional[int]:
         """The IP version."""
         return None if self.ip is None else 6 if ":" in self.ip else 4
+
+    @property
+    def is_link_local(self) -> bool:
+        """Whether it is an IPv6 link-local address, which newer releases list for each router port."""
+        return bool(self.ip and self.ip.startswith("fe80:"))
+
+    def is_neighbor(self, ip: str) -> bool:
+        """Return whether a text is an address in the network of this one."""
+        return self.network is not None and is_address(ip) and netaddr.IPAddress(ip) in self.network
 
 
 def is_mac(text: str) -> bool:
@@ -89,6 +99,9 @@ class Network:
         if not self._complete:
             (rows,) = native_rows(self._client, PORTS)
             self._ports.update((row["logical_port"], row) for row in rows)
+            self._members = {}
+            for row in rows:
+                self._members.setdefault(row["datapath"], []).append(row)
             self._complete = True
         return [row for row in self._ports.values() if row]
 
@@ -185,19 +198,15 @@ class Network:
     def routers(self, datapath: str) -> list[tuple[Row, list[Address]]]:
         """Return the router ports that a switch is connected to, with their addresses."""
         if datapath not in self._routers:
-            peers = [row for switch in self._connected(datapath) for row in self._peers(switch)]
+            peers = [row for switch in self._connected(datapath) for row in self.peers(switch)]
             self._routers[datapath] = [(row, addresses(row)) for row in peers if self.datapath(row["datapath"])[1] == "router"]
         return self._routers[datapath]
 
     def _connected(self, datapath: str) -> list[str]:
         """Return the switch and those that are connected to it without a router."""
-        found = [datapath]
-        for switch in found:
-            switches = [row["datapath"] for row in self._peers(switch) if self.datapath(row["datapath"])[1] == "switch"]
-            found += [other for other in dict.fromkeys(switches) if other not in found]
-        return found
+        return [*walk([datapath], lambda switch: [row["datapath"] for row in self.peers(switch) if self.datapath(row["datapath"])[1] == "switch"])]
 
-    def _peers(self, datapath: str) -> list[Row]:
+    def peers(self, datapath: str) -> list[Row]:
         """Return the ports of other datapaths to which the ports of this one are connected."""
         names = sorted({row["options"].get("peer") for row in self.members(datapath) if row["type"] in ("patch", "l3gateway")} - {None})
         self._load(names)

@@ -5,14 +5,11 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Collection
 from typing import NamedTuple, Optional
 
-with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
-    import netaddr
-
 from .._network._ports import Network, is_address
+from .._network._routers import localnet
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, few
 from .._southbound._read import native_rows, where
@@ -59,8 +56,8 @@ def _is_outside(network: Network, address: str) -> bool:
     inside = False
     for row in network.load():
         peer = network.find(row["options"].get("peer") or "")
-        if peer and any(own.network is not None and netaddr.IPAddress(address) in own.network for own in network.addresses(row)):
-            if any(port["type"] == "localnet" for port in network.members(peer["datapath"])):
+        if peer and any(own.is_neighbor(address) for own in network.addresses(row)):
+            if localnet(network, peer["datapath"]):
                 return True
             inside = True
     return not inside

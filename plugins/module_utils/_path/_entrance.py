@@ -6,22 +6,15 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple, Optional
 
 with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
     import netaddr
 
-from .._addresses import host
-from .._network._ports import Address, Network, Row, is_address
-from .._ovsdb._client import Select
+from .._network._ports import Network, Row, is_address
+from .._network._routers import Router, Routers, Uplink, is_distributed, is_gateway, localnet
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, few
-from .._southbound._read import native_rows
-
-_NAT = Select("NAT", (), ("_uuid", "type", "external_ip", "logical_ip", "external_mac", "logical_port"))
-_ROUTERS = Select("Logical_Router", (), ("_uuid", "nat", "load_balancer", "load_balancer_group"))
-_BALANCERS = Select("Load_Balancer", (), ("_uuid", "vips"))
-_GROUPS = Select("Load_Balancer_Group", (), ("_uuid", "load_balancer"))
 
 
 class NoAddress(NotFound):
@@ -43,26 +36,6 @@ class Entrance(NamedTuple):
     mac: str
 
 
-class _Door(NamedTuple):
-    """A router port that a physical network reaches through a port of type localnet."""
-
-    localnet: Row
-    port: Row
-    addresses: list[Address]
-
-    @property
-    def name(self) -> str:
-        return str(self.port["logical_port"])
-
-    def leads_to(self, ip: str) -> bool:
-        """Whether an address is in the network of the router port."""
-        return any(address.network is not None and netaddr.IPAddress(ip) in address.network for address in self.addresses)
-
-    def has_name(self, name: str) -> bool:
-        """Whether an option means this router port."""
-        return name in (self.name, self.port["options"].get("peer"), *(address.ip for address in self.addresses))
-
-
 def enter(network: Network, to: str, name: str, source: Optional[str], gateway: Optional[str]) -> Entrance:
     """Return where packets enter OVN.
 
@@ -75,13 +48,14 @@ def enter(network: Network, to: str, name: str, source: Optional[str], gateway: 
     """
     ports = network.with_address(to) if is_address(to) else [network.port(to, "to")]
     address = to if is_address(to) else _address(network, ports[0], name, source)
-    direct = [(port, row) for port in ports for row in _localnets(network, port["datapath"])[:1]]
+    routers = Routers(network)
+    direct = [(port, row) for port in ports if (row := localnet(network, port["datapath"])) and _is_direct(network, routers, port["datapath"], source)]
     if len(direct) > 1:
         names = few(sorted(port["logical_port"] for port, dummy in direct))
         raise Ambiguous(f"to: several ports in physical networks have the address {name}: {names}; use the name of one of them", object=name)
     for port, row in direct:
         return Entrance(row["logical_port"], address, next(own.mac for own in network.addresses(port) if own.ip == address))
-    return _Routers(network, name, source, gateway).enter(address, ports)
+    return _ThroughRouters(network, routers, name, source, gateway).enter(address, ports)
 
 
 def _address(network: Network, port: Row, name: str, source: Optional[str]) -> str:
@@ -93,92 +67,68 @@ def _address(network: Network, port: Row, name: str, source: Optional[str]) -> s
     return found[0]
 
 
-def _localnets(network: Network, datapath: str) -> list[Row]:
-    return sorted((row for row in network.members(datapath) if row["type"] == "localnet"), key=lambda row: str(row["logical_port"]))
+def _is_direct(network: Network, routers: Routers, switch: str, source: Optional[str]) -> bool:
+    """Return whether a sender reaches a switch with a physical network without a router of OVN. A VLAN behind a router only has its own hosts."""
+    return switch in routers.outside or any(address.is_neighbor(source or "") for _port, own in network.routers(switch) for address in own)
 
 
-class _Routers:
+class _ThroughRouters:
     """The routers in physical networks, and the rules that give addresses outside OVN to hosts behind them."""
 
-    def __init__(self, network: Network, name: str, source: Optional[str], gateway: Optional[str]) -> None:
-        self._network, self._name, self._source, self._gateway = network, name, source, gateway
-        self._doors = list(self._find())
-
-    def _find(self) -> Iterator[_Door]:
-        switches = {row["datapath"]: row for row in self._network.load() if row["type"] == "localnet"}
-        for datapath in switches:
-            for port, addresses in self._network.routers(datapath):
-                yield _Door(_localnets(self._network, datapath)[0], port, addresses)
+    def __init__(self, network: Network, routers: Routers, name: str, source: Optional[str], gateway: Optional[str]) -> None:
+        self._network, self._routers, self._name, self._source, self._gateway = network, routers, name, source, gateway
 
     def enter(self, address: str, ports: Sequence[Row]) -> Entrance:
         """Return where packets enter.
 
         :param ports: those that have the address.
         """
-        own = [door for door in self._doors if any(one.ip == address for one in door.addresses)]
+        own = [uplink for router in self._routers for uplink in router.physical if any(one.ip == address for one in uplink.addresses)]
         if own:
             return self._through(own, address)
         if self._network.northbound is None:
             raise InvalidValue("nb_remotes: missing; the Northbound has the addresses that hosts outside OVN use")
-        nats, routers, balancers, groups = native_rows(self._network.northbound, _NAT, _ROUTERS, _BALANCERS, _GROUPS)
-        balancing = {row["_uuid"] for row in balancers if address in map(host, row["vips"])}
-        balancing |= {row["_uuid"] for row in groups if not balancing.isdisjoint(row["load_balancer"])}
-        by_uuid = {nat["_uuid"]: nat for nat in nats}
-        rules = {row["_uuid"]: [by_uuid[uuid] for uuid in row["nat"]] for row in routers}
-        owners = {router for router, own in rules.items() if any(nat["external_ip"] == address for nat in own)}
-        owners |= {row["_uuid"] for row in routers if not balancing.isdisjoint([*row["load_balancer"], *row.get("load_balancer_group", ())])}
+        owners = [router for router in self._routers if router.serves(address)]
         if owners:
-            return self._through(self._of(owners), address, [nat for router in owners for nat in rules[router] if nat["external_ip"] == address])
+            return self._through(self._uplinks(owners), address, [nat for router in owners for nat in router.nat if nat["external_ip"] == address])
         if not ports:
             text = f"to: no port, router, NAT rule or load balancer has the address {self._name}; check it, or add a floating IP with northbound.ovn.nat"
             raise NotFound(text, object=self._name)
-        return self._behind(address, ports, rules)
+        return self._behind(address, ports)
 
-    def _behind(self, address: str, ports: Sequence[Row], rules: dict[str, list[Row]]) -> Entrance:
+    def _behind(self, address: str, ports: Sequence[Row]) -> Entrance:
         """Return where packets enter for a host behind a router: with its floating IP, or by a route in the physical network."""
-        on_way = {uuid for port in ports for uuid in self._reached(port["datapath"])}
-        own = [nat for router in on_way for nat in rules.get(router, ())]
+        on_way = [*dict.fromkeys(router for port in ports for router in self._routers.in_front_of(port["datapath"]))]
+        own = [nat for router in on_way for nat in router.nat]
         floating = sorted((nat for nat in own if nat["type"] != "snat" and nat["logical_ip"] == address), key=lambda nat: str(nat["external_ip"]))
         if floating:
             nat = floating[0]
-            return self._through(self._of(router for router in on_way if nat in rules.get(router, ())), nat["external_ip"], [nat])
+            return self._through(self._uplinks([router for router in on_way if nat in router.nat]), nat["external_ip"], [nat])
         hidden = next((nat for nat in own if nat["type"] == "snat" and netaddr.IPAddress(address) in netaddr.IPNetwork(nat["logical_ip"])), None)
         if hidden:
             why = f"{address} is behind SNAT to {hidden['external_ip']}"
             remedy = f"add a floating IP with northbound.ovn.nat. Without SNAT, a route to {address} in the physical network is enough"
             raise NoAddress(f"to: {self._name} has no address outside OVN: {why}; {remedy}", object=self._name)
-        return self._through(self._of(on_way), address)
+        return self._through(self._uplinks(on_way), address)
 
-    def _of(self, routers: Collection[str] | Iterator[str]) -> list[_Door]:
-        wanted = set(routers)
-        return [door for door in self._doors if self._network.datapath(door.port["datapath"])[2] in wanted]
+    def _uplinks(self, routers: Sequence[Router]) -> list[Uplink]:
+        """Return the uplinks of some routers, and their ports in VLANs that the sender is in or names."""
+        return [port for router in routers for port in router.physical if port in router.uplinks or self._gateway or port.leads_to(self._source or "")]
 
-    def _reached(self, switch: str) -> Iterator[str]:
-        """Yield the uuids of the routers between a switch and the physical networks."""
-        found = [switch]
-        for datapath in found:
-            dummy, kind, uuid = self._network.datapath(datapath)
-            if kind == "router":
-                yield uuid or ""
-            elif _localnets(self._network, datapath):
-                continue
-            peers = (self._network.find(row["options"].get("peer") or "") for row in self._network.members(datapath))
-            found += dict.fromkeys(peer["datapath"] for peer in peers if peer and peer["datapath"] not in found)
-
-    def _through(self, doors: Sequence[_Door], address: str, nats: Sequence[Row] = ()) -> Entrance:
+    def _through(self, uplinks: Sequence[Uplink], address: str, nats: Sequence[Row] = ()) -> Entrance:
         """Return the entrance through one of some router ports: if possible, one in the network of the address or of the sender."""
         if self._gateway:
-            doors = [door for door in doors if door.has_name(self._gateway)]
-            if not doors:
+            uplinks = [uplink for uplink in uplinks if is_gateway(self._gateway, self._network.port(uplink.port, "gateway"), uplink.addresses)]
+            if not uplinks:
                 raise NotFound(f"gateway: {self._gateway} is not a router port through which {self._name} is reachable from outside", object=self._gateway)
         for ip in filter(None, (address, self._source)):
-            doors = [door for door in doors if door.leads_to(ip)] or doors
-        if not doors:
+            uplinks = [uplink for uplink in uplinks if uplink.leads_to(ip)] or uplinks
+        if not uplinks:
             why = "none of its routers is connected to a physical network"
             raise NoAddress(f"to: {self._name} has no address outside OVN: {why}; connect one through a port of type localnet", object=self._name)
-        if len(doors) > 1:
-            names = ", ".join(sorted(f"{door.localnet['options'].get('network_name')} (through {door.name})" for door in doors))
+        if len(uplinks) > 1:
+            names = ", ".join(sorted(f"{uplink.physical} (through {uplink.port})" for uplink in uplinks))
             text = f"gateway: {self._name} is reachable from several physical networks: {names}; set gateway to the router port that receives the packets"
             raise Ambiguous(text, object=self._name, details=names)
-        distributed = next((nat["external_mac"] for nat in nats if nat["external_mac"] and nat["logical_port"]), None)
-        return Entrance(doors[0].localnet["logical_port"], address, distributed or doors[0].addresses[0].mac)
+        distributed = next((nat["external_mac"] for nat in nats if is_distributed(nat)), None)
+        return Entrance(uplinks[0].localnet, address, distributed or uplinks[0].addresses[0].mac)

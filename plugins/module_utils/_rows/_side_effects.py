@@ -13,6 +13,7 @@ from .._addresses import ips_of, split_endpoint
 from .._match._check import check
 from .._match._parser import shown
 from .._match._warnings import needing_ports
+from .._network._routers import balancers_of
 from .._ovsdb._client import MANY, Client, Select
 from .._southbound._equal_routes import is_within
 from .._southbound._read import Row, native_of
@@ -259,9 +260,7 @@ def _probes(client: Client, operations: Operations) -> set[_Probe]:
     for row in balancers:
         # Since OVN 26.03, the address can be that of a router that has the load balancer, too.
         own = () if older(schema.name, "26.03", schema.version) else routers
-        with_it = frozenset(
-            router["name"] for router in own if row["_uuid"] in {*router["load_balancer"], *(b for g in router["load_balancer_group"] for b in members[g])}
-        )
+        with_it = frozenset(router["name"] for router in own if row["_uuid"] in balancers_of(router, members))
         mappings = filter(None, map(_MAPPING.match, row["ip_port_mappings"].values()))
         found |= {_Probe(mapping[1], split_endpoint(mapping[2])[0], with_it) for mapping in mappings}
     if others:

@@ -14,6 +14,7 @@ with contextlib.suppress(ImportError):  # the module reports a missing library w
     import netaddr
 
 from .._network._ports import Address, Network, Row, addresses, is_address, is_mac, link_local
+from .._network._routers import is_gateway
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
 from ._causes import unannounced
 from ._packet import BROADCAST, PROTOCOLS, Packet, check_ports, group_mac
@@ -220,9 +221,7 @@ def _contains(address: Address, ip: str) -> bool:
 def _choose_router(request: Request, routers: list[tuple[Row, list[Address]]], switch: str) -> str:
     """Return the MAC address of the router port to send to."""
     if request.gateway:
-        wanted: list[tuple[Any, list[Address]]] = [
-            (row, found) for row, found in routers if request.gateway in (row["logical_port"], row["options"].get("peer"), *(address.ip for address in found))
-        ]
+        wanted: list[tuple[Any, list[Address]]] = [(row, found) for row, found in routers if is_gateway(request.gateway, row, found)]
         if not wanted:
             raise NotFound(f"gateway: switch {switch} has no router port {request.gateway!r} for this packet", table="Port_Binding", object=request.gateway)
         routers = wanted

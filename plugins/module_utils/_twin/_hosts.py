@@ -14,6 +14,7 @@ from typing import Any, Optional
 
 from .._addresses import host
 from .._network._ports import Address, Network, is_address
+from .._network._routers import is_gateway
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
 from ._ip_stack import Host, Router
@@ -102,7 +103,7 @@ class Population:
     def _routers(self, name: str) -> list[Address]:
         """Return the addresses of the routers that the hosts at a port can use."""
         found = self._network.routers(self._ports[name]["datapath"])
-        chosen = [(row, own) for row, own in found if self._gateway in (row["logical_port"], row["options"].get("peer"), *(address.ip for address in own))]
+        chosen = [(row, own) for row, own in found if is_gateway(self._gateway, row, own)]
         return [address for dummy, own in chosen or found for address in own if address.network is not None]
 
     def _physical(self, name: str, vlan: Optional[int]) -> list[Host]:

@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.northbound.ovn.plugins.module_utils._addresses import ips_of, parse_entry
+from ansible_collections.northbound.ovn.plugins.module_utils._network._walk import walk
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._conntrack import NUMBERS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._picture._traffic import page
 
@@ -58,11 +59,7 @@ class _Network:
     def _distances(self, switch: Any) -> dict[Any, int]:
         """Return how far all connected switches and routers are."""
         if switch not in self._near:
-            found, last = {switch: 0}, {switch}
-            while last:
-                last = {other for one in last for other in self._next.get(one, ()) if other not in found}
-                found.update(dict.fromkeys(last, max(found.values()) + 1))
-            self._near[switch] = found
+            self._near[switch] = walk([switch], lambda one: self._next.get(one, ()))
         return self._near[switch]
 
     def end(self, address: str, port: str) -> Row:
