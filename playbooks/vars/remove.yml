@@ -20,6 +20,7 @@ __ovn_units:
   - ovn-controller-vtep.service
   - ovn-host.service
   - ovn-controller.service
+  - ovn-ingress-filter.service
   - ovn-underlay.service
   - ovn-ic.service
   - ovn-northd.service
@@ -53,6 +54,7 @@ __ovn_fixed_files:
   - /etc/systemd/system/ovn-evpn@.service
   - /etc/systemd/system/ovn-frr-*.service
   - /etc/systemd/system/ovn-ic.service.d/northbound.conf
+  - /etc/systemd/system/ovn-ingress-filter.service
   - /etc/systemd/system/ovn-metrics.service
   - /etc/systemd/system/ovn-metrics.timer
   - /etc/systemd/system/ovn-northd.service.d/northbound.conf

@@ -16,6 +16,8 @@ description:
   - With O(type=internal), Open vSwitch creates the interface, and the module moves it into a network namespace and configures it. With O(type=system), the
     interface is an existing device, such as the host's end of a veth pair or a tap device. With O(type=vhost-user), it is a socket between DPDK and a
     virtual machine.
+  - With the userspace datapath, the host's kernel would also receive the packets of a device of O(type=system), past all ACLs. So the device gets an ingress
+    filter of C(tc), which drops them after Open vSwitch has read them. O(state=absent) removes it. For a port of the host itself, use O(type=internal).
   - Options that are not given stay unchanged.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -165,13 +167,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._foreign import read_text
-from ansible_collections.northbound.ovn.plugins.module_utils._module import start
+from ansible_collections.northbound.ovn.plugins.module_utils._module import start, warn
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Client, Select
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import NotFound, OvsdbError, Timeout
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._poll import wait_until
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _interfaces, _link, _snapshot, _vif
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, open_vswitch
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._ingress_filter import IngressFilter
 
 SPEC: dict[str, Any] = {
     **LOCAL_SPEC,
@@ -237,6 +240,11 @@ class Host:
             if rc:
                 raise OvsdbError(f"ip {' '.join(command)}: {err.strip()}", details=err.strip())
 
+    def tc(self, arguments: list[str]) -> tuple[int, str, str]:
+        """Run tc(8), and return its exit status, output and errors."""
+        program = self._module.get_bin_path("tc", opt_dirs=["/sbin", "/usr/sbin"])
+        return self._module.run_command([program, *arguments]) if program else (1, "", "tc is not installed")
+
     def contains_only(self, netns: str, name: str) -> bool:
         """Whether the namespace contains no device other than C<name>."""
         _rc, out, _err = self._module.run_command([self._ip, *_link.at(netns, "-json", "link", "show")])
@@ -271,7 +279,22 @@ def has_lost_device(client: Client, vif: _vif.Vif, host: Host) -> bool:
     """Whether Open vSwitch still uses a device that was recreated, or that ended with its network namespace."""
     if vif.kind == "internal":
         return _vif.find(client, vif).interface is not None and host.find(vif.name, vif.link.netns)[0] is None
-    return not vif.kind and not host.receives(vif.name) and _vif.find(client, vif).userspace
+    if vif.kind or host.receives(vif.name):
+        return False
+    found = _vif.find(client, vif)
+    return found.interface is not None and found.userspace
+
+
+def protect_host(module: AnsibleModule, vif: _vif.Vif, host: Host, wanted: bool) -> tuple[bool, bool]:
+    """Add or remove the ingress filter of a device, and return whether it has one before and afterwards."""
+    own = IngressFilter(host.tc, vif.name)
+    before = own.is_set() if wanted else own.exists()
+    if not module.check_mode and wanted != own.exists():
+        if wanted:
+            warn(module, filter(None, [own.add()]))
+        else:
+            own.remove()
+    return before, wanted
 
 
 def plug(module: AnsibleModule, client: Client, vif: _vif.Vif, host: Host) -> dict[str, Any]:
@@ -298,8 +321,12 @@ def plug(module: AnsibleModule, client: Client, vif: _vif.Vif, host: Host) -> di
         _snapshot.wait_applied(client)
         _interfaces.refuse_broken(_interfaces.read(client, [vif.name]), "name")
     row, before, after = dict(done.row), dict(done.before), dict(done.after)
+    filtered = (False, False) if vif.kind else protect_host(module, vif, host, _vif.find(client, vif).userspace)
     if not vif.socket:
         changed = configure(module, vif, host, row, before, after) or changed
+    if any(filtered):
+        before.update({"ingress_filter": filtered[0]} if before else {})
+        after["ingress_filter"], changed = filtered[1], changed or not all(filtered)
     if module.params["wait_installed"] and not module.check_mode:
         row["external_ids"] = wait_installed(client, vif, installed_before[-1])
     return {"changed": changed, "row": row, "diff": {"before": before, "after": after}}
@@ -333,6 +360,8 @@ def unplug(module: AnsibleModule, client: Client, vif: _vif.Vif, host: Host) -> 
     """Remove the interface from its bridge, and its namespace if nothing else is in it."""
     changed, done = remove(module, client, vif)
     before = dict(done.before)
+    if changed and protect_host(module, vif, host, wanted=False)[0]:
+        before["ingress_filter"] = True
     netns = vif.link.netns
     if netns and netns in host.namespaces() and host.contains_only(netns, vif.name):
         changed, before["netns"] = True, netns

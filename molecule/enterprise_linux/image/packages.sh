@@ -11,6 +11,7 @@ declare -A programs=(
     [python3-netaddr]=python3-netaddr
     [python3-cryptography]=python3-cryptography
     [openssl]="" # installed in the image
+    [iproute-tc]=""
     [nftables]=""
     [policycoreutils-python-utils]=""
 )

@@ -108,8 +108,8 @@ class Found:
 
     @property
     def userspace(self) -> bool:
-        """Whether the interface exists on a bridge with the userspace datapath."""
-        return bool(self.interface) and self.snapshot.rows["Bridge"][self.bridge]["datapath_type"] == "netdev"
+        """Whether the bridge has the userspace datapath."""
+        return bool(self.snapshot.rows["Bridge"].get(self.bridge, {}).get("datapath_type") == "netdev")
 
     @property
     def installed_ts(self) -> Optional[str]:

@@ -16,6 +16,7 @@ import hashlib
 import ipaddress
 import json
 import re
+import shutil
 import socket
 import struct
 import subprocess
@@ -34,6 +35,11 @@ GENEVE = {4: 58, 6: 78}  # bytes that a tunnel adds to a packet, by IP version
 MTU = re.compile("[1-9][0-9]{2,4}")
 DEVICE = re.compile("pod[0-9a-f]{11}")  # the names of device_of
 SIOCETHTOOL, ETHTOOL_STXCSUM = 0x8946, 0x17
+# The ingress filter, as the module vif sets it. Its preference marks it; the program is "return TC_ACT_SHOT" in classic BPF.
+TC = shutil.which("tc") or "/usr/sbin/tc"
+FILTER = ("ingress", "pref", "6642")
+DROP = ("handle", "1", "bpf", "direct-action", "bytecode", "1,6 0 0 2")
+WITHOUT_FILTER = (("ipv4", "rp_filter", "1"), ("ipv4", "arp_ignore", "8"), ("ipv6", "disable_ipv6", "1"))
 
 
 class Problem(Exception):
@@ -241,6 +247,23 @@ def disable_checksum_offload(device: str) -> None:
         fcntl.ioctl(any_socket, SIOCETHTOOL, struct.pack("16sP", device.encode(), off.buffer_info()[0]))
 
 
+def protect_host(device: str) -> str:
+    """Keep the packets of a workload from the host, which receives them beside the userspace datapath, past all ACLs.
+
+    Open vSwitch reads a packet before the ingress filter drops it. If the host cannot filter, this sets sysctls instead, and returns the reason.
+    """
+    try:
+        with contextlib.suppress(Problem):  # it may exist
+            run(TC, "qdisc", "add", "dev", device, "clsact")  # Open vSwitch would delete the qdisc "ingress"
+        run(TC, "filter", "replace", "dev", device, *FILTER, *DROP)
+    except (Problem, OSError) as error:
+        for family, name, value in WITHOUT_FILTER:
+            with contextlib.suppress(FileNotFoundError), open(f"/proc/sys/net/{family}/conf/{device}/{name}", "w", encoding="utf-8") as setting:
+                setting.write(value)
+        return str(error)
+    return ""
+
+
 def device_of(port: str) -> str:
     """The name of the host's end of the veth pair, which is the same each time the workload starts."""
     return "pod" + hashlib.sha256(port.encode()).hexdigest()[:11]
@@ -300,6 +323,7 @@ def add_pair(made: Plan, device: str, ids: Mapping[str, str]) -> str:
     run("ip", "link", "add", device, "mtu", made.mtu, "type", "veth", "peer", "name", peer, "mtu", made.mtu, *address)
     if select([], "Bridge", ["name", "==", made.bridge], "datapath_type")[0]["datapath_type"] == "netdev":
         disable_checksum_offload(peer)
+        protect_host(device)
     run("ip", "link", "set", device, "up")
     keys = [f"external_ids:{key}={json.dumps(value)}" for key, value in {"iface-id": made.port, **ids}.items()]
     run("ovs-vsctl", f"--timeout={TIMEOUT}", "add-port", made.bridge, device, "--", "set", "Interface", device, *keys)

@@ -55,6 +55,13 @@
     enabled: false
   when: "'ovn-docker.service' in ansible_facts['services']"
 
+- name: Disable the ingress filter
+  ansible.builtin.systemd_service:
+    name: ovn-ingress-filter
+    state: stopped
+    enabled: false
+  when: "'ovn-ingress-filter.service' in ansible_facts['services']"
+
 - name: Remove the files of the role
   ansible.builtin.file:
     path: "{{ item }}"

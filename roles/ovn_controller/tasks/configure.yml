@@ -1,11 +1,4 @@
 ---
-# Not every package starts it, and the configuration is in its database.
-- name: Start Open vSwitch
-  ansible.builtin.systemd_service:
-    name: "{{ __ovn_names_own.switch_unit }}"
-    state: started
-    enabled: true
-
 - name: Start Open vSwitch with DPDK
   ansible.builtin.include_tasks: dpdk.yml
   when: __ovn_controller_plan.dpdk | length > 0
@@ -48,7 +41,7 @@
   when: not (ansible_check_mode and __ovn_controller_directory is changed and __ovn_controller_drop_in in item.key)
   notify: Reload systemd
 
-- name: Install the drivers of container platforms
+- name: Install the drivers of container platforms and the ingress filter
   ansible.builtin.include_tasks: drivers.yml
   when: __ovn_controller_platforms | length > 0
 

@@ -38,3 +38,12 @@
     enabled: true
     daemon_reload: "{{ __ovn_controller_driver_written is changed }}"
   when: "'docker' in __ovn_controller_platforms and not (ansible_check_mode and __ovn_controller_driver_written is changed)"
+
+# When it has started, the existing interfaces have the filter.
+- name: Start the ingress filter, which keeps the packets of workloads from the host
+  ansible.builtin.systemd_service:
+    name: ovn-ingress-filter
+    state: "{{ 'restarted' if __ovn_controller_driver_written is changed else 'started' }}"
+    enabled: true
+    daemon_reload: "{{ __ovn_controller_driver_written is changed }}"
+  when: "'filter' in __ovn_controller_platforms and not (ansible_check_mode and __ovn_controller_driver_written is changed)"

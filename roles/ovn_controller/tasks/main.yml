@@ -18,6 +18,16 @@
       when: ovn_controller_manage_packages
       tags: [ovn_controller_install]
 
+    # Not every installation starts it, and the configuration is in its database.
+    - name: Start Open vSwitch
+      ansible.builtin.systemd_service:
+        name: "{{ __ovn_names_own.switch_unit }}"
+        state: started
+        enabled: true
+      register: __ovn_controller_switch
+      when: not __ovn_controller_bare
+      tags: [ovn_controller_configure]
+
     - name: Configure Open vSwitch and ovn-controller
       ansible.builtin.include_tasks:
         file: configure.yml

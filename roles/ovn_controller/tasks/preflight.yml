@@ -14,7 +14,7 @@
 - name: Find containers that use a driver that will be removed
   ansible.builtin.command:
     argv: [ovs-vsctl, --timeout=30, --bare, --columns=name, find, Interface, "external_ids:{{ __ovn_controller_driver_keys[item] }}!=''"]
-  loop: "{{ __ovn_controller_removed | map(attribute='value') | unique }}"
+  loop: "{{ __ovn_controller_removed | map(attribute='value') | select('in', __ovn_controller_driver_keys) | unique }}"
   register: __ovn_controller_driver_users
   changed_when: false # it only reads
   check_mode: false

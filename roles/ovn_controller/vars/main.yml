@@ -47,10 +47,12 @@ __ovn_controller_differs: "{{ __ovn_controller_checked | default(false) or 'chas
 # What a chassis must have.
 __ovn_controller_packages: >-
   {{ __ovn_names_own.chassis_packages + __ovn_names_own.module_packages
+     + (__ovn_names_own.filter_packages if 'filter' in __ovn_controller_platforms else [])
      + (__ovn_names_own.dpdk_packages if ovn_controller_dpdk_devices or ovn_controller_dpdk_config else []) }}
 __ovn_controller_units: >-
   {{ [__ovn_names_own.switch_unit] + __ovn_names_own.chassis_units + (['ovn-underlay'] if __ovn_controller_underlay else [])
-     + (['ovn-docker.socket'] if 'docker' in __ovn_controller_platforms else []) }}
+     + (['ovn-docker.socket'] if 'docker' in __ovn_controller_platforms else [])
+     + (['ovn-ingress-filter'] if 'filter' in __ovn_controller_platforms else []) }}
 __ovn_controller_checksums: >-
   {{ dict(__ovn_controller_contents | zip(__ovn_controller_contents.values() | map('hash', 'sha256')))
      | combine(__ovn_names_hold_checksums if __ovn_controller_manages_packages else {},
@@ -60,8 +62,9 @@ __ovn_controller_contents: >-
                                       __ovn_controller_driver_files) }}
 __ovn_controller_manages_packages: "{{ ovn_controller_manage_packages and ovn_manage_packages | default(true) | bool }}"
 
-# Whether check mode runs on a host without the packages, where nothing after their installation can be predicted.
-__ovn_controller_fresh: "{{ ansible_check_mode and __ovn_packages_installed | default({}) is changed }}"
+# Whether check mode runs on a host without the packages or a running Open vSwitch, where nothing else can be predicted.
+__ovn_controller_fresh: "{{ __ovn_controller_bare or (ansible_check_mode and __ovn_controller_switch.status.ActiveState | default('active') != 'active') }}"
+__ovn_controller_bare: "{{ ansible_check_mode and __ovn_packages_installed | default({}) is changed }}"
 
 # The TLS options on the command line of ovn-controller, as ovn-ctl writes them.
 __ovn_controller_options: >-
@@ -83,9 +86,11 @@ __ovn_controller_underlay_state: /var/lib/ovn-underlay
 __ovn_controller_underlay_unit: /etc/systemd/system/ovn-underlay.service
 
 # The drivers of container platforms import a file beside them. A platform can need its driver under another name, which is a link.
+# The ingress filter of the userspace datapath imports the same file, and is installed like a driver.
 __ovn_controller_driver_directory: /usr/local/libexec/ovn
 __ovn_controller_platforms: >-
-  {{ {'podman': ovn_controller_podman | bool, 'docker': ovn_controller_docker | bool, 'cni': ovn_controller_cni | bool}
+  {{ {'podman': ovn_controller_podman | bool, 'docker': ovn_controller_docker | bool, 'cni': ovn_controller_cni | bool,
+      'filter': ovn_controller_datapath == 'netdev'}
      | dict2items | selectattr('value', 'true') | map(attribute='key') }}
 __ovn_controller_driver_files: >-
   {{ {} | combine(*(__ovn_controller_platforms | map('extract', __ovn_controller_drivers, 'files'))) if __ovn_controller_platforms else {} }}
@@ -140,6 +145,27 @@ __ovn_controller_drivers:
           "plugins": [{"type": "northbound-ovn", "capabilities": {"io.kubernetes.cri.pod-annotations": true}}]
         }
     links: {/opt/cni/bin/northbound-ovn: /usr/local/libexec/ovn/cni_plugin.py}
+  filter:
+    files:
+      /usr/local/libexec/ovn/workload.py: "{{ lookup('ansible.builtin.file', 'workload.py', rstrip=false) }}"
+      /usr/local/libexec/ovn/ingress_filter.py: "{{ lookup('ansible.builtin.file', 'ingress_filter.py', rstrip=false) }}"
+      /etc/systemd/system/ovn-ingress-filter.service: |
+        # Written by the Ansible role northbound.ovn.ovn_controller.
+        [Unit]
+        Description=Ingress filter that keeps the packets of workloads from the host
+        After=ovsdb-server.service
+        StartLimitIntervalSec=0
+
+        [Service]
+        ExecStartPre=/usr/bin/python3 /usr/local/libexec/ovn/ingress_filter.py apply
+        ExecStart=/usr/bin/python3 /usr/local/libexec/ovn/ingress_filter.py watch
+        ExecStop=-/usr/bin/python3 /usr/local/libexec/ovn/ingress_filter.py clean
+        Restart=always
+        RestartSec=5
+
+        [Install]
+        WantedBy=multi-user.target
+    links: {}
 
 # The files that are removed when the variable of their platform is false again.
 __ovn_controller_removable:
@@ -149,6 +175,8 @@ __ovn_controller_removable:
   /usr/local/libexec/ovn/cni_plugin.py: cni
   /opt/cni/bin/northbound-ovn: cni
   /etc/cni/net.d/80-northbound-ovn.conflist: cni
+  /usr/local/libexec/ovn/ingress_filter.py: filter
+  /etc/systemd/system/ovn-ingress-filter.service: filter
 __ovn_controller_unwanted: "{{ __ovn_controller_removable | dict2items | rejectattr('value', 'in', __ovn_controller_platforms) }}"
 # The key of the interfaces of their containers in Open vSwitch.
 __ovn_controller_driver_keys: {docker: docker_endpoint, cni: cni_network}

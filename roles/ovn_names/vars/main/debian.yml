@@ -5,6 +5,7 @@ __ovn_names_debian:
   central_packages: [ovn-central]
   chassis_packages: [openvswitch-switch, ovn-host]
   module_packages: [python3-openvswitch, python3-netaddr] # what the collection's modules need
+  filter_packages: [] # tc, which is in the package of ip
   bgp_packages: [bird2]
   evpn_packages: [frr, frr-pythontools]
   dpdk_packages: [openvswitch-switch-dpdk]

@@ -5,6 +5,7 @@ __ovn_names_redhat:
   central_packages: ["ovn{{ ovn_release | default('25.03') }}-central", policycoreutils-python-utils] # the second one has semanage
   chassis_packages: ["openvswitch{{ ovn_openvswitch_release | default('3.5') }}", "ovn{{ ovn_release | default('25.03') }}-host"]
   module_packages: ["python3-openvswitch{{ ovn_openvswitch_release | default('3.5') }}", python3-netaddr]
+  filter_packages: [iproute-tc]
   bgp_packages: [bird]
   evpn_packages: [frr, frr-pythontools]
   dpdk_packages: []

@@ -1,0 +1,75 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keep the packets of workloads from this host, on every device that any program connects to a logical switch port of the userspace datapath.
+
+apply: add the ingress filter to these devices. watch: also add it to each new one. clean: remove it from all other devices.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import socket
+import subprocess
+import sys
+import time
+
+import workload
+
+Devices = set[tuple[int, str]]  # with their indexes: a device that is recreated has lost its filter
+MONITOR = ("ovsdb-client", "monitor", "Open_vSwitch", "Interface", "ifindex,ofport,external_ids")
+
+
+def devices() -> Devices:
+    """The devices of workloads on the integration bridge, if it has the userspace datapath. Internal ports belong to whoever has their device."""
+    ids = workload.chassis()
+    bridge = ids.get(f"ovn-bridge-{ids.get('system-id')}", ids.get("ovn-bridge", "br-int"))
+    if workload.select([], "Bridge", ["name", "==", bridge], "datapath_type") != [{"datapath_type": "netdev"}]:
+        return set()
+    own = set(workload.run("ovs-vsctl", f"--timeout={workload.TIMEOUT}", "list-ifaces", bridge).splitlines())
+    rows = workload.select([], "Interface", [], "name", "type", "external_ids")
+    own &= {row["name"] for row in rows if row["type"] in ("", "system") and "iface-id" in row["external_ids"]}
+    return {(index, name) for index, name in socket.if_nameindex() if name in own}
+
+
+def apply(done: Devices) -> Devices:
+    """Protect the host from the devices that are not done, and return all devices."""
+    found = devices()
+    for _index, name in sorted(found - done):
+        reason = workload.protect_host(name)
+        if reason and workload.exists(name):
+            print(f"{name}: no ingress filter, so only sysctls keep its packets from the host: {reason}", file=sys.stderr, flush=True)
+    return found
+
+
+def watch() -> None:
+    """Apply the filter whenever interfaces change, also after a restart of Open vSwitch."""
+    while True:
+        done: Devices = set()
+        with subprocess.Popen(MONITOR, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as monitor:
+            try:
+                while monitor.stdout and os.read(monitor.stdout.fileno(), 1 << 20):
+                    done = apply(done)
+            except workload.Problem as problem:
+                print(problem, file=sys.stderr, flush=True)
+            finally:
+                monitor.kill()
+        time.sleep(1)
+
+
+def clean() -> None:
+    """Remove the filter from all other devices. The kernel datapath would not get their packets."""
+    filtered = {row["dev"] for row in json.loads(workload.run(workload.TC, "-json", "qdisc", "show")) if row["kind"] in ("clsact", "ingress")}
+    leaves = workload.chassis().get("ovn-bridge-datapath-type") == "system"  # ovn-controller may not have changed the bridge yet
+    for name in filtered - {name for _index, name in (() if leaves else devices())}:
+        with contextlib.suppress(workload.Problem):  # it only has filters of others
+            workload.run(workload.TC, "filter", "delete", "dev", name, *workload.FILTER, "bpf")
+
+
+if __name__ == "__main__":
+    try:
+        {"apply": lambda: apply(set()), "watch": watch, "clean": clean}[sys.argv[1]]()
+    except workload.Problem as failure:
+        sys.exit(str(failure))
