@@ -35,6 +35,13 @@
       loop_control:
         label: "{{ item.name }}"
 
+- name: Verify the programs for tests on a central host
+  hosts: c1
+  gather_facts: false
+  tasks:
+    - name: Verify that the programs answer, and that their daemons are off
+      ansible.builtin.include_tasks: tasks/test_programs.yml
+
 - name: Verify that workloads connect themselves
   hosts: h1
   gather_facts: false
@@ -52,6 +59,9 @@
 
     - name: Verify that they are connected
       ansible.builtin.include_tasks: tasks/ping.yml
+
+    - name: Verify that they cannot reach their host
+      ansible.builtin.include_tasks: tasks/ingress_filter.yml
 
     - name: Verify that explain finds containers by their names
       ansible.builtin.include_tasks: tasks/explain.yml
@@ -118,6 +128,9 @@
 
     - name: Verify that they are connected
       ansible.builtin.include_tasks: tasks/ping.yml
+
+    - name: Verify that they cannot reach their host
+      ansible.builtin.include_tasks: tasks/ingress_filter.yml
 
     # The interfaces have other MAC addresses since the power failure, which this deployment gives to the bridge of the tunnels. Migration needs the tunnels.
     - name: Verify the removal of the drivers

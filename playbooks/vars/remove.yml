@@ -178,6 +178,7 @@ __ovn_reading: |
   echo '== switch'
   ! command -v ovs-vswitchd >/dev/null ||
     ovsdb-client --timeout=10 transact unix:/run/openvswitch/db.sock {{ __ovn_switch_query | to_json | quote }} ||
+    { [ ! -e /etc/openvswitch/conf.db ] && [ ! -e /var/lib/openvswitch/conf.db ]; } || # it has never run, as with ovn_northd_test_programs
     { echo 'Open vSwitch does not respond, so its bridges are unknown. Start it, or remove its packages.' >&2; exit 1; }
 __ovn_switch_query:
   - Open_vSwitch

@@ -41,3 +41,10 @@ argument_specs:
         description: Number of threads that compute logical flows, 1 to 256. V(1) computes them in the daemon's main thread. OVN 22.03 ignores it.
         type: int
         default: 1
+      ovn_northd_test_programs:
+        description:
+          - Install C(ovn-controller) and C(ovs-vswitchd), with which tests on this host send real packets in a copy of the network. No daemon is started or
+            enabled.
+          - It has no effect on a host of the group C(ovn_chassis), which has these programs. V(false) does not remove them.
+        type: bool
+        default: false

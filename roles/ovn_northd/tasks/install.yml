@@ -1,4 +1,15 @@
 ---
+# First, since later steps check whether the package of ovn-northd was missing.
+- name: Install the programs for tests with real packets
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_packages
+    apply:
+      tags: [ovn_northd_install]
+  vars:
+    __ovn_packages_names: "{{ __ovn_names_own.chassis_packages }}"
+    __ovn_packages_without_daemons: true
+  when: ovn_northd_test_programs | bool and ovn_northd_state == 'present' and inventory_hostname not in groups['ovn_chassis'] | default([])
+
 # Before the package, which starts the daemon.
 - name: Write the unit settings of ovn-northd
   ansible.builtin.import_role:

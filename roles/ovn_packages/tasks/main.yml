@@ -6,7 +6,7 @@
   environment: {NEEDRESTART_SUSPEND: "1"}
   module_defaults:
     # New hosts install updates at their first boot.
-    ansible.builtin.apt: "{{ __ovn_packages_apt | default({'lock_timeout': 600}) }}"
+    ansible.builtin.apt: "{{ __ovn_packages_apt | default({'lock_timeout': 600}) | combine({'policy_rc_d': 101} if __ovn_packages_idle else {}) }}"
     ansible.builtin.dnf: {lock_timeout: 600}
   block:
     - name: Read which packages are installed, and whether upgrades exclude them
@@ -19,6 +19,14 @@
       failed_when: false # packages and files may be missing
       check_mode: false
 
+    # Units that are enabled stay so. Disabling the new ones afterwards would leave them enabled after an interrupted run.
+    - name: Keep new units of a chassis disabled
+      ansible.builtin.copy:
+        src: 00-northbound-ovn.preset
+        dest: /run/systemd/system-preset/
+        mode: "0644"
+      when: __ovn_packages_idle and __ovn_packages_missing | length > 0 and not ansible_check_mode
+
     - name: Install {{ __ovn_packages_missing | join(', ') }}
       ansible.builtin.package:
         name: "{{ __ovn_packages_missing }}"
@@ -30,6 +38,12 @@
     - name: Install the packages with new package lists
       ansible.builtin.include_tasks: refresh.yml
       when: __ovn_packages_unavailable
+
+    - name: Remove the preset that keeps units disabled
+      ansible.builtin.file:
+        path: /run/systemd/system-preset/00-northbound-ovn.preset
+        state: absent
+      when: __ovn_packages_idle
 
     - name: Exclude the packages from unattended upgrades, or include them
       ansible.builtin.include_tasks: hold.yml

@@ -1,5 +1,6 @@
 ---
 __ovn_packages_managed: "{{ ovn_manage_packages | default(true) | bool }}"
+__ovn_packages_idle: "{{ __ovn_packages_without_daemons | default(false) }}"
 
 # Print "installed NAME" for each installed package.
 __ovn_packages_query: "{{ (ansible_facts['pkg_mgr'] == 'apt') | ternary(__ovn_packages_dpkg, __ovn_packages_rpm) }}"

@@ -1,0 +1,19 @@
+---
+- name: Send real packets in a copy of the network
+  northbound.ovn.reachability:
+    answer_by: packets
+    expectations: [{from: {ports: [web-1]}, to: {ports: [web-2]}, expect: allow}]
+
+- name: Check that no daemon of a chassis is enabled, or has ever run
+  ansible.builtin.shell:
+    cmd: |
+      find /etc/systemd/system /run/systemd/system-preset -name 'openvswitch*' -o -name 'ovs*' -o -name 'ovn-host*' -o -name '*.preset'
+      ls /var/lib/openvswitch/conf.db /var/log/ovn/ovn-controller.log
+  register: lab_traces
+  changed_when: false # it only reads
+  failed_when: lab_traces.stdout | length > 0
+
+- name: Check that the removal accepts an Open vSwitch that has never run
+  ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
+  vars:
+    run: {playbook: remove, refuses: ovn_remove_confirm=}
