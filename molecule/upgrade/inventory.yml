@@ -5,6 +5,7 @@ all:
     lab_prefix: ovn-upgrade
     lab_suite: bookworm
     lab_net: "10.197"
+    ovn_northd_test_programs: true
 
 ovn_central:
   hosts:
@@ -26,4 +27,5 @@ lab:
       - tasks/refuse.yml
       - tasks/fail_safe.yml
       - tasks/rolling.yml
+      - ../resources/verify/test_programs.yml
       - ../resources/verify/daemons_return.yml

@@ -40,7 +40,12 @@
   gather_facts: false
   tasks:
     - name: Verify that the programs answer, and that their daemons are off
-      ansible.builtin.include_tasks: tasks/test_programs.yml
+      ansible.builtin.include_tasks: ../resources/verify/test_programs.yml
+
+    - name: Check that the removal accepts an Open vSwitch that has never run
+      ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
+      vars:
+        run: {playbook: remove, refuses: ovn_remove_confirm=}
 
 - name: Verify that workloads connect themselves
   hosts: h1

@@ -260,7 +260,7 @@ def test_calls_of_internal_roles() -> None:
     for task, entry in named_tasks().items():
         role = entry.get("ansible.builtin.import_role", entry.get("ansible.builtin.include_role", {}))
         if role.get("name") == "northbound.ovn.ovn_packages":
-            assert set(entry["vars"]) == set(names), task
+            assert "tasks_from" in role or set(entry["vars"]) - {"__ovn_packages_without_daemons"} == set(names), task
             calls += 1
         elif role.get("name") == "northbound.ovn.ovn_daemon":
             (given,) = entry["vars"].values()

@@ -19,13 +19,9 @@
       failed_when: false # packages and files may be missing
       check_mode: false
 
-    # Units that are enabled stay so. Disabling the new ones afterwards would leave them enabled after an interrupted run.
     - name: Keep new units of a chassis disabled
-      ansible.builtin.copy:
-        src: 00-northbound-ovn.preset
-        dest: /run/systemd/system-preset/
-        mode: "0644"
-      when: __ovn_packages_idle and __ovn_packages_missing | length > 0 and not ansible_check_mode
+      ansible.builtin.import_tasks: add_preset.yml
+      when: __ovn_packages_idle and __ovn_packages_missing | length > 0
 
     - name: Install {{ __ovn_packages_missing | join(', ') }}
       ansible.builtin.package:
@@ -40,9 +36,7 @@
       when: __ovn_packages_unavailable
 
     - name: Remove the preset that keeps units disabled
-      ansible.builtin.file:
-        path: /run/systemd/system-preset/00-northbound-ovn.preset
-        state: absent
+      ansible.builtin.import_tasks: remove_preset.yml
       when: __ovn_packages_idle
 
     - name: Exclude the packages from unattended upgrades, or include them

@@ -1,4 +1,5 @@
 ---
+# With ovn_northd_test_programs, a central host that is not a chassis sends real packets, and runs no daemon for it.
 - name: Send real packets in a copy of the network
   northbound.ovn.reachability:
     answer_by: packets
@@ -12,8 +13,3 @@
   register: lab_traces
   changed_when: false # it only reads
   failed_when: lab_traces.stdout | length > 0
-
-- name: Check that the removal accepts an Open vSwitch that has never run
-  ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
-  vars:
-    run: {playbook: remove, refuses: ovn_remove_confirm=}
