@@ -8,21 +8,23 @@ Private to the northbound.ovn collection.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+import time
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
-from typing import Any, NamedTuple, Optional
+from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ._module import COPY_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, tls, traced_northbound
-from ._ovsdb._client import Client, Select
-from ._ovsdb._errors import InvalidValue, OvsdbError
+from ._ovsdb._client import Select
+from ._ovsdb._errors import InvalidValue, OvsdbError, printable
 from ._questions._expect import Check
-from ._questions._reachability import Observation, Observe
+from ._questions._outcomes import Observe, Tools
+from ._questions._rule import PACKETS, SIMULATION, Observation, is_unavailable
 from ._trace._program import Program, Server
 from ._trace._reader import Reader
 
-AUTO, PACKETS, SIMULATION = "auto", "packets", "simulation"
+AUTO = "auto"
 ANSWER_SPEC: dict[str, Any] = {
     **SB_SPEC,
     **TRACE_SPEC,
@@ -31,63 +33,54 @@ ANSWER_SPEC: dict[str, Any] = {
     "without": {"type": "list", "elements": "str", "default": []},
 }
 _MANY = 2000  # ports; the copy of a larger network needs minutes and gigabytes
+_SHARE = 0.8  # of the time limit; the rest is for ovn-trace, if the copy is too slow
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
 
 
-class Tools(NamedTuple):
-    """What answers a question. C<observe> sends packets, and returns nothing if that is impossible; C<None> for a simulation."""
-
-    southbound: Reader
-    northbound: Optional[Client]
-    program: Program
-    observe: Optional[Observe]
-
-
 class _Copy:
-    """A copy of the network. With C<answer_by=auto>, what prevents packets in it is only noted as the C<reason> to do without."""
+    """A copy of the network. With `answer_by: auto`, the `reason` why there can be none is only noted. A copy that breaks is an error."""
 
-    def __init__(self, module: AnsibleModule, stack: ExitStack, obstacle: str) -> None:
-        self._module, self._stack, self._obstacle = module, stack, obstacle
-        self._is_needed = module.params["answer_by"] == PACKETS or bool(module.params["without"])
+    def __init__(self, module: AnsibleModule, stack: ExitStack) -> None:
+        self._module, self._stack = module, stack
+        self.is_needed = module.params["answer_by"] == PACKETS or bool(module.params["without"])
+        self._deadline = time.monotonic() + module.params["timeout"] * (1 if self.is_needed else _SHARE)
         self._send: Optional[Observe] = None
-        self.reason: Optional[str] = None
-        self.has_answered = False
+        self.reason = ""
+        self.was_asked = False
 
     def run(self) -> Optional[str]:
-        """Run the copy, and return the remote of its databases; C<None> if no packets can answer."""
+        """Run the copy, and return the remote of its databases; `None` if no packets can answer."""
         from ._copied_network import run_copy  # other tasks start faster without this code
 
         with self._noted():
-            self._check()
-            remote, self._send = run_copy(self._module, self._stack, self._module.params["timeout"] / (1 if self._is_needed else 2))
+            self._check_size()
+            remote, self._send = run_copy(self._module, self._stack, self._deadline, not self.is_needed)
             return remote
         return None
 
-    def observe(self, checks: list[Check]) -> list[Observation]:
+    def observe(self, checks: Sequence[Check]) -> list[list[Observation]]:
         """Send packets."""
+        self.was_asked = True
         if not self._send and not self.reason:
             self.run()
         with self._noted():
-            seen = self._send(checks) if self._send else []
-            self.has_answered = bool(seen)
-            return seen
-        return []
+            if self._send:
+                return self._send(checks)
+        return [[Observation(doubt=self.reason)] for dummy in checks]
 
     @contextmanager
     def _noted(self) -> Iterator[None]:
         try:
             yield
         except OvsdbError as e:
-            if self._is_needed:
+            if self.is_needed or not is_unavailable(e, self._deadline):
                 raise
             self.reason = e.message
 
-    def _check(self) -> None:
-        """Refuse a question that packets cannot answer, or only after a long time."""
-        if self._obstacle:
-            raise InvalidValue(self._obstacle)
-        northbound = None if self._module.params["src"] else traced_northbound(self._module.params)
-        if northbound and not self._is_needed:
+    def _check_size(self) -> None:
+        """Refuse a network whose copy needs a long time."""
+        northbound = None if self._module.params["src"] or self.is_needed else traced_northbound(self._module.params)
+        if northbound:
             with closing(northbound):
                 ports = len(northbound.select(_PORTS)[0])
             if ports > _MANY:
@@ -95,19 +88,24 @@ class _Copy:
 
 
 def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: str = "") -> dict[str, Any]:
-    """Return the result of a question for a module with C<ANSWER_SPEC>, and on what it rests.
+    """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
 
-    :param obstacle: why packets cannot answer the question; empty if they can.
+    :param question: can return `answered_by` and `simulated_because` itself, if a copy could not answer each packet.
+    :param obstacle: why the options describe a packet that only a simulation has; empty if they do not.
     """
     params = module.params
     if params["without"] and params["answer_by"] == SIMULATION:
         raise InvalidValue("without: a simulation has no chassis that can fail; set answer_by to packets")
+    if obstacle and (params["without"] or params["answer_by"] == PACKETS):
+        raise InvalidValue(obstacle)
+    is_copy, knows_learned = bool(params["src"] or params["with"] or params["without"]), bool(params["placement"] or not params["src"])
     with ExitStack() as stack:
-        copy = _Copy(module, stack, obstacle) if params["answer_by"] != SIMULATION else None
-        if params["src"] or params["with"] or params["without"]:
+        copy = _Copy(module, stack) if params["answer_by"] != SIMULATION and not obstacle else None
+        running = copy.run() if copy and is_copy else None
+        if is_copy:
             from ._copied_network import compile_copy
 
-            remote = (copy.run() if copy else None) or compile_copy(module, stack)
+            remote = running or compile_copy(module, stack)
             params = {**params, "remotes": [remote], "nb_remotes": [remote], "private_key": None}
         server = Server(tuple(params["remotes"]), tls(params), params["leader_only"])
         southbound = stack.enter_context(closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"])))
@@ -115,5 +113,10 @@ def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], o
         if northbound is not None:
             stack.enter_context(closing(northbound))
         program = Program(module.run_command, params["executable"], server, southbound)
-        result = question(Tools(southbound, northbound, program, copy.observe if copy else None))
-        return {**result, "answered_by": PACKETS if copy and copy.has_answered else SIMULATION, "simulated_because": copy.reason if copy else None}
+        result = question(Tools(southbound, northbound, program, copy.observe if copy else None, bool(running), knows_learned))
+    if not copy or not copy.was_asked:
+        return {**result, "answered_by": SIMULATION, "simulated_because": obstacle if obstacle and params["answer_by"] == AUTO else None}
+    result = {"answered_by": PACKETS, **result, **({"answered_by": SIMULATION, "simulated_because": copy.reason} if copy.reason else {})}
+    if result.setdefault("simulated_because", None):
+        module.warn(printable(f"ovn-trace has answered instead of real packets, so lost replies are not detected: {result['simulated_because']}"))
+    return result

@@ -22,19 +22,24 @@ from ._cluster._member import run_tool
 from ._document_file import read
 from ._foreign import open_file
 from ._module import NORTHBOUND, SOUTHBOUND, only_leader, southbound_queries, tls
+from ._module import southbound as southbound_of
 from ._ovsdb._client import Client, Select
-from ._ovsdb._errors import InvalidValue
+from ._ovsdb._errors import InvalidValue, OvsdbError, few, printable
 from ._program._daemons import Daemons
 from ._questions._in_copy import Tester
-from ._questions._reachability import Observe
+from ._questions._outcomes import Observe
+from ._southbound._read import native_rows
 from ._topology._apply import Ownership, apply_topology
 from ._topology._document import Problems, names_owners, nodes
 from ._trace._program import OtherRelease, ProgramMissing
 from ._twin import _chassis, _site
+from ._twin._learned_routes import LearnedRoute, add_learned_routes, can_learn, learned_routes
+from ._twin._liveness import assume_alive
 from ._twin._placement import Bindings, check_chassis, keep_active_gateways
 from ._twin._site import Server, Site
 
 _PACKAGES = {"ovn-controller": "ovn-host", "ovs-vswitchd": "openvswitch-switch (Debian, Ubuntu) or openvswitch (Fedora, RHEL)"}
+_ROUTERS = Select("Logical_Router", (), ("name", "options"))
 _RELEASE = Select("NB_Global", (), ("options",))
 _DATA = {"ovn-northd": ("ovn", "OVN_PKGDATADIR"), "ovs-vswitchd": ("openvswitch", "OVS_PKGDATADIR")}
 
@@ -69,20 +74,26 @@ def compile_copy(module: AnsibleModule, stack: ExitStack) -> str:
     """
     paths = find_programs(module, [*_site.PROGRAMS, "ovsdb-client"])
     daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + module.params["timeout"]))
-    site, dummy = copy_site(module, daemons, paths)
+    site, bindings = copy_site(module, daemons, paths)
+    with closing(site.client(NORTHBOUND)) as northbound:
+        assume_alive(northbound, bindings.closed if bindings else ())
     site.compile()
     return site.remote
 
 
-def run_copy(module: AnsibleModule, stack: ExitStack, seconds: float) -> tuple[str, Observe]:
+def run_copy(module: AnsibleModule, stack: ExitStack, deadline: float, is_limited: bool) -> tuple[str, Observe]:
     """Run a copy of the network. Return the remote of its databases, and what sends packets through it.
 
     :param module: has the options C<ANSWER_SPEC>.
-    :param seconds: the time limit for both.
+    :param deadline: `time.monotonic()` until which both must be done.
+    :param is_limited: whether to refuse packets that need many chassis.
     """
     failed = module.params["without"]
     paths = find_programs(module, [*_site.PROGRAMS, *_chassis.PROGRAMS, "ovsdb-client"])
-    daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + seconds))
+    vswitch = schema(paths, "ovs-vswitchd", "vswitch")
+    if not os.path.exists(vswitch):
+        raise ProgramMissing(f"{vswitch} does not exist on the host that runs this task; install the package {_PACKAGES['ovs-vswitchd']} there", object=vswitch)
+    daemons = stack.enter_context(Daemons(module.run_command, deadline))
     with daemons.explained():
         site, bindings = copy_site(module, daemons, paths)
         with closing(site.client(NORTHBOUND)) as northbound:
@@ -91,7 +102,7 @@ def run_copy(module: AnsibleModule, stack: ExitStack, seconds: float) -> tuple[s
             check_chassis(failed, northbound, bindings)
             keep_active_gateways(northbound, bindings, failed)
         site.start()
-    tester = Tester(daemons, paths, schema(paths, "ovs-vswitchd", "vswitch"), site, bindings, failed)
+    tester = Tester(daemons, paths, vswitch, site, bindings, failed, is_limited)
     return site.remote, daemons.explained()(tester.observe)
 
 
@@ -128,7 +139,25 @@ def copy_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str])
         problems.raise_if_any()
         with closing(site.client(NORTHBOUND)) as client:
             apply_topology(client, rows, Ownership())
+    if bindings:
+        with closing(site.client(NORTHBOUND)) as client:
+            add_learned_routes(client, bindings.learned)
     return site, bindings
+
+
+def read_learned_routes(module: AnsibleModule, northbound: Client, has_site: bool) -> list[LearnedRoute]:
+    """Return the routes that the Southbound of `sb_remotes` has learned. Warn if routers can have such routes, and they are unknown."""
+    routers = [row["name"] for row in native_rows(northbound, _ROUTERS)[0] if can_learn(row)]
+    why = "a file does not have them"
+    if routers and has_site:
+        try:
+            with closing(southbound_of(module.params)) as client:
+                return learned_routes(client)
+        except OvsdbError as e:
+            why = f"check sb_remotes: {e.message}"
+    if routers:
+        module.warn(printable(f"connections that use learned routes of {few(routers)} are not compared; {why}"))
+    return []
 
 
 def _read_placement(daemons: Daemons, paths: Mapping[str, str], backup: str, folder: str) -> Bindings:

@@ -198,10 +198,11 @@ simulated_because:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, Tools, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, SB_SPEC, TRACE_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._path._explain import explain
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._outcomes import Tools
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
 
 SPEC: dict[str, Any] = {
@@ -228,7 +229,7 @@ def main() -> None:
     request = Request(params["from"], params["to"], protocol, destination_port=port, **given)
 
     def question(tools: Tools) -> dict[str, Any]:
-        return explain(*tools, request, params["containers"])
+        return explain(tools, request, params["containers"])
 
     guarded(module, lambda: {"changed": False, **answer(module, question)})
 

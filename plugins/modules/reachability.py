@@ -298,12 +298,13 @@ complaints:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, Tools, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import ANY
 from ansible_collections.northbound.ovn.plugins.module_utils._questions._junit import junit
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._outcomes import Tools
 from ansible_collections.northbound.ovn.plugins.module_utils._questions._reachability import check
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import checked_states
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._report import next_step
@@ -347,9 +348,10 @@ def main() -> None:
 
     def question(tools: Tools) -> dict[str, Any]:
         (state,) = checked_states([params["ct_state"]])
-        southbound, northbound, program, observe = tools
-        checks, left_out, complaints = check(southbound, northbound, program, params["expectations"], state, params["ecmp_member"], observe)
-        return {"checks": checks, "left_out": left_out, "complaints": complaints}
+        checks, left_out, complaints = check(tools, params["expectations"], state, params["ecmp_member"])
+        simulated = [f"{entry['title']}: {entry['simulated_because']}" for entry in checks if entry["simulated_because"]]
+        because = simulated[0] + (f" (and {len(simulated) - 1} more)" if simulated[1:] else "") if simulated else None
+        return {"checks": checks, "left_out": left_out, "complaints": complaints, "simulated_because": because}
 
     def work() -> dict[str, Any]:
         result = answer(module, question, obstacle(params))

@@ -15,7 +15,7 @@ description:
   - The module copies the Northbound to a temporary directory, and lets C(ovn-northd) compile both networks there. It then follows all IPv4 and IPv6 packets
     that open a connection at once, as M(northbound.ovn.reachability) does with C(packets=any).
   - Each result is confirmed with an example. If C(ovn-controller) and C(ovs-vswitchd) are installed on the host that runs the module, a real packet confirms it
-    in copies of both networks, as with O(northbound.ovn.reachability#module:answer_by=packets). Otherwise C(ovn-trace) does, as RV(opened[].confirmed_by) says.
+    in copies of both networks, as with O(northbound.ovn.reachability#module:answer_by=packets). Otherwise C(ovn-trace) does, with a warning.
   - Nothing is written to the site. With O(base), the module needs no access to it.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -56,7 +56,7 @@ options:
     type: int
     default: 50
   fail_on:
-    description: Fail if there are such connections, except those in O(expected).
+    description: Fail if there are such connections, except those in O(expected). Those of RV(unknown) count as what they may be.
     type: list
     elements: str
     choices: [opened, closed, moved, unknown]
@@ -71,6 +71,13 @@ options:
       to: {type: list, elements: str, description: "As in RV(opened[].to)."}
       protocol: {type: str, description: "As in RV(opened[].protocol)."}
       ports: {type: list, elements: str, description: "As in RV(opened[].ports)."}
+  sb_remotes:
+    description:
+      - Addresses of the Southbound database, from which the module reads the routes that routers with C(dynamic-routing) have learned.
+      - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as C(ovn-sbctl) does.
+    type: list
+    elements: str
+    default: ["unix:/var/run/ovn/ovnsb_db.sock"]
   executable:
     description: Path of C(ovn-trace), if it is not in E(PATH).
     type: path
@@ -159,6 +166,7 @@ unknown:
     protocol: *protocol
     ports: *ports
     ip_version: *ip_version
+    may_be: {description: "V(opened), V(closed) or V(moved).", type: list, elements: str}
     reason: {description: What decides., type: str}
 left_out:
   description: Number of connections beyond O(limit).
@@ -183,11 +191,11 @@ from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._copied_network import copy_northbound, find_programs, read_northbound, schema
+from ansible_collections.northbound.ovn.plugins.module_utils._copied_network import copy_northbound, find_programs, read_learned_routes, read_northbound, schema
 from ansible_collections.northbound.ovn.plugins.module_utils._document_file import read
 from ansible_collections.northbound.ovn.plugins.module_utils._isolation._bdd import TooLarge
 from ansible_collections.northbound.ovn.plugins.module_utils._manage import MATCH_SPEC, checked_matches
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, NORTHBOUND, start
+from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, NORTHBOUND, SB_REMOTES_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, OvsdbError, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._preview._confirm import Witness
@@ -198,9 +206,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons i
 from ansible_collections.northbound.ovn.plugins.module_utils._topology._apply import Ownership, apply_topology
 from ansible_collections.northbound.ovn.plugins.module_utils._topology._document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._chassis import PROGRAMS as CHASSIS
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._one_chassis import use_one_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._fewer_chassis import use_one_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._learned_routes import add_learned_routes
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._liveness import assume_alive
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._site import PROGRAMS, Site
 
+Row = Mapping[str, Any]
 _NAMES = {"type": "list", "elements": "str"}
 PREVIEW: dict[str, Any] = {
     "document": {"type": "dict"},
@@ -223,13 +234,20 @@ def is_expected(row: Mapping[str, Any], expected: Sequence[Mapping[str, Any]]) -
     def has(one: Mapping[str, Any], key: str) -> bool:
         return one[key] is None or (one[key] == row.get(key) if key == "protocol" else set(row.get(key) or ()) <= set(one[key]))
 
-    return any(all(has(one, key) for key in one) for one in expected)
+    return bool(row["from"]) and any(all(has(one, key) for key in one) for one in expected)
+
+
+def unexpected(rows: Mapping[str, Sequence[Row]], fail_on: Sequence[str], expected: Sequence[Row]) -> dict[str, list[Row]]:
+    """Return the connections that let the task fail. One that may be opened counts as opened."""
+    unknown = [row for row in rows["unknown"] if "unknown" in fail_on or not set(fail_on).isdisjoint(row["may_be"])]
+    found = {**{kind: rows[kind] for kind in fail_on}, "unknown": unknown}
+    return {kind: [row for row in some if not is_expected(row, expected)] for kind, some in found.items()}
 
 
 def main() -> None:
     """Run the module."""
     module = start(
-        {**NB_SPEC, **MATCH_SPEC, **PREVIEW},
+        {**NB_SPEC, **SB_REMOTES_SPEC, **MATCH_SPEC, **PREVIEW},
         mutually_exclusive=[("document", "src")],
         required_one_of=[("document", "src")],
         required_if=[("prune", True, ("owner",))],
@@ -257,7 +275,7 @@ def main() -> None:
                 copy_northbound(module, paths, params["remotes"], copied)
             chassis = {name: module.get_bin_path(name, opt_dirs=[os.path.dirname(paths["ovn-northd"])]) for name in CHASSIS}
             packets = None
-            if all(chassis.values()):
+            if all(chassis.values()) and os.path.exists(schema(chassis, "ovs-vswitchd", "vswitch")):
                 packets = Packets({**paths, **chassis}, schema(chassis, "ovs-vswitchd", "vswitch"), daemons)
             sites: list[Site] = []
             for name in ("before", "after"):
@@ -266,10 +284,13 @@ def main() -> None:
                 sites.append(Site(daemons, paths, f"{folder}/{name}", params["schema"], file))
             with closing(sites[1].client(NORTHBOUND)) as client:
                 apply_topology(client, rows, Ownership(params["owner"], params["prune"]))
+                learned = read_learned_routes(module, client, not params["base"])
             networks = []
             for site in sites:
-                if packets:
-                    with closing(site.client(NORTHBOUND)) as client:
+                with closing(site.client(NORTHBOUND)) as client:
+                    add_learned_routes(client, learned)
+                    assume_alive(client, ())
+                    if packets:
                         use_one_chassis(client)
                 site.compile()
                 networks.append(compiled(site, Witness(stack, site, module.run_command, params["executable"], lambda: daemons.left)))
@@ -277,14 +298,14 @@ def main() -> None:
                 found = Findings(networks[0], networks[1], params["limit"], deadline, packets)
             except TooLarge as e:
                 raise OvsdbError(f"the networks are too large to compare: {e}") from e
-        if found.trouble:
-            module.warn(printable(f"only ovn-trace has confirmed the connections, since the test with real packets failed: {found.trouble}"))
+        if found.simulated_because:
+            module.warn(printable(f"ovn-trace has confirmed connections instead of real packets: {found.simulated_because}"))
         left_out = sum(found.left_out.values())
         shown = {"summary": summary(found.rows), "markdown": markdown(found.rows, left_out)}
         result = {"changed": False, **found.rows, "left_out": left_out, **shown}
-        refused = {kind: [row for row in found.rows[kind] if not is_expected(row, params["expected"])] for kind in params["fail_on"]}
+        refused = unexpected(found.rows, params["fail_on"], params["expected"])
         # What the limit has left out is not confirmed.
-        if any(rows or found.left_out[kind] for kind, rows in refused.items()) or (left_out and "unknown" in refused):
+        if any(rows or found.left_out[kind] for kind, rows in refused.items()) or (left_out and "unknown" in params["fail_on"]):
             module.fail_json(msg=printable("\n".join(["the document changes connections that are not expected:", *summary(refused)])), **result)
         return result
 

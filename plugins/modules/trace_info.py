@@ -331,10 +331,11 @@ complaints:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, Tools, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._one_packet import trace
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._one_packet import OnePacket
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._outcomes import Tools
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._packet import PROTOCOLS
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import checked_states
@@ -378,9 +379,8 @@ def main() -> None:
     request = Request(params["from"], **{name: params[name] for name in PACKET if name != "from"})
 
     def question(tools: Tools) -> dict[str, Any]:
-        southbound, northbound, program, observe = tools
-        states = checked_states(params["ct_states"])
-        return trace(southbound, northbound, program, request, states, params["backend"], params["ecmp_member"], observe)
+        packet = OnePacket(tools, request, checked_states(params["ct_states"]), params["backend"], params["ecmp_member"])
+        return packet.result(packet.outcomes()[0])
 
     guarded(module, lambda: {"changed": False, **answer(module, question, obstacle(params))})
 

@@ -143,7 +143,7 @@ def test_with_other_expectations(site: Site) -> None:
     ends = {"from": {"switches": ["a"]}, "to": {"port_groups": ["prod"]}}
     every = {**ends, "name": "isolated", "packets": "any", "expect": "deny"}
     one = {**ends, "name": "closed", "expect": "deny", "protocol": "tcp", "destination_ports": [22]}
-    result = run_module("reachability", {**options(site), "expectations": [every, one], "junit": str(report)}, fails=True)
+    result = run_module("reachability", {**options(site), "expectations": [every, one], "junit": str(report), "answer_by": "simulation"}, fails=True)
     assert [(entry["name"], entry["verdict"]) for entry in result["checks"]] == [("isolated", "failed"), *[("closed", "dropped")] * 4]
     assert "1 of 5 expectations were not met" in result["msg"]
     assert [row["row"]["priority"] for row in result["failures"][0]["rows"] if row["table"] == "ACL"] == [2]

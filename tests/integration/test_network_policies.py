@@ -292,7 +292,7 @@ def check(site: Site, policies: list[dict[str, Any]], allowed: Allowed, ports: l
             if wanted:
                 ends = {"from": {"ports": [sender]}, "to": {"ports": [receiver]}}
                 expectations.append({**ends, "protocol": "tcp", "destination_ports": wanted, "expect": answer})
-    arguments = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release)}
+    arguments = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release), "answer_by": "simulation"}
     result = run_module("reachability", {**arguments, "expectations": expectations}, fails=None)
     assert not result["failures"], json.dumps([f"{failure['title']}: {failure['verdict']}" for failure in result["failures"]][:9], indent=1)
     assert result["total"] == 72 * len(ports)

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._one_chassis import use_one_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._fewer_chassis import use_one_chassis
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import keep_active_gateways, layout
 from ansible_collections.northbound.ovn.plugins.modules import topology_preview
 from ansible_collections.northbound.ovn.tests.integration.test_topology_preview import preview
@@ -126,13 +126,27 @@ def test_one_chassis() -> None:
     assert found == [{"h1", "h2", "h3", "gw1", "hypervisor"}, {"hypervisor"}]
 
 
-def test_failed_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """If the copies of the networks do not run, the answer of ovn-trace stands."""
+def test_copy_without_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """If the host cannot have a chassis, ovn-trace answers with a warning. A chassis that breaks is an error."""
     release = list(suites())[-1]
     for name in ("ovn-northd", "ovs-vswitchd"):
         (tmp_path / name).symlink_to(program_of(suites()[release], name))
     monkeypatch.setenv("OVS_PKGDATADIR", str(tmp_path))  # without the schema of Open vSwitch
-    found = compare(release, routed(), routed(external_ip="192.0.2.13"), tmp_path, northd=str(tmp_path / "ovn-northd"))
+    change = release, routed(), routed(external_ip="192.0.2.13"), tmp_path
+    found = compare(*change, northd=str(tmp_path / "ovn-northd"))
     (warning,) = warning_texts(found)
-    assert warning.startswith("only ovn-trace has confirmed the connections, since the test with real packets failed: ovsdb-server has ended"), warning
+    assert warning.startswith("ovn-trace has confirmed connections instead of real packets"), warning
     assert [row["confirmed_by"] for row in found["moved"]] == ["simulation"]
+    (tmp_path / "vswitch.ovsschema").write_text("{}")
+    assert compare(*change, northd=str(tmp_path / "ovn-northd"), fails=True)["failure"]["code"] == "daemon_failed"
+
+
+def test_what_may_be_opened_counts_as_opened(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    release, change = list(suites())[-1], (routed(), routed(DNS))
+    for document in change:
+        document["logical_switches"][0]["ports"][0]["options"] = {"iface-id-ver": "pod"}
+    assert [row["confirmed_by"] for row in compare(release, *change, tmp_path, fail_on=["opened"], fails=True)["opened"]] == ["packets"]
+    monkeypatch.setattr(topology_preview, "CHASSIS", ("missing-program",))
+    found = compare(release, *change, tmp_path, fail_on=["opened"], fails=True)
+    assert (found["opened"], [row["may_be"] for row in found["unknown"]]) == ([], [["opened"]])
+    compare(release, *change, tmp_path, fail_on=["closed"])

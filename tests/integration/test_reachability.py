@@ -152,11 +152,11 @@ def test_every_backend(site: Site) -> None:
 
 
 def test_reason_of_a_passed_expectation(site: Site) -> None:
-    """The rows of passed packets are not read, also if another packet fails. So their reason must not depend on them."""
+    """A deny that passes names the ACL that stops the packet."""
     result = check(site, expect("deny", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 22, 80), fails=True)
     passed, failed = result["checks"]
-    assert (passed["passed"], failed["passed"], passed["decided_by"]["row"], passed["rows"]) == (True, False, None, [])
-    assert passed["summary"].endswith("an ACL, or the default action for packets that no ACL matches")
+    assert (passed["passed"], failed["passed"], passed["decided_by"]["row"]["name"], passed["rows"]) == (True, False, "to-lport 1000 'tcp.dst == 22' drop", [])
+    assert passed["summary"].endswith("the action of the ACL is drop")
 
 
 def test_port_groups_and_ports_without_addresses(site: Site) -> None:

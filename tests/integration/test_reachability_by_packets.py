@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._trace._program imp
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.twin import install
 
 Result = dict[str, Any]
@@ -167,7 +167,7 @@ def test_file(release: str, file: str) -> None:
     blocked, lost = found["failures"]
     assert "allow expected, but web-1 to db-1: dropped in switch db" in blocked["summary"]
     assert blocked["decided_by"]["row"]["table"] == "ACL"
-    assert lost["summary"] == "allow expected, but web-1 to old-1: the request arrived at old-1, but its reply was lost"
+    assert lost["summary"].startswith("allow expected, but web-1 to old-1: the request arrived at old-1, but its reply was lost: dropped in switch db")
     assert lost["delivered_to"] == ["old-1"]
     simulated = run_module("reachability", {**options, "answer_by": "simulation", "expectations": wrong}, fails=True)
     assert [entry["passed"] for entry in simulated["checks"]] == [False, True], "a simulation does not see the reply"
@@ -297,12 +297,14 @@ def test_programs_of_another_release(directory: Path, monkeypatch: pytest.Monkey
             "executable": ovn_trace(oldest),
             "expectations": [expect("deny", WEB, "db-1", 22)],
         }
-        found = run_module("reachability", options)
+        found = run_module("reachability", {**options, "junit": str(directory / "report.xml")}, warnings=True)
         refused = run_module("reachability", {**options, "answer_by": "packets"}, fails=True)
     finally:
         site.stop()
     assert found["answered_by"] == "simulation"
-    assert found["simulated_because"] == refused["msg"]
+    assert found["simulated_because"] == found["checks"][0]["simulated_because"] == refused["msg"]
+    assert [refused["msg"] in text for text in warning_texts(found)] == [True]
+    assert f"answered by simulation, because {refused['msg']}" in (directory / "report.xml").read_text()
     assert refused["msg"].startswith(f"the site has OVN {oldest}")
 
 

@@ -98,7 +98,7 @@ def _expectation(case: list[str]) -> dict[str, Any]:
 def test_meaning(site: Site) -> None:
     words = CASES.split()
     cases = [words[start : start + 4] for start in range(0, len(words), 4)]
-    arguments = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release)}
+    arguments = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release), "answer_by": "simulation"}
     result = run_module("reachability", {**arguments, "expectations": [_expectation(case) for case in cases]}, fails=None)
     assert not result["failures"], "\n".join(f"{failure['title']}: {failure['verdict']}" for failure in result["failures"])
     assert result["total"] == len(cases) >= 60

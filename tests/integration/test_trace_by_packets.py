@@ -68,7 +68,8 @@ def test_answer_in_a_known_connection(options: Result) -> None:
 def test_lost_reply(options: Result) -> None:
     found = run_module("trace_info", {**options, "from": "lab-2", "to": "lab-3", "protocol": "udp", "destination_port": 53})
     assert (found["verdict"], found["connects"]) == ("delivered", False)
-    assert found["summary"] == "lab-2 to lab-3: the request arrived at lab-3, but its reply was lost"
+    assert found["summary"].startswith("lab-2 to lab-3: the request arrived at lab-3, but its reply was lost: dropped in switch lab")
+    assert found["decided_by"]["row"]["of"]["name"] == "mute"
 
 
 def test_request_that_the_switch_answers(options: Result) -> None:

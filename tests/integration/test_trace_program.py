@@ -152,7 +152,7 @@ def test_gateway_router(site: Site) -> None:
     site.add("gw1")
     site.until("gate-far", "chassis", site.uuid("gw1"))
     where = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release)}
-    result = run_module("trace_info", {**where, "from": "web-1", "to": "far-1"})
+    result = run_module("trace_info", {**where, "from": "web-1", "to": "far-1", "answer_by": "simulation"})
     assert (result["verdict"], [output["port"] for output in result["delivered_to"]]) == ("delivered", ["far-1"])
     assert {(entry["type"], entry["datapath"], entry["chassis"]) for entry in result["gateways"]} == {("l3gateway", "gate", "gw1")}
     assert [(entry["type"], entry["address"]) for entry in result["nat"]] == [("snat", "203.0.113.1")]

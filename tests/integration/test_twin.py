@@ -96,7 +96,7 @@ def test_frames(release: str) -> None:
 
 def test_requested_host() -> None:
     """OpenStack requests a chassis by the name of its host."""
-    running_site = SimpleNamespace(chassis={"web-2": "5a1d"}, parents={}, networks={}, hostnames={"5a1d": "h2"}, closed=())
+    running_site = SimpleNamespace(chassis={"web-2": "5a1d"}, parents={}, networks={}, hostnames={"5a1d": "h2"}, closed=(), with_router_macs=())
     with twin(list(suites())[-1], NETWORK, ["web-1", "web-2"], cast(Bindings, running_site)) as (running, dummy, places):
         assert [place.name for place in places.chassis] == ["hypervisor", "5a1d", "gw"]
         near = frame(b"tunnel", destination="10.1.0.12", destination_mac="02:00:00:00:01:12")

@@ -130,7 +130,8 @@ def judge(report: Report, release: str, document: Row, requests: Sequence[Reques
     with ExitStack() as stack:
         running, databases, places = stack.enter_context(twin(release, document, ports))
         northbound, southbound = (stack.enter_context(closing(databases.client(name))) for name in ("OVN_Northbound", "OVN_Southbound"))
-        answers = ask(running, northbound, southbound, places, [Check(0, "", request, "allow", None) for request in requests])
+        checks = [Check(0, "", request, "allow", None) for request in requests]
+        answers = [ways[0] for ways in ask(running, northbound, southbound, places, checks)]
         network = Network(southbound, northbound)
         hosts = Population(northbound, network, places, []).hosts()
         program = Program(run, ovn_trace(release), Server((databases.remote,)), southbound)

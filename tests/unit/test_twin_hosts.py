@@ -13,9 +13,6 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._formats import read, tcp, write
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames import ICMP, ICMPV6, Frame, Packet, Resolution, crc32c
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._message import Message, Step
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import Check
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._in_copy import _observation
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Answer, Question, ask
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._ip_stack import Host, Router
 
@@ -43,6 +40,9 @@ class Switch:
     def is_busy(self) -> bool:
         return bool(self._ways)
 
+    def sightings(self) -> list[object]:
+        return []
+
     def is_shared(self, dummy: str) -> bool:
         return True
 
@@ -69,7 +69,9 @@ def _ask(destination: str, protocol: str = "tcp", change: Filter = lambda frame,
 @pytest.mark.parametrize(("destination", "port"), [("10.0.0.2", "db"), ("fd00::2", "db"), ("198.51.100.7", "outside"), ("2001:db8::7", "outside")])
 def test_hosts_converse(protocol: str, destination: str, port: str) -> None:
     source = "fd00::1" if ":" in destination else "10.0.0.1"
-    assert _ask(destination, protocol) == Answer(True, [port], port, {"source": source, "destination": destination}, f"{port} replied")
+    answer = _ask(destination, protocol)
+    assert (answer.connects, answer.arrived, answer.answered_by, answer.reason) == (True, [port], port, f"{port} replied")
+    assert answer.seen == {"source": source, "destination": destination}
 
 
 def _lose(*steps: Step, times: int = 99) -> Filter:
@@ -140,9 +142,8 @@ def test_reply_from_another_address_is_refused() -> None:
         return frame
 
     answer = _ask("192.0.2.80", change=balance)
-    assert answer == Answer(
-        False, ["db"], "db", {"source": "10.0.0.1", "destination": "10.0.0.2"}, "the reply came from 10.0.0.2 port 80 instead of 192.0.2.80 port 80"
-    )
+    assert (answer.connects, answer.arrived, answer.seen) == (False, ["db"], {"source": "10.0.0.1", "destination": "10.0.0.2"})
+    assert answer.reason == "the reply came from 10.0.0.2 port 80 instead of 192.0.2.80 port 80"
 
 
 def test_the_network_can_reply_itself() -> None:
@@ -206,12 +207,6 @@ def test_hosts_ignore_other_frames(data: str) -> None:
 def test_resolution_is_read_as_written(ip: str, to: str) -> None:
     for resolution in (Resolution(True, _MACS["web"], ip, "00:00:00:00:00:00", to), Resolution(False, _MACS["web"], ip, _MACS["db"], to)):
         assert Resolution.parse(Frame.parse(resolution.frame(5).pack())) == resolution
-
-
-@pytest.mark.parametrize(("doubt", "passed"), [("", True), ("the kernel can deliver it", False)])
-def test_doubtful_answer_proves_no_isolation(doubt: str, passed: bool) -> None:
-    check = Check(0, "name", Request("web", "10.0.0.2"), "deny", None)
-    assert _observation(Answer(doubt=doubt), []).passes(check) is passed
 
 
 def test_checksum_of_sctp() -> None:

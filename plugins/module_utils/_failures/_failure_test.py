@@ -40,6 +40,7 @@ class ServiceState:
 
     :param seconds: until it answered again.
     :param gateway: the chassis through which it answers.
+    :param is_unknown: whether it does not answer, although nothing was seen to stop its packets.
     """
 
     service: Service
@@ -47,6 +48,7 @@ class ServiceState:
     seconds: float = 0.0
     gateway: Optional[str] = None
     reason: str = ""
+    is_unknown: bool = False
 
 
 class FailureTest:
@@ -76,17 +78,20 @@ class FailureTest:
         self._questions: dict[Service, list[Question]] = {}
         self._before: dict[Service, ServiceState] = {}
 
-    def begin(self, services: Sequence[Service]) -> list[ServiceState]:
-        """Ask for all services while nothing has failed, and return the answers. Later questions are about those that answer."""
+    def begin(self, services: Sequence[Service], judge: Callable[[Service, Answer], ServiceState]) -> list[ServiceState]:
+        """Ask for all services while nothing has failed, and return the answers. Later questions are about those that answer.
+
+        :param judge: returns why a service does not answer.
+        """
         for uplink in dict.fromkeys(service.uplink for service in services):
             self._clients[uplink.port] = self._client(uplink)
         possible = {service: self._possible(service) for service in services}
         found = {service: ServiceState(service) for service in services}
         for first, last in ((0, 1), (1, None)):
             asked = [(service, *attempt) for service, some in possible.items() if not found[service].answers for attempt in some[first:last]]
-            for (service, chosen, questions), answer in zip(asked, self._ask_all(self._twin.ask, [questions for _service, _chosen, questions in asked])):
+            for (service, chosen, questions), answer in zip(asked, self._ask_all(self._examine, [questions for _service, _chosen, questions in asked])):
                 if not found[service].answers and (answer.connects or not first):
-                    found[service], self._questions[chosen] = self._outcome(chosen, answer), questions
+                    found[service], self._questions[chosen] = self._outcome(chosen, answer) if answer.connects else judge(chosen, answer), questions
         self._before = {outcome.service: outcome for outcome in found.values() if outcome.answers}
         return [*found.values()]
 
@@ -130,6 +135,9 @@ class FailureTest:
 
     def _ask(self, services: Iterable[Service]) -> list[Answer]:
         return self._ask_all(self._twin.ask_at_once, [self._questions[service] for service in services])
+
+    def _examine(self, hosts: Mapping[str, list[Host]], questions: Sequence[Question]) -> list[Answer]:
+        return [answer for (answer,) in self._twin.examine(hosts, questions, each_way=False)]
 
     def _ask_all(self, ask: Callable[..., list[Answer]], groups: Sequence[Sequence[Question]]) -> list[Answer]:
         """Return one answer for each group of questions: one that does not connect, if there is one."""

@@ -9,21 +9,26 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any, Optional
 
 from .._network._ports import Network
 from .._ovsdb._errors import InvalidValue, NotFound, few
 from .._program._daemons import Daemons
+from .._questions._explanation import Explainer
 from .._questions._in_copy import claim
+from .._questions._observation import observation
+from .._questions._outcomes import Simulation, combine
+from .._trace._verdict import UNKNOWN
+from .._twin._conversation import Answer
 from .._twin._hosts import Population
 from .._twin._placement import Bindings, gateway_chassis, layout, witnesses, workload_homes
 from .._twin._site import Site
 from .._twin._twin import Twin
 from ._failure_test import RETURN, Failure, FailureTest, ServiceState
-from ._gateway_services import Services
+from ._gateway_services import Service, Services
 
 _LISTED = 20  # names in an error
-_FREE = {"op": "mutate", "table": "Logical_Switch_Port", "where": [["type", "==", ""]], "mutations": [["options", "delete", ["set", ["requested-chassis"]]]]}
 
 
 @dataclass(frozen=True)
@@ -78,14 +83,14 @@ def run_failure_test(daemons: Daemons, programs: Mapping[str, str], schema: str,
         asked = [service for service in services if service not in silent]
         needed = [name for service in asked for one in (service, *service.substitutes) for name in one.workloads if name in homes]
         places = layout(southbound, network, [*needed, *witnesses(network, homes, gateways)], site, gateways=gateways)
-        northbound.transact([_FREE])  # each port is where it is plugged in
         with closing(Twin(daemons, programs, schema, databases, places)) as twin:
             if claim(twin, network, places):
                 network = Network(southbound, northbound)
             hosts = Population(northbound, network, places, []).hosts()
             test = FailureTest(twin, southbound, places, hosts, homes, finder.addresses, finder.far, scope.patience)
             off = [ServiceState(service, reason="bound to no chassis") for service in silent]
-            report = Report([*test.begin(asked), *off], len(found) - len(services))
+            judge = partial(_without_answer, Explainer(southbound, network, site is not None), network)
+            report = Report([*test.begin(asked, judge), *off], len(found) - len(services))
             networks = {place.name: place.networks for place in places.chassis}
             for chassis in (scope.chassis or gateways) if any(outcome.answers for outcome in report.before) else ():
                 for failure in (Failure(chassis), *(Failure(chassis, name) for name in networks[chassis])):
@@ -94,6 +99,13 @@ def run_failure_test(daemons: Daemons, programs: Mapping[str, str], schema: str,
                     else:
                         report.after[failure] = test.test(failure)
             return report
+
+
+def _without_answer(explainer: Explainer, network: Network, service: Service, answer: Answer) -> ServiceState:
+    """Return what stops the packets of a service while nothing has failed, or that this is unknown."""
+    (outcome,) = map(explainer.checked, combine(network, Simulation(), [observation(network, answer, is_unused=not service.workloads)]))
+    explainer.read([outcome], [])
+    return ServiceState(service, reason=explainer.explain(outcome, "", "").sentence.removeprefix(" to : "), is_unknown=outcome.verdict.verdict == UNKNOWN)
 
 
 def as_data(report: Report) -> dict[str, Any]:
@@ -128,6 +140,8 @@ def problems(report: Report, fail_on: Collection[str], allowed: Collection[str])
     if fail_on and not any(outcome.answers for outcome in report.before):
         return ["no service answers, even without a failure, so nothing was tested"]
     untested = ["the time was not enough for all failures; raise timeout, or select some with chassis"] if report.untested else []
+    unknown = [one.service.title for one in report.before if one.is_unknown and not one.service.names & {*allowed}] if fail_on else []
+    untested += [f"not tested, since it is unknown why they do not answer in the copy: {few(unknown)}"] if unknown else []
     return untested + [f"{name}: {len(services)} services do not answer and are not allowed to end" for name, services in ended.items() if services]
 
 

@@ -12,7 +12,7 @@ from typing import NamedTuple, Optional
 ARP, IPV4, IPV6, VLAN = 0x0806, 0x0800, 0x86DD, 0x8100
 ICMP, TCP, UDP, ICMPV6, SCTP = 1, 6, 17, 58, 132
 BROADCAST = "ff:ff:ff:ff:ff:ff"
-_UNKNOWN = "00:00:00:00:00:00"
+UNKNOWN_MAC = "00:00:00:00:00:00"
 _SOLICITATION, _ADVERTISEMENT = 135, 136
 _WHOLE = 0x4000  # routers must not divide the packet
 _CHECKSUMS = {ICMP: 2, TCP: 16, UDP: 6, ICMPV6: 2}  # their position; SCTP has one of its own
@@ -163,10 +163,10 @@ class Resolution(NamedTuple):
         packet, target = Packet.parse(data), _address(data[48:64])
         mac = _mac(data[66:72]) if len(data) >= 72 else frame.source
         if data[40] == _SOLICITATION:
-            return cls(True, mac, packet.source, _UNKNOWN, target)
+            return cls(True, mac, packet.source, UNKNOWN_MAC, target)
         return cls(False, mac, target, frame.destination, packet.destination)
 
 
 def request(mac: str, ip: str, to: str) -> Resolution:
     """Return the request of a host for the MAC address of C<to>."""
-    return Resolution(True, mac, ip, _UNKNOWN, to)
+    return Resolution(True, mac, ip, UNKNOWN_MAC, to)

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from typing import Any, Optional
 
 from .._ovsdb._client import Client
@@ -26,11 +27,11 @@ def causes(southbound: Client, way: Way) -> Iterator[Cause]:
             yield from _network(way, *place, "enters")
         yield from bypassed(southbound, way)
     receivers = [cause for port in way.receivers for cause in _port(way, port)]
-    last, verdict = way.traced["decided_by"], way.traced["verdict"]
+    ended, verdict = stopped(way), way.traced["verdict"]
     if not way.connects:
-        if last and verdict in ("dropped", "rejected"):
+        if ended:
             yield from (cause for cause in receivers if cause.code == "port_disabled")
-            yield dropped(way, last)
+            yield dropped(ended, ended.traced["decided_by"])
         for place in way.exits:
             yield from _network(way, *place)
     yield from receivers
@@ -39,7 +40,12 @@ def causes(southbound: Client, way: Way) -> Iterator[Cause]:
         yield Cause("no_neighbor", text, way.traced["summary"], "Start the host with this address, or correct the route.")
     if way.connects is False:
         remedy = "Follow the steps of the packet with northbound.ovn.trace_info."
-        yield Cause("lost", f"{capitalized(way.reason)}.", "Packets in a copy of the network have shown this.", remedy)
+        yield Cause("lost", f"{capitalized(way.answered['reason'])}.", "Packets in a copy of the network have shown this.", remedy)
+
+
+def stopped(way: Way) -> Optional[Way]:
+    """Return the path with the result that names the flow which stops the request; `None` if no flow does, or if that is unknown."""
+    return replace(way, traced=way.answered) if way.answered["decided_by"] and way.answered["verdict"] in ("dropped", "rejected") else None
 
 
 def _port(way: Way, port: Row) -> Iterator[Cause]:
@@ -156,7 +162,7 @@ _RULES: tuple[tuple[str, Rule], ...] = (
 
 def fine(way: Way) -> list[str]:
     """Return what works on the way."""
-    last = way.traced["decided_by"]
+    last = way.answered["decided_by"] if not way.connects else None
     blamed = last["row"]["uuid"] if last and last["row"] else None
     found = [
         f"{name} is up on {port['chassis']}" for name, port in way.ports.items() if port["chassis"] and port["up"] is not False and port not in way.gateways

@@ -12,28 +12,27 @@ from typing import Any, Optional
 from .._network._ports import Network
 from .._ovsdb._client import Client
 from .._ovsdb._errors import Ambiguous, NotFound, OvsdbError
-from .._questions._one_packet import send, trace
-from .._questions._reachability import Observe
+from .._questions._one_packet import OnePacket
+from .._questions._outcomes import STRANGER, Tools
 from .._trace._addressing import Request
-from .._trace._program import Program
+from .._trace._verdict import UNKNOWN
 from ._cause import Cause, capitalized, lines
 from ._containers import HostFailed, Hosts, port_of
-from ._databases import causes, fine
+from ._databases import causes, fine, stopped
 from ._ends import OUTSIDE, receiver, sender
 from ._entrance import enter
 from ._exits import exits
 from ._hops import Row, Way, read_way
 from ._platforms import in_words_of_owner
-from ._reply import reply_causes
+from ._reply import reply_causes, seen_reply_cause
 from ._route_back import route_back_causes
 from ._sync import controller, northd
 
-_STRANGER = "02:00:5e:00:53:01"  # an address that no port has
 _REMEDY = "Correct the address, or set the column addresses of the port to those that its host uses."
 _SHOWN = ("verdict", "summary", "limits", "rows", "nat", "load_balancing", "packet", "command")
 
 
-def explain(southbound: Client, northbound: Optional[Client], program: Program, observe: Optional[Observe], request: Request, hosts: Hosts) -> dict[str, Any]:
+def explain(tools: Tools, request: Request, hosts: Hosts) -> dict[str, Any]:
     """Return the result of the module.
 
     :param request: the packet. Its ends have the names that people use.
@@ -41,15 +40,16 @@ def explain(southbound: Client, northbound: Optional[Client], program: Program, 
     """
     request.check()
     question = f"{request.sender} -> {request.to}, {request.protocol}" + (f" {request.destination_port}" if request.destination_port else "")
+    southbound, northbound = tools.southbound, tools.northbound
     network = Network(southbound, northbound)
     way: Optional[Way] = None
     leaves: list[Row] = []
     try:
         packet = _packet(southbound, network, request, hosts)
-        traced = _trace(southbound, network, program, packet)
-        way = read_way(southbound, network, packet.sender, traced, send(observe, packet))
-        leaves = exits(southbound, network, way, lambda view: _trace(view, network, program, packet))
-        cause = next((in_words_of_owner(way, one) for one in _all_causes(southbound, network, program, way)), None)
+        followed = _follow(tools, network, packet)
+        way = read_way(southbound, network, packet.sender, followed.result(), followed.result(followed.worst()))
+        leaves = exits(southbound, network, way, lambda view: _follow(tools._replace(southbound=view), network, packet).result())
+        cause = next(_all_causes(tools, network, way), None)
     except (Ambiguous, NotFound) as e:
         if e.message.startswith("gateway: "):  # the question is incomplete
             raise
@@ -62,12 +62,13 @@ def explain(southbound: Client, northbound: Optional[Client], program: Program, 
         "connects": connects,
         "cause": shown,
         "fine": works,
-        "summary": lines(question, connects, shown, works),
+        "summary": lines(question, connects, shown, works, [way.answered["summary"]] if way and not cause and way.answered["verdict"] == UNKNOWN else []),
         "ports": list(way.ports.values()) if way else [],
         "gateways": [port["logical_port"] for port in way.gateways] if way else [],
         "chassis": [_place(way, way.chassis[name]) for name in way.places] if way else [],
         "exits": leaves,
         "trace": {name: way.traced[name] for name in _SHOWN} if way else None,
+        **{name: way.answered[name] for name in ("answered_by", "simulated_because") if way},
     }
 
 
@@ -80,31 +81,34 @@ def _packet(southbound: Client, network: Network, request: Request, hosts: Hosts
         return replace(request, sender=start.port, to=to, source=source)
     entrance = enter(network, to, str(request.to), source, request.gateway)
     source = source or OUTSIDE[6 if ":" in entrance.to else 4]
-    mac = request.source_mac or _STRANGER
+    mac = request.source_mac or STRANGER
     return replace(request, sender=entrance.port, to=entrance.to, source=source, source_mac=mac, destination_mac=entrance.mac, gateway=None)
 
 
-def _trace(southbound: Client, network: Network, program: Program, packet: Request, state: str = "new") -> Row:
+def _follow(tools: Tools, network: Network, packet: Request, state: str = "new") -> OnePacket:
     """Trace the packet. Hosts that OVN does not know can be behind ports with the address C<unknown>."""
     try:
-        return trace(southbound, network.northbound, program, packet, [state])
+        return OnePacket(tools, packet, [state])
     except NotFound:
         own = network.port(packet.sender, "from")
         if not any("unknown" in row["mac"] for row in network.members(own["datapath"])):
             raise
-        return trace(southbound, network.northbound, program, replace(packet, destination_mac=_STRANGER), [state])
+        return OnePacket(tools, replace(packet, destination_mac=STRANGER), [state])
 
 
-def _all_causes(southbound: Client, network: Network, program: Program, way: Way) -> Iterator[Cause]:
-    yield from northd(southbound, network.northbound)  # otherwise the Southbound does not show the network as it should be
-    first = next(causes(southbound, way), None)
+def _all_causes(tools: Tools, network: Network, way: Way) -> Iterator[Cause]:
+    yield from northd(tools.southbound, network.northbound)  # otherwise the Southbound does not show the network as it should be
+    first = next(causes(tools.southbound, way), None)
     if not way.connects and (first is None or first.code == "lost"):
+        seen = seen_reply_cause(way)
         for search in (reply_causes, route_back_causes):
-            yield from search(way, lambda reply: _trace(southbound, network, program, reply, "est,rpl"))
+            simulated = search(way, lambda reply: _follow(tools, network, reply, "est,rpl").result())
+            yield from (cause for cause in simulated if not seen or (cause.code == seen.code != "acl"))  # ovn-trace knows more about routes
+        yield from filter(None, [seen])
     if first:
-        yield first
+        yield in_words_of_owner(stopped(way) or way, first)
     for chassis in way.chassis.values():
-        yield from controller(southbound, chassis)
+        yield from controller(tools.southbound, chassis)
 
 
 def _of_error(error: OvsdbError) -> Cause:

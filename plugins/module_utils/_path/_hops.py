@@ -11,7 +11,6 @@ from typing import Any, Optional
 
 from .._network._ports import Network
 from .._ovsdb._client import Client, Select
-from .._questions._reachability import Observation
 from .._southbound._chassis import chassis_info
 from .._southbound._port_reasons import port_results
 from .._southbound._ports import find_ports
@@ -33,7 +32,7 @@ class Way:
     :param entrances: the port of a physical network through which it enters OVN, if its sender is outside.
     :param chassis: the chassis on the way, as chassis_info returns them, by name.
     :param nowhere: the physical networks on the way that no chassis has.
-    :param connects: whether packets in a copy of the network have got a reply, and the C<reason> if not; C<None> if there were none.
+    :param answered: the result of real packets in a copy of the network, for a path that fails if there is one; that of the trace without a copy.
     """
 
     sender: str
@@ -45,8 +44,12 @@ class Way:
     entrances: list[tuple[Row, Optional[str]]]
     chassis: dict[str, Row]
     nowhere: frozenset[str]
-    connects: Optional[bool] = None
-    reason: str = ""
+    answered: Row
+
+    @property
+    def connects(self) -> Optional[bool]:
+        """Whether real packets have got a reply; `None` if that is unknown."""
+        return None if self.answered["connects"] is None else bool(self.answered["connects"])
 
     @property
     def gateways(self) -> list[Row]:
@@ -64,11 +67,11 @@ class Way:
         return [port for name, port in self.ports.items() if name != self.sender and port not in self.gateways]
 
 
-def read_way(southbound: Client, network: Network, sender: str, traced: Row, seen: Optional[Observation]) -> Way:
+def read_way(southbound: Client, network: Network, sender: str, traced: Row, answered: Row) -> Way:
     """Read the way of a packet.
 
     :param traced: the result of its trace.
-    :param seen: what real packets have shown.
+    :param answered: the result of real packets.
     """
     receivers = list(_receivers(network, traced))
     first = _first_port(network, sender, traced, receivers)
@@ -84,8 +87,7 @@ def read_way(southbound: Client, network: Network, sender: str, traced: Row, see
     entrances = [({"port": sender, "network_name": ports[sender]["options"].get("network_name")}, ports[first]["chassis"])] if first else []
     known = chassis_info(southbound, sorted({port["chassis"] for port in ports.values() if port["chassis"]}))["chassis"]
     nowhere = _nowhere(southbound, {str(port["network_name"]) for port, dummy in [*exits, *entrances]}, known)
-    answer = (seen.connects, seen.reason) if seen and not seen.is_doubtful else (None, "")
-    return Way(sender, traced, ports, gateways, disabled, exits, entrances, {one["name"]: one for one in known}, nowhere, *answer)
+    return Way(sender, traced, ports, gateways, disabled, exits, entrances, {one["name"]: one for one in known}, nowhere, answered)
 
 
 def _first_port(network: Network, sender: str, traced: Row, receivers: list[str]) -> Optional[str]:

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from typing import Optional
 
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
 from .._trace._addressing import Request
 from ._cause import Cause
 from ._databases import dropped
+from ._exits import destination
 from ._hops import Row, Way
 from ._platforms import in_words_of_owner
 
@@ -43,6 +45,19 @@ def reply_causes(way: Way, trace: Callable[[Request], Row]) -> Iterator[Cause]:
     except (Ambiguous, InvalidValue, NotFound):  # the receiver can use several routers, or OVN does not know its addresses
         return
     if reply["verdict"] in ("dropped", "rejected") and reply["decided_by"]:
-        back = replace(way, traced=reply)
-        cause = in_words_of_owner(back, dropped(back, reply["decided_by"]))
-        yield cause._replace(text=cause.text.replace("the packet", "the reply"))
+        yield _cause(way, reply)
+
+
+def seen_reply_cause(way: Way) -> Optional[Cause]:
+    """Return the cause if a real request has arrived, and a flow has stopped its reply."""
+    answered, sent = way.answered, way.traced["packet"]
+    if answered["verdict"] != "delivered" or not answered["decided_by"]:
+        return None
+    packet = {**sent, "source": destination(way.traced), "destination": sent["source"], "source_mac": "", "destination_port": None}
+    return _cause(way, {**answered, "verdict": "dropped", "packet": packet, "nat": []})
+
+
+def _cause(way: Way, reply: Row) -> Cause:
+    back = replace(way, traced=reply)
+    cause = in_words_of_owner(back, dropped(back, reply["decided_by"]))
+    return cause._replace(text=cause.text.replace("the packet", "the reply"))

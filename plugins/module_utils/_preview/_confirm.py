@@ -16,13 +16,13 @@ from .._network._ports import Network
 from .._ovsdb._client import Client
 from .._program._run import Run
 from .._questions._every_packet import traces
+from .._questions._rule import PACKETS, SIMULATION, Observation, who_is_right
 from .._trace._program import Program, Server
 from .._trace._reader import Reader
 from .._trace._report import deciding_step
 from .._trace._rows import hints, read_rows, rows_of
 from .._trace._tracer import Traced, Tracer
-from .._trace._verdict import ANSWERED, DELIVERED, UNRESOLVED, translated
-from .._twin._conversation import Answer
+from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, UNKNOWN, UNRESOLVED, Verdict, translated
 from .._twin._site import Site
 
 Row = dict[str, Any]
@@ -37,7 +37,7 @@ class Way(NamedTuple):
     :param end: the rule that has stopped it, if there is one.
     :param source: its translated source address, if there is one.
     :param waits: whether it waits for a MAC address. Some releases of ovn-trace end there, before its source is translated.
-    :param shown_by: what has shown whether it arrives.
+    :param shown_by: what has shown whether it arrives, and `simulated_because` why real packets have not.
     """
 
     arrives: bool
@@ -45,7 +45,8 @@ class Way(NamedTuple):
     end: Optional[Row]
     source: Optional[str] = None
     waits: bool = False
-    shown_by: str = "simulation"
+    shown_by: str = SIMULATION
+    simulated_because: str = ""
 
 
 class Witness:
@@ -55,7 +56,7 @@ class Witness:
     """
 
     def __init__(self, stack: ExitStack, site: Site, run: Run, executable: Optional[str], timeout: Callable[[], float]) -> None:
-        self.site, self.answers = site, dict[str, Answer]()  # by the matches of the examples
+        self.site, self.seen = site, dict[str, list[Observation]]()  # by the matches of the examples
         self._stack, self._run, self._executable, self._timeout = stack, run, executable, timeout
 
     @cached_property
@@ -76,18 +77,25 @@ class Witness:
 
     def way(self, example: Example, receivers: Collection[str]) -> Optional[Way]:
         """Return the way of a packet to one of the ports; C<None> if nothing can tell it."""
-        way, answer = self._traced(example, receivers), self.answers.get(example.match)
-        if not answer or answer.doubt:
-            return way
-        source = answer.seen.get("source")
-        translated_source = None if source == example.text(f"ip{example.version}.src") else source
-        return Way(not set(answer.arrived).isdisjoint(receivers), way.rules if way else [], way.end if way else None, translated_source, False, "packets")
-
-    def _traced(self, example: Example, receivers: Collection[str]) -> Optional[Way]:
         found = traces(self._tracer, example)
+        way, observed = self._traced(found, receivers), self.seen.get(example.match)
+        if not observed:
+            return way
+        rules, end = (way.rules, way.end) if way else ([], None)
+        for seen in (seen for seen in observed if not set(seen.arrived).isdisjoint(receivers)):
+            return Way(True, rules, end, None if seen.source == example.text(f"ip{example.version}.src") else seen.source, False, PACKETS)
+        # Here, a packet only passes if it reaches the receivers.
+        verdicts = [one.verdict if _arrives(one, receivers) or one.verdict.verdict == UNKNOWN else Verdict(DROPPED) for one in found]
+        judged = [who_is_right(seen, verdicts) for seen in observed]
+        right, why = next((one for one in judged if not one[0]), None) or next((one for one in judged if one[0] == SIMULATION), (PACKETS, ""))
+        if right == SIMULATION:
+            return way and way._replace(simulated_because=why)
+        return Way(False, rules, end, shown_by=PACKETS) if right else None
+
+    def _traced(self, found: list[Traced], receivers: Collection[str]) -> Optional[Way]:
         arrived = next((traced for traced in found if _arrives(traced, receivers)), None)
         traced = arrived or next(iter(found), None)
-        if traced is None:
+        if traced is None or (not arrived and any(one.verdict.verdict == UNKNOWN for one in found)):
             return None
         steps = [step for step in traced.path if not step.generated and step.flow]
         rows = rows_of(self._northbound, steps, hints(self._southbound, steps)) if steps else {}

@@ -17,8 +17,8 @@ from .._isolation._model import OUTSIDE, Model
 from .._isolation._question import Question, many_frames
 from .._isolation._source import Source
 from .._ovsdb._client import Select
-from .._ovsdb._errors import OvsdbError
 from .._questions._every_packet import reason
+from .._questions._rule import SIMULATION
 from .._twin._site import Site
 from ._affected import affected
 from ._confirm import Way, Witness, changed, responsible
@@ -31,6 +31,7 @@ Row = dict[str, Any]
 OPENED, CLOSED, MOVED, UNKNOWN = "opened", "closed", "moved", "unknown"
 _TRANSLATED = Select("NAT", (), ("external_ip",))
 _BALANCED = Select("Load_Balancer", (), ("vips",))
+_NO_PROGRAMS = "ovn-controller or ovs-vswitchd is not installed on the host that runs this task"
 _TRIES = 6  # examples of a connection
 
 
@@ -92,7 +93,7 @@ class Findings:
         self._networks = {OPENED: (after, before), CLOSED: (before, after)}  # first the network in which packets arrive
         self.rows: dict[str, list[Row]] = {OPENED: [], CLOSED: [], MOVED: [], UNKNOWN: []}
         self.left_out: Counter[str] = Counter()
-        self.trouble = ""  # why no packets were sent
+        self.simulated_because = ""  # why real packets have not confirmed each connection
         found: list[Found] = []
         moved: list[tuple[Question, Move]] = []
         ports = affected(before.model, after.model)
@@ -125,21 +126,21 @@ class Findings:
 
     def _note_obstacles(self, flows: Iterable[Any]) -> None:
         for actions in dict.fromkeys(flow.actions for flow in flows):
-            self.rows[UNKNOWN].append(
-                {"from": [], "to": [], "protocol": "ip", "ports": [], "ip_version": None, "reason": f"the effect of the action {actions!r} is not known"}
-            )
+            row: Row = {"from": [], "to": [], "protocol": "ip", "ports": [], "ip_version": None}
+            self.rows[UNKNOWN].append({**row, "may_be": [OPENED, CLOSED, MOVED], "reason": f"the effect of the action {actions!r} is not known"})
 
     def _send(self, packets: Packets, samples: Sequence[Sample]) -> None:
-        """Send the examples through both networks. If that fails, ovn-trace decides alone."""
+        """Send the examples through both networks."""
         networks = self._networks[OPENED]
         known = networks[0].addresses | networks[1].addresses
-        try:
-            answers = packets.send([network.witness.site for network in networks], samples, known)
-        except (OvsdbError, OSError) as e:
-            self.trouble = str(e)
-        else:
-            for network, found in zip(networks, answers):
-                network.witness.answers.update(found)
+        for network, found in zip(networks, packets.send([network.witness.site for network in networks], samples, known)):
+            network.witness.seen.update(found)
+
+    def _confirmed_by(self, way: Way) -> str:
+        """Return what has shown that a packet arrives, and note why real packets have not."""
+        if way.shown_by == SIMULATION:
+            self.simulated_because = self.simulated_because or way.simulated_because or _NO_PROGRAMS
+        return way.shown_by
 
     def _add(self, kind: str, one: Connection, samples: Sequence[Sample]) -> None:
         here, there = self._networks[kind]
@@ -151,10 +152,10 @@ class Findings:
             other = there.witness.way(example, one.receivers) if example.sender in there.model.ports else Way(False, [], None)
             if way and other and way.arrives and not other.arrives:
                 rule = responsible((here.witness, way), (there.witness, other), kind == OPENED)
-                self.rows[kind].append({**row, "example": example.match, "rule": rule, "confirmed_by": way.shown_by})
+                self.rows[kind].append({**row, "example": example.match, "rule": rule, "confirmed_by": self._confirmed_by(way)})
                 return
             doubt = doubt or reason(here.model, question.doubts(example), example)
-        self.rows[UNKNOWN].append({**row, "reason": f"may be {kind}: {doubt}"})
+        self.rows[UNKNOWN].append({**row, "may_be": [kind], "reason": f"may be {kind}: {doubt}"})
 
     def _add_move(self, one: Move, samples: Sequence[Sample]) -> None:
         after, before = self._networks[OPENED]
@@ -163,10 +164,11 @@ class Findings:
             if new and old and all(way.arrives and (way.source or not way.waits) for way in (new, old)):
                 if new.source != old.source:
                     rule = next(changed((after.witness, new), (before.witness, old)), None)
-                    found = {"before": old.source, "after": new.source, "example": example.match, "rule": rule, "confirmed_by": new.shown_by}
+                    found = {"before": old.source, "after": new.source, "example": example.match, "rule": rule, "confirmed_by": self._confirmed_by(new)}
                     self.rows[MOVED].append({**after.ends(one), **found})
                 return
-        self.rows[UNKNOWN].append({**after.ends(one), "protocol": "ip", "ports": [], "ip_version": None, "reason": "may leave with another source address"})
+        row: Row = {**after.ends(one), "protocol": "ip", "ports": [], "ip_version": None}
+        self.rows[UNKNOWN].append({**row, "may_be": [MOVED], "reason": "may leave with another source address"})
 
 
 def _samples(question: Question, packets: int) -> list[Sample]:

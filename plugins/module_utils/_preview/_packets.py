@@ -6,16 +6,19 @@
 from __future__ import annotations
 
 import struct
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import closing
+from itertools import chain
 from typing import NamedTuple
 
 from .._isolation._question import CLIENT_PORT, PROTOCOLS, Example, Question
 from .._network._ports import Network
+from .._ovsdb._errors import OvsdbError
 from .._packets._formats import sctp, tcp, udp
 from .._packets._frames import ICMP, ICMPV6, SCTP, TCP, UDP, Packet
 from .._program._daemons import Daemons
-from .._twin._conversation import Answer
+from .._questions._observation import observation
+from .._questions._rule import Observation, is_unavailable
 from .._twin._delivery import Probe, deliver
 from .._twin._hosts import ExternalHost, Population
 from .._twin._placement import Layout, layout
@@ -24,6 +27,7 @@ from .._twin._twin import Twin
 
 _INIT = 1  # of SCTP
 _ENDS = ("", "localport", "localnet", "l2gateway")  # types of ports behind which a twin has hosts
+_NO_HOST = "the copy has no hosts at ports of other zones and hardware switches"
 
 
 class Sample(NamedTuple):
@@ -50,8 +54,8 @@ class Packets:
     def __init__(self, programs: Mapping[str, str], schema: str, daemons: Daemons) -> None:
         self._programs, self._schema, self._daemons = programs, schema, daemons
 
-    def send(self, sites: Iterable[Site], samples: Sequence[Sample], known: Collection[str]) -> list[dict[str, Answer]]:
-        """Return for each network where the examples arrive, by their matches.
+    def send(self, sites: Sequence[Site], samples: Sequence[Sample], known: Collection[str]) -> list[dict[str, list[Observation]]]:
+        """Return for each network what happens to the examples on each of their paths, by their matches.
 
         :param known: the addresses of all ports, load balancers and NAT rules. Any other address belongs to a receiver.
         """
@@ -59,10 +63,14 @@ class Packets:
         self._daemons.deadline -= self._daemons.left / 2  # the rest is for ovn-trace
         try:
             return [self._send(site, samples, known) for site in sites]
+        except OvsdbError as e:
+            if not is_unavailable(e, self._daemons.deadline):
+                raise
+            return [{one.example.match: [Observation(doubt=e.message)] for one in samples} for dummy in sites]
         finally:
             self._daemons.deadline = deadline
 
-    def _send(self, site: Site, samples: Sequence[Sample], known: Collection[str]) -> dict[str, Answer]:
+    def _send(self, site: Site, samples: Sequence[Sample], known: Collection[str]) -> dict[str, list[Observation]]:
         with closing(site.client("OVN_Northbound")) as northbound, closing(site.client("OVN_Southbound")) as southbound:
             network = Network(southbound, northbound)
             types = {row["logical_port"]: row["type"] for row in network.load()}
@@ -71,10 +79,11 @@ class Packets:
             strangers = [ExternalHost(address, None, one.receivers[0]) for one in some if (address := _destination(one.example)) not in known]
             with self._daemons.inner() as own, closing(Twin(own, self._programs, self._schema, site, places, deliver)) as twin:
                 hosts = Population(northbound, network, places, strangers).hosts()
-                answers = twin.ask(hosts, [probe(one.example, places, number) for number, one in enumerate(some)])
-        for answer in answers:
-            answer.arrived += [name for name, other in places.others.items() if other in answer.arrived]
-        return {one.example.match: answer for one, answer in zip(some, answers)}
+                answers = twin.examine(hosts, [probe(one.example, places, number) for number, one in enumerate(some)])
+            for answer in chain.from_iterable(answers):
+                answer.arrived += [name for name, other in places.others.items() if other in answer.arrived]
+            found = {one.example.match: [Observation(doubt=_NO_HOST)] for one in samples}
+            return found | {one.example.match: [observation(network, answer) for answer in ways] for one, ways in zip(some, answers)}
 
 
 def _destination(example: Example) -> str:

@@ -140,16 +140,15 @@ def _label(end: Row) -> str:
 
 
 def traces(tracer: Tracer, example: Example) -> list[Traced]:
-    """Return the trace of a packet: one for each backend that a load balancer can choose, and none if ovn-trace cannot trace it."""
+    """Return the trace of a packet: one for each backend and ECMP route, and none if ovn-trace cannot trace it."""
     ip = f"ip{example.version}"
     macs = [text(root, example.values[root]) for root in ("eth.src", "eth.dst")]
     source, destination = (text(root, example.values[root]) for root in (f"{ip}.src", f"{ip}.dst"))
     packet = Described(example.sender, example.version, macs[0], macs[1], source, destination, "ip", match=example.match)
     try:
-        traced = tracer.trace(packet)
+        return tracer.ways(packet)
     except TraceFailed:  # unusual packets can terminate ovn-trace
         return []
-    return [tracer.trace(packet, backend) for backend in traced.backends] if traced.any_backend else [traced]
 
 
 def _arrives(tracer: Tracer, example: Example, receivers: set[str]) -> Optional[Traced]:

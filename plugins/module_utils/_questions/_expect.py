@@ -17,6 +17,7 @@ from .._trace._packet import PORTED
 from .._trace._verdict import NO_HOST
 
 ENDS = ("ports", "switches", "port_groups", "addresses")
+ALLOW, DENY = "allow", "deny"
 ANY = "any"  # the value of packets for expectations about all packets
 
 
@@ -35,13 +36,20 @@ class End:
 
 @dataclass(frozen=True)
 class Check:
-    """One packet and its expected result. C<number> is the index of the expectation, C<target> the port that must receive the packet."""
+    """One packet and its expected result.
+
+    :param number: the index of the expectation.
+    :param target: the port that must receive the packet.
+    :param via: the ports that it meets in a simulation, and `mac` the MAC address to which it is sent there.
+    """
 
     number: int
     name: str
     request: Request
     expect: str
     target: Optional[str]
+    via: tuple[str, ...] = ()
+    mac: Optional[str] = None
 
     @property
     def title(self) -> str:

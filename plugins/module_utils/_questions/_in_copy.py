@@ -1,91 +1,150 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test expectations about packets in a twin."""
+"""Send the packets of expectations through a copy of the network."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import closing
-from typing import Optional
+from dataclasses import replace
+from ipaddress import ip_address
+from typing import NamedTuple, Optional
 
-from .._addresses import host
-from .._network._ports import Network, is_address
-from .._ovsdb._client import Client, Select
+from .._network._ports import Network
+from .._network._routers import reachable
+from .._ovsdb._client import Client
 from .._packets._frames import request as resolution
 from .._program._daemons import Daemons
-from .._southbound._read import native_rows
-from .._trace._addressing import Request, destination_of
+from .._southbound._wait import synchronise
+from .._trace._addressing import destination_of
 from .._trace._causes import unannounced
-from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED
 from .._twin._conversation import Answer, Question, finish
-from .._twin._hosts import ExternalHost, Population, next_hops
+from .._twin._fewer_chassis import merge_chassis
+from .._twin._hosts import Population
 from .._twin._placement import Bindings, Layout, layout
 from .._twin._site import Site
 from .._twin._twin import Twin
-from ._expect import Check
-from ._reachability import Observation
+from ._expect import DENY, Check
+from ._needed_hosts import FOREIGN, NeededHosts
+from ._observation import observation
+from ._rule import Observation
 
-_BALANCERS = Select("Load_Balancer", (), ("vips",))
-_GROUPS = Select("Forwarding_Group", (), ("vip", "child_port"))
-_NAT = Select("NAT", (), ("external_ip", "logical_ip"))
+_NO_PORT = "0e:04:00:00:00:01"  # a MAC address
+_ORDINARY = {"op": "update", "table": "Logical_Switch_Port", "row": {"type": ""}}
+_GATEWAYS = ("chassisredirect", "l3gateway")
 
 
-class Tester:
-    """Sends the packets of expectations through a twin.
+class Tester(NamedTuple):
+    """Sends the packets of expectations through a copy.
 
     :param site: where ports are in the running site, if there is one.
     :param failed: chassis that do not run.
+    :param is_limited: whether to refuse packets that need many chassis.
     """
 
-    def __init__(
-        self, daemons: Daemons, programs: Mapping[str, str], schema: str, databases: Site, site: Optional[Bindings] = None, failed: Collection[str] = ()
-    ) -> None:
-        self._daemons, self._programs, self._schema, self._databases, self._site, self._failed = daemons, programs, schema, databases, site, failed
+    daemons: Daemons
+    programs: Mapping[str, str]
+    schema: str
+    databases: Site
+    site: Optional[Bindings] = None
+    failed: Collection[str] = ()
+    is_limited: bool = False
 
-    def observe(self, checks: Sequence[Check]) -> list[Observation]:
-        """Return what packets show for each expectation."""
-        with closing(self._databases.client("OVN_Northbound")) as northbound, closing(self._databases.client("OVN_Southbound")) as southbound:
+    def observe(self, checks: Sequence[Check]) -> list[list[Observation]]:
+        """Return what packets show for each expectation, on each of its paths."""
+        with closing(self.databases.client("OVN_Northbound")) as northbound, closing(self.databases.client("OVN_Southbound")) as southbound:
             network = Network(southbound, northbound)
-            places = layout(southbound, network, _needed(northbound, network, checks), self._site, self._failed)
-            with closing(Twin(self._daemons, self._programs, self._schema, self._databases, places)) as twin:
-                answers = ask(twin, northbound, southbound, places, checks)
-            return [_observation(answer, self._limits(network, answer)) for answer in answers]
+            needed = NeededHosts(northbound, network, checks)
+            ports = needed.ports()
+            foreign = [name for name in ports if network.port(name, "to")["type"] in FOREIGN]
+            if foreign:  # the copy has no other zone and no hardware switch, so it connects their hosts itself
+                northbound.transact([{**_ORDINARY, "where": [["name", "==", name]]} for name in foreign])
+                synchronise(northbound, "sb", lambda: self.databases.client("OVN_Southbound"))
+                network = Network(southbound, northbound)
+            within = reachable(network, [network.port(check.request.sender, "from")["datapath"] for check in checks], through_physical=True)
+            places = layout(southbound, network, ports, self.site, self.failed, within=within)
+            gateways = {name for check in checks for name in _gateways(network, check)}
+            merge_chassis(northbound, places, [port for check in checks for port in (check.request.sender, *check.via)], gateways, self.is_limited)
+            with closing(Twin(self.daemons, self.programs, self.schema, self.databases, places)) as twin:
+                answers = ask(twin, northbound, southbound, places, checks, needed)
+            return [[self._observation(network, places, needed, foreign, check, one) for one in some] for check, some in zip(checks, answers)]
 
-    def _limits(self, network: Network, answer: Answer) -> list[str]:
-        """Return what is different in the running site."""
-        ports = [port for port in answer.arrived if self._site and port not in self._site.chassis and network.port(port, "to")["type"] == ""]
-        return [*(f"{port} is bound to no chassis, so no host receives the packet there" for port in ports), *filter(None, [answer.doubt])]
+    def _observation(self, network: Network, places: Layout, needed: NeededHosts, foreign: Collection[str], check: Check, answer: Answer) -> Observation:
+        last = answer.end[-1] if answer.end else None
+        seen = observation(network, answer, bool(last and last.next_hop and needed.is_unused(last.outport, last.next_hop)))
+        workloads = [port for port in answer.arrived if port not in foreign and network.port(port, "to")["type"] == ""]
+        limits = [f"{port} is bound to no chassis, so no host receives the packet there" for port in workloads if self.site and port not in self.site.chassis]
+        limits += [f"{port} leads to another zone or a hardware switch, whose rules are not tested" for port in answer.arrived if port in foreign]
+        guessed = [guess for some in needed.guesses for guess in some if guess.port == answer.answered_by and guess.address in answer.destinations]
+        limits += [f"no port lists {guess.address}; the copy assumes that the host at {guess.port} has it" for guess in guessed[:1]]
+        if seen.passes:
+            return replace(seen, limits=limits)
+        port = last and (last.outport if last.flow["pipeline"] == "egress" else last.inport)
+        beyond = [name for name in check.via if (row := network.find(name)) and row["type"] in FOREIGN]  # of routers
+        if port in foreign or (beyond and not seen.is_evident):
+            return replace(seen, doubt=f"the copy cannot show how another zone or a hardware switch handles the packets of {(*beyond, port)[0]}")
+        return seen if seen.is_evident else replace(seen, obstacle=self._obstacle(network, places, check))
+
+    def _obstacle(self, network: Network, places: Layout, check: Check) -> str:
+        """Return which chassis on the path has failed, or lacks a physical network; empty if none does."""
+        ports, gateways = [check.request.sender, *check.via, *filter(None, [check.request.to])], _gateways(network, check)
+        failed = [f"the gateway {name} is on {places.homes[name]}, which has failed" for name in gateways if places.homes.get(name) in self.failed]
+        if (off := _is_off(places, *ports)) or failed:
+            return off or failed[0]
+        site = self.site.networks if self.site else {}
+        homes = [name for name in dict.fromkeys(places.homes[port] for port in gateways or ports if port in places.homes) if name in site]
+        physical = [row["options"].get("network_name") for name in ports if (row := network.find(name)) and row["type"] == "localnet"]
+        missing = [name for name in physical if homes and not any(name in site[home] for home in homes)]
+        return f"{' and '.join(homes)} has no bridge mapping for the physical network {missing[0]}" if missing else ""
 
 
-def ask(twin: Twin, northbound: Client, southbound: Client, places: Layout, checks: Sequence[Check]) -> list[Answer]:
-    """Return what happens to the packets of each expectation."""
+def _gateways(network: Network, check: Check) -> list[str]:
+    """Return the gateways of the routers on the path of a packet."""
+    rows = (network.find(name) for port in check.via for name in (port, f"cr-{port}"))
+    return [*dict.fromkeys(row["logical_port"] for row in rows if row and row["type"] in _GATEWAYS)]
+
+
+def ask(
+    twin: Twin, northbound: Client, southbound: Client, places: Layout, checks: Sequence[Check], needed: Optional[NeededHosts] = None
+) -> list[list[Answer]]:
+    """Return what happens to the packets of each expectation, on each of its paths."""
     network = Network(southbound, northbound)
     if claim(twin, network, places):
         network = Network(southbound, northbound)
-    answers = {check: Answer(reason=reason) for check in checks if (reason := _is_off(places, check.request.sender, check.target))}
-    answers.update((check, Answer(doubt="no host of the copy uses the address of another one")) for check in checks if _is_false(network, check.request))
-    for gateway in {check.request.gateway for check in checks}:  # hosts have one at a time
-        some = [check for check in checks if check.request.gateway == gateway and check not in answers]
-        hosts = Population(northbound, network, places, _strangers(some), gateway).hosts()
-        answers.update(zip(some, twin.ask(hosts, [_question(network, places, check) for check in some])))
-    for check, answer in answers.items():
-        if answer.unresolved and check.request.to:
-            answer.reason = "; ".join(filter(None, [answer.reason, unannounced(northbound, check.request.to)]))
+    needed = needed or NeededHosts(northbound, network, checks)
+    answers: dict[Check, list[Answer]] = {check: [] for check in checks}
+    questions, groups = dict[Check, Question](), dict[Optional[str], list[Check]]()
+    for check, found in answers.items():
+        if reason := _is_off(places, check.request.sender, check.request.to):
+            found.append(Answer(reason=reason, was_sent=False))
+            continue
+        questions[check] = _question(network, places, check)
+        for gateway in _routers(network, check):
+            groups.setdefault(gateway, []).append(check)
+    for gateway, some in groups.items():  # hosts have one router at a time, and an address is at one port at a time
+        for turn in range(max(map(len, needed.guesses), default=1)):
+            external = [*needed.external(some), *(guesses[turn % len(guesses)] for guesses in needed.guesses)]
+            hosts = Population(northbound, network, places, external, gateway).hosts()
+            for check, found in zip(some, twin.examine(hosts, [questions[check] for check in some])):
+                answers[check] += found
+    for check, found in answers.items():
+        for answer in (answer for answer in found if answer.unresolved and check.request.to):
+            answer.reason = "; ".join(filter(None, [answer.reason, unannounced(northbound, check.request.to or "")]))
     return [answers[check] for check in checks]
+
+
+def _routers(network: Network, check: Check) -> Iterator[Optional[str]]:
+    """Return the router ports that the sender uses. If nothing tells which of several, a packet that must not pass tries each."""
+    request = check.request
+    routers = network.routers(network.port(request.sender, "from")["datapath"]) if check.expect == DENY and not request.gateway and not check.mac else []
+    yield from (row["logical_port"] for row, dummy in routers) if len(routers) > 1 else [request.gateway]
 
 
 def _is_off(places: Layout, *ports: Optional[str]) -> str:
     """Return why one of the ports has no host; empty if all have one."""
     failed = ((port, places.failed.get(places.others.get(port, port))) for port in ports if port)
     return next((f"{port} is on {chassis}, which has failed" for port, chassis in failed if chassis), "")
-
-
-def _is_false(network: Network, request: Request) -> bool:
-    """Return whether the sender uses the IP address of its port with another MAC address."""
-    own = network.addresses(network.port(request.sender, "from"))
-    used = {address.mac.lower() for address in own if request.source in (None, address.ip)}
-    return bool(request.source_mac and used and request.source_mac.lower() not in used)
 
 
 def claim(twin: Twin, network: Network, places: Layout) -> bool:
@@ -101,37 +160,6 @@ def claim(twin: Twin, network: Network, places: Layout) -> bool:
     return bool(virtual)
 
 
-def _needed(northbound: Client, network: Network, checks: Sequence[Check]) -> list[str]:
-    """Return the ports that can send, forward or receive the packets."""
-    balancers, nats, groups = native_rows(northbound, _BALANCERS, _NAT, _GROUPS)
-    translated = [(host(vip), host(backend)) for row in balancers for vip, text in row["vips"].items() for backend in text.split(",")]
-    translated += [(row["external_ip"], row["logical_ip"]) for row in nats]
-    ends = [end for check in checks for end in (check.request.sender, check.request.to) if end]
-    reached = {end for end in ends if is_address(end)}
-    forwarding = next_hops(northbound) if reached else set()
-    found = dict.fromkeys([*(end for end in ends if end not in reached), *(port for row in groups if row["vip"] in reached for port in row["child_port"])])
-    while True:
-        behind = {after for before, after in translated if before in reached} - reached
-        if not behind:
-            break
-        reached |= behind
-    for row in network.load():
-        wanted = reached | forwarding if row["type"] == "" else reached
-        addresses = [row["options"].get("virtual-ip"), *(address.ip for address in network.addresses(row))]
-        if network.datapath(row["datapath"])[1] == "switch" and not wanted.isdisjoint(addresses):
-            found[row["logical_port"]] = None
-    return list(found)
-
-
-def _strangers(checks: Sequence[Check]) -> Iterator[ExternalHost]:
-    """Return the hosts that OVN need not know: given senders, and addresses to which packets go."""
-    for request in dict.fromkeys(check.request for check in checks):
-        if request.source:
-            yield ExternalHost(request.source, request.source_mac, request.sender)
-        if request.to and is_address(request.to):
-            yield ExternalHost(request.to)
-
-
 def _question(network: Network, places: Layout, check: Check) -> Question:
     request, name = check.request, places.others.get(check.request.sender, check.request.sender)
     if request.protocol == "dhcp":
@@ -140,9 +168,5 @@ def _question(network: Network, places: Layout, check: Check) -> Question:
     own = network.addresses(sender)
     destination, dummy = destination_of(network, request, own)
     source = request.source or (own[0].ip if own and sender["type"] == "virtual" else None)  # its host also has other addresses
-    return Question(name, source, destination, request.protocol, request.destination_port)
-
-
-def _observation(answer: Answer, limits: list[str]) -> Observation:
-    verdict = DELIVERED if answer.arrived else ANSWERED if answer.connects else REJECTED if "rejected" in answer.reason else DROPPED
-    return Observation(answer.connects, verdict, answer.arrived, answer.answered_by, answer.reason, limits, bool(answer.doubt))
+    mac = request.source_mac and request.source_mac.lower()
+    return Question(name, source and str(ip_address(source)), destination, request.protocol, request.destination_port, "", mac, check.mac or _NO_PORT)

@@ -23,7 +23,9 @@ def junit(checks: list[Row]) -> bytes:
         suite = ElementTree.SubElement(root, "testsuite", name=mine[0]["name"], tests=str(len(mine)), failures=str(failed), errors="0", skipped="0")
         for check in mine:
             case = ElementTree.SubElement(suite, "testcase", classname=check["name"], name=f"{check['expect']} {check['title']}")
+            how = f"answered by {check['answered_by']}" + (f", because {check['simulated_because']}" if check["simulated_because"] else "")
             if not check["passed"]:
                 failure = ElementTree.SubElement(case, "failure", type=check["verdict"], message=check["summary"])
                 failure.text = "\n".join([check["summary"], *(f"{row['table']} {row['name']} {row['uuid']}" for row in check["rows"])])
+            ElementTree.SubElement(case, "system-out").text = f"{check['summary']}\n{how}"
     return printable(ElementTree.tostring(root, encoding="utf-8", xml_declaration=True).decode()).encode()

@@ -1,134 +1,117 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Trace one packet and report the result."""
+"""Follow one packet, and report the result."""
 
 from __future__ import annotations
 
 import shlex
+from collections.abc import Sequence
 from contextlib import closing
+from dataclasses import replace
 from typing import Any, Optional
 
 from .._addresses import host
 from .._network._ports import Network
-from .._ovsdb._client import Client
 from .._ovsdb._errors import InvalidValue
 from .._trace import _report as report
 from .._trace._addressing import Request, resolve
-from .._trace._limits import limits
-from .._trace._program import Program
-from .._trace._rows import hints, rows_of
 from .._trace._tracer import Tracer
-from .._trace._verdict import ANSWERED, Verdict
-from ._expect import Check
-from ._reachability import ALLOW, Observation, Observe
+from .._trace._verdict import ANSWERED
+from ._expect import ALLOW, Check
+from ._explanation import Explainer
+from ._outcomes import Outcome, Simulation, Tools, combine, simulated
+from ._rule import PACKETS, STOPPED
 
+Row = dict[str, Any]
+PACKET = ("inport", "source_mac", "destination_mac", "source", "destination", "protocol", "source_port", "destination_port", "vlan", "ttl")
 _ANSWERS = {"icmp": "echo", "dhcp": "dhcp"}  # the types of OVN's answers to packets of these protocols
 
 
-def trace(
-    southbound: Client,
-    northbound: Optional[Client],
-    program: Program,
-    request: Request,
-    states: list[str],
-    backend: Optional[str] = None,
-    member: int = 1,
-    observe: Optional[Observe] = None,
-) -> dict[str, Any]:
-    """Trace a packet and return the result of the module.
+class OnePacket:
+    """A packet that ovn-trace has followed.
 
-    :param northbound: the database with the rows behind the flows; C<None> to report flows only.
     :param states: connection tracking states, one for each time that the packet enters connection tracking.
     :param backend: the backend that a load balancer chooses; by default the first one.
     :param member: the number of the route or policy to select among equal ones.
-    :param observe: sends real packets. Where ovn-trace contradicts them, they are right.
     """
-    network = Network(southbound, northbound)
-    complaints: list[str] = []
 
-    def run(flow: str) -> str:
-        text, found = program.run(program.command(flow, states, member=member))
-        complaints.extend(found)
-        return text
+    def __init__(self, tools: Tools, request: Request, states: Sequence[str] = ("new",), backend: Optional[str] = None, member: int = 1) -> None:
+        self._tools, self._request, self._states, self._backend, self._member = tools, request, list(states), backend, member
+        self._trace()
 
-    with closing(Tracer(southbound, network, program, states, member, run)) as tracer:
-        packet = resolve(network, request, tracer.neighbor)
-        traced = tracer.trace(packet)
-        if backend:
-            backend = chosen(backend, traced.backends)
-        elif traced.backends:
-            backend = traced.backends[0]
-        if traced.any_backend:
-            traced = tracer.trace(packet, backend)
-        chassis, limited = tracer.places.names, limits(packet, traced.path, traced.verdict, tracer.places)
-        complaints = tracer.complaints(complaints)
-    path, verdict = traced.path, traced.verdict
-    seen = send(observe, request)
-    if seen:
-        limited = [*(limited if seen.is_doubtful else ()), *seen.limits]
-    rows = rows_of(northbound, path, hints(southbound, path)) if northbound else {}
-    names = network.datapath_names()
-    shown = [report.shown(step, names, rows) for step in path]
-    last = report.deciding_step(path, verdict.step, rows)
-    by = shown[path.index(last)] if last else None
-    report.explain_acl(verdict, by, northbound is not None)
-    if seen and not seen.is_doubtful and _is_wrong(request, verdict, seen):
-        verdict, by = seen.judge(network), None
-        verdict.answer = _ANSWERS.get(request.protocol) if verdict.verdict == ANSWERED else None
-    outputs = report.delivered(network, verdict)
-    used: dict[str, Any] = {}
-    for step in path:
-        row = rows.get(step.flow or "")
-        if row and not step.generated:
-            used[row["uuid"]] = row
-    return {
-        "verdict": verdict.verdict,
-        "summary": report.sentence(request.sender, request.to or packet.destination, verdict, outputs, by),
-        "connects": seen.connects if seen and not seen.is_doubtful else None,
-        "reason": verdict.reason or None,
-        "answer": verdict.answer,
-        "delivered_to": outputs,
-        "decided_by": by,
-        "limits": limited,
-        "rows": list(used.values()),
-        "load_balancing": report.balancing(path, backend, rows),
-        "nat": report.nats(path, rows),
-        "gateways": report.gateways(network, chassis, path),
-        "selected": report.members(path),
-        "steps": shown,
-        "packet": {name: getattr(packet, name) for name in PACKET},
-        "microflow": packet.microflow(),
-        "command": shlex.join(program.command(packet.microflow(), states, member=member)),
-        "text": traced.text,
-        "complaints": complaints,
-    }
+    def _trace(self) -> None:
+        tools, complaints = self._tools, list[str]()
 
+        def run(flow: str) -> str:
+            text, found = tools.program.run(tools.program.command(flow, self._states, member=self._member))
+            complaints.extend(found)
+            return text
 
-PACKET = (
-    "inport",
-    "source_mac",
-    "destination_mac",
-    "source",
-    "destination",
-    "protocol",
-    "source_port",
-    "destination_port",
-    "vlan",
-    "ttl",
-)
+        self._network = Network(tools.southbound, tools.northbound)
+        with closing(Tracer(tools.southbound, self._network, tools.program, self._states, self._member, run)) as tracer:
+            self._packet = resolve(self._network, self._request, tracer.neighbor)
+            traced = tracer.trace(self._packet)
+            backend = chosen(self._backend, traced.backends) if self._backend else next(iter(traced.backends), None)
+            if traced.any_backend:
+                traced = tracer.trace(self._packet, backend)
+            self._traced = replace(simulated(tracer, self._packet, traced), backend=backend)
+            self._text, self._chassis, self._complaints = traced.text, tracer.places.names, tracer.complaints(complaints)
 
+    def outcomes(self) -> list[Outcome]:
+        """Send real packets if that is possible, and return the outcome of each path. The first one belongs to the trace."""
+        check = Simulation(self._packet, [self._traced]).guide(Check(0, "", self._request, ALLOW, None))
+        (seen,) = self._tools.observe([check]) if self._tools.observe else [[]]
+        if self._tools.is_copy and not all(one.is_evident for one in seen):
+            self._trace()  # only now, the databases have chassis and what these have learned
+        first = combine(self._network, Simulation(self._packet, [self._traced]), seen[:1])
+        return [*first, *(combine(self._network, Simulation(), seen[1:]) if seen[1:] else ())]
 
-def send(observe: Optional[Observe], request: Request) -> Optional[Observation]:
-    """Return what a real packet shows; C<None> if none can be sent."""
-    return next(iter(observe([Check(0, "", request, ALLOW, None)])), None) if observe else None
+    def worst(self) -> Outcome:
+        """Return the outcome of a path that does not connect, if there is one: a certain one first."""
+        return min(self.outcomes(), key=lambda outcome: (bool(outcome.seen and outcome.seen.connects), not outcome.seen))
 
+    def result(self, outcome: Optional[Outcome] = None) -> Row:
+        """Return the result of the module: for an outcome, or else for the trace."""
+        traced, packet, request = self._traced, self._packet, self._request
+        explainer = Explainer(self._tools.southbound, self._network, self._tools.knows_learned)
+        outcome = explainer.checked(self._detailed(outcome) if outcome else traced)
+        explainer.read([outcome], [traced])
+        verdict, by, outputs, sentence = explainer.explain(outcome, request.sender, request.to or packet.destination)
+        rows, path = explainer.rows, traced.path
+        return {
+            "verdict": verdict.verdict,
+            "summary": sentence,
+            "connects": outcome.seen.connects if outcome.seen else None,
+            "answered_by": outcome.answered_by,
+            "simulated_because": outcome.simulated_because,
+            "reason": verdict.reason or None,
+            "answer": verdict.answer,
+            "delivered_to": outputs,
+            "decided_by": by,
+            "limits": outcome.limits,
+            "rows": list({row["uuid"]: row for step in (*path, *outcome.end) if not step.generated and (row := rows.get(step.flow or ""))}.values()),
+            "load_balancing": report.balancing(path, traced.backend, rows),
+            "nat": report.nats(path, rows),
+            "gateways": report.gateways(self._network, self._chassis, path),
+            "selected": report.members(path),
+            "steps": [report.shown(step, explainer.names, rows) for step in path],
+            "packet": {name: getattr(packet, name) for name in PACKET},
+            "microflow": packet.microflow(),
+            "command": shlex.join(self._tools.program.command(packet.microflow(), self._states, member=self._member)),
+            "text": self._text,
+            "complaints": self._complaints,
+        }
 
-def _is_wrong(request: Request, verdict: Verdict, seen: Observation) -> bool:
-    """Return whether packets contradict ovn-trace. The copy of the network lacks most receivers of a broadcast for DHCP servers."""
-    if request.protocol == "dhcp":
-        return seen.connects != (verdict.verdict == ANSWERED)
-    return seen.contradicts(verdict) or bool(seen.arrived and not seen.connects)
+    def _detailed(self, outcome: Outcome) -> Outcome:
+        """Return an outcome with the verdict of ovn-trace if the packets confirm it, since that tells more."""
+        seen, verdict = outcome.seen, self._traced.verdict
+        if outcome.answered_by != PACKETS or not seen or outcome.verdict.verdict in STOPPED:
+            return outcome
+        is_flood = int(self._packet.destination_mac[:2], 16) & 1  # it gets no reply
+        if outcome.path is self._traced.path and (seen.connects or (is_flood and verdict.verdict != ANSWERED)):
+            return replace(outcome, verdict=verdict, end=[])
+        return replace(outcome, verdict=replace(outcome.verdict, answer=_ANSWERS.get(self._request.protocol) if not seen.arrived else None))
 
 
 def chosen(backend: str, choices: list[str]) -> str:

@@ -107,14 +107,14 @@ def judge(steps: list[Step], inport: str) -> Verdict:
     rejecting = _step_that_generates(steps, _REJECTIONS)
     if rejecting:
         if any(word in _REJECTIONS for step in [*back, *(step for step in steps if _is_misjudged(step, steps))] for word in step.within):
-            return Verdict(REJECTED, [], rejecting, _drop_reason(rejecting) + "; OVN notifies the sender")
-        return Verdict(DROPPED, [], rejecting, _drop_reason(rejecting) + "; OVN's notification does not reach the sender")
+            return Verdict(REJECTED, [], rejecting, drop_reason(rejecting) + "; OVN notifies the sender")
+        return Verdict(DROPPED, [], rejecting, drop_reason(rejecting) + "; OVN's notification does not reach the sender")
     path = [step for step in steps if not step.generated]
     for step in path:
         for action in step.actions:
             if (name_of(action) or "next") not in _FOLLOWED:
                 return Verdict(UNKNOWN, [], step, f"ovn-trace does not simulate the action {action}")
-    return Verdict(DROPPED, [], path[-1], _drop_reason(path[-1]))
+    return Verdict(DROPPED, [], path[-1], drop_reason(path[-1]))
 
 
 def _is_tracked(step: Step, sender: str, steps: list[Step]) -> bool:
@@ -185,7 +185,7 @@ def _step_that_generates(steps: list[Step], kinds: tuple[str, ...]) -> Optional[
     return next((step for step in steps if not step.generated and any(word in kinds for word in step.forks)), None)
 
 
-def _drop_reason(step: Step) -> str:
+def drop_reason(step: Step) -> str:
     """Return why a packet ends in this table."""
     if any(_LOOPBACK in note for note in step.notes):
         return f"the packet would leave through the port that sent it, {step.inport}"

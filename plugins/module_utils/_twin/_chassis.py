@@ -15,7 +15,7 @@ from typing import Any, Optional
 
 from .._ovsdb._client import Select
 from .._ovsdb._errors import InvalidValue
-from .._program._daemons import Daemons
+from .._program._daemons import DaemonFailed, Daemons
 from .._southbound._read import native_rows
 from ._site import QUIET, Server, wait_until
 
@@ -35,12 +35,14 @@ class Place:
     """What a chassis has: its workload ports and its physical networks, by name.
 
     :param hostname: with which ports can request the chassis, as with its name.
+    :param has_router_macs: whether routers use a MAC address of the chassis in physical networks (`ovn-chassis-mac-mappings`).
     """
 
     name: str
     ports: Sequence[str]
     networks: Sequence[str]
     hostname: str
+    has_router_macs: bool = True
 
 
 class Chassis:
@@ -54,7 +56,8 @@ class Chassis:
         self._daemons, self._programs, self._folder = daemons, programs, f"{daemons.folder}/chassis{number}"
         os.mkdir(self._folder)
         self._server = Server(daemons, programs, self._folder, schema)
-        self.name, self._hostname = place.name, place.hostname
+        self.name, self._place = place.name, place
+        self.openflow = f"{self._folder}/{_INTEGRATION}.mgmt"
         self.ip, self.mac = f"198.18.{number >> 8}.{number & 255}", f"0e:00:00:00:{number >> 8:02x}:{number & 255:02x}"
         if len(place.ports) > _VLANS:
             raise InvalidValue(f"{len(place.ports)} ports of chassis {place.name} are too many for one test; test at most {_VLANS} at once")
@@ -73,16 +76,18 @@ class Chassis:
         settings = {
             **_SETTINGS,
             "system-id": self.name,
-            "hostname": self._hostname,
+            "hostname": self._place.hostname,
             "ovn-remote": southbound,
             "ovn-encap-ip": self.ip,
             "ovn-bridge-mappings": mappings,
         }
+        if self._place.has_router_macs:
+            settings["ovn-chassis-mac-mappings"] = ",".join(f"{name}:0e:03:{index:02x}{self.mac[8:]}" for index, name in enumerate(self.networks))
         rows, hosts = _Rows(), defaultdict[str, list[int]](list)
         for path, vlan in self.ports.values():
             hosts[path].append(vlan)
         workloads = [rows.port(f"port{vlan}", _patch(f"host{vlan}"), {"external_ids": _map({"iface-id": name})}) for name, (dummy, vlan) in self.ports.items()]
-        rows.bridge(_INTEGRATION, workloads, fail_mode="secure")
+        rows.bridge(_INTEGRATION, workloads, fail_mode="secure", other_config=_map({"controller-queue-size": "512"}))
         tunnel: Row = {"vlan_mode": "dot1q-tunnel", "other_config": _map({"qinq-ethtype": "802.1q"})}
         ends = [rows.port(f"host{vlan}", _patch(f"port{vlan}"), tag=vlan, **tunnel) for dummy, vlan in self.ports.values()]
         ends += [rows.socket(path, trunks=["set", vlans]) for path, vlans in hosts.items()]
@@ -126,6 +131,19 @@ class Chassis:
     def forget(self) -> None:
         """Forget all connections, as if a long time has passed."""
         self._call("dpctl/flush-conntrack")
+
+    def clear_datapath(self) -> None:
+        """Remove the cached flows, so that the next packet meets the current OpenFlow tables."""
+        self._call("revalidator/purge")
+
+    @property
+    def left(self) -> float:
+        """The seconds in which the daemons must respond."""
+        return self._daemons.left
+
+    def failed(self) -> DaemonFailed:
+        """Return the error for an ovs-vswitchd that has ended or does not respond."""
+        return self._daemons.failed(self._switch)
 
     def dropped(self) -> int:
         """Return how many packets were lost because the userspace datapath recirculates a packet eight times at most, unlike the kernel."""

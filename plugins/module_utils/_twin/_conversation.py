@@ -6,15 +6,17 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from itertools import chain, count
 from typing import Optional, Protocol
 
 from .._packets._formats import UNASSIGNED, read, write
-from .._packets._frames import Frame, group_mac, mac_bytes
+from .._packets._frames import UNKNOWN_MAC, Frame, group_mac, mac_bytes
 from .._packets._message import Message, Said, Step
 from .._packets._services import dns_question
+from ._evidence import Event, Group, Sighting, end_of
 from ._ip_stack import Host
 
 _NUMBERS = count()  # connection tracking remembers the ports of earlier conversations
@@ -22,10 +24,13 @@ _HANDSHAKES = ("tcp", "sctp", "dhcp", "dhcp6")
 _DHCP = {"dhcp": (68, 67), "dhcp6": (546, 547)}  # the ports of client and server
 # Connection tracking only knows the addresses of packets without ports. So each of these conversations has an IP protocol of its own.
 PORTLESS = len(UNASSIGNED)
-_FIRST_PORT, _PORTS = 1024, 64512 // PORTLESS * PORTLESS
+_FIRST_PORT = 49152  # Linux, Windows and macOS all use the client ports from here to 60999
+CLIENT_PORTS = (61000 - _FIRST_PORT) // PORTLESS * PORTLESS
+_ATTEMPTS = 8
 _NOBODY = Host("02:00:00:00:00:00", ())  # at a port without a host
 _AT_ONCE = 50  # conversations that begin together: an interface of Open vSwitch without a device queues 100 packets, and loses others
 _QUIET = 0.1  # seconds without any message: longer than OVN delays packets on purpose
+_GLANCE = 0.001  # seconds to read the frames that have already arrived
 
 
 class Wire(Protocol):
@@ -43,10 +48,17 @@ class Wire(Protocol):
     def is_shared(self, port: str) -> bool:
         """Return whether a port also receives frames for others, as in a physical network."""
 
+    def sightings(self) -> list[Sighting]:
+        """Wait until each switch responds, and return the frames that its flows have reported since the last call."""
+
 
 @dataclass(frozen=True)
 class Question:
-    """Can a host talk to an address?"""
+    """Can a host talk to an address?
+
+    :param source_mac: that of the sender, if its port has several hosts.
+    :param forced_mac: where the sender sends its packets if it cannot resolve a MAC address. An attacker needs no ARP.
+    """
 
     sender: str
     source: Optional[str]
@@ -54,6 +66,8 @@ class Question:
     protocol: str
     destination_port: Optional[int] = None
     name: str = ""  # for DNS
+    source_mac: Optional[str] = None
+    forced_mac: Optional[str] = None
 
 
 @dataclass
@@ -65,8 +79,20 @@ class Answer:
     answered_by: Optional[str] = None
     seen: dict[str, str] = field(default_factory=dict)
     reason: str = ""
-    unresolved: bool = False  # the sender got no reply to its request for the MAC address of the destination
-    doubt: str = ""  # why a real network can behave differently
+    unresolved: bool = False  # the sender has no MAC address for the destination or the next hop
+    doubt: str = ""  # why the copy cannot tell
+    is_rejected: bool = False
+    was_sent: bool = True
+    end: list[Sighting] = field(default_factory=list)  # where the last message was lost, as `end_of` returns it
+    is_reply_lost: bool = False  # whether that message is one of the server
+    left: list[str] = field(default_factory=list)  # physical networks in which no host accepted the request
+    choices: dict[Group, int] = field(default_factory=dict)  # the load balancers and ECMP routes on the path, with their numbers of options
+    destinations: set[str] = field(default_factory=set)  # the addresses that requests had where they were seen
+
+    @property
+    def is_certain(self) -> bool:
+        """Whether no daemon that was late can have caused the result."""
+        return self.connects or self.is_rejected or (bool(self.end) and self.end[-1].event is Event.DROPS and not self.unresolved)
 
 
 def attend(wire: Wire, hosts: Mapping[str, Sequence[Host]], deadline: float) -> Iterator[tuple[str, bytes]]:
@@ -84,36 +110,59 @@ def finish(wire: Wire) -> None:
         pass
 
 
+def until_quiet(wire: Wire, listen: Callable[[float], bool], is_done: Callable[[], bool]) -> list[Sighting]:
+    """Handle frames until the network has processed all, and return what its flows have reported.
+
+    :param listen: handles the next frame, and returns whether there was one within some seconds.
+    :param is_done: whether no other frame matters.
+    """
+    sightings: list[Sighting] = []
+    while True:
+        while not is_done() and (listen(_QUIET) or wire.is_busy()):
+            pass
+        sightings += wire.sightings()
+        if is_done() or not (wire.is_busy() or listen(_GLANCE) or wire.is_busy()):  # a switch that was stalled has only now begun
+            return sightings
+
+
 def ask(wire: Wire, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question]) -> list[Answer]:
-    """Answer questions by packets. What gets lost is sent again, as the first packet does while a router resolves a MAC address."""
+    """Answer questions by packets. What gets lost is sent again, until the same happens twice: routers lose packets while they resolve MAC addresses."""
     for host in chain.from_iterable(hosts.values()):
         host.forget()
     conversations = [_Conversation(question, hosts[question.sender]) for question in questions]
-    pending = {conversation.number: conversation for conversation in conversations}
-    for attempt in count(1):
-        before = list(pending)
-        for start in range(0, len(before), _AT_ONCE):
-            some = [number for number in before[start : start + _AT_ONCE] if number in pending]
-            for number in some:
-                pending[number].send(wire)
-            while pending.keys() & some and (_listen(wire, hosts, pending) or wire.is_busy()):
-                pass
-        if not pending or (attempt > 1 and len(pending) == len(before)):
-            break
+    by_number = {conversation.number: conversation for conversation in conversations}
+    pending = conversations
+    for dummy in range(_ATTEMPTS):
+        for start in range(0, len(pending), _AT_ONCE):
+            some = [one for one in pending[start : start + _AT_ONCE] if not one.is_over]
+            for one in some:
+                one.begin(wire)
+            for sighting in until_quiet(wire, partial(_listen, wire, hosts, by_number), partial(_are_over, some)):
+                frame = Frame.parse(sighting.frame)
+                message = read(frame.packet())
+                # Some releases also send on a copy of a packet that waits for the MAC address of its next hop.
+                if message and message.said.number in by_number and (frame.destination != UNKNOWN_MAC or sighting.stage.startswith("lr_")):
+                    by_number[message.said.number].note(sighting, message)
+        pending = [one for one in pending if not one.is_over and one.has_changed()]
     return [conversation.result() for conversation in conversations]
 
 
-def _listen(wire: Wire, hosts: Mapping[str, Sequence[Host]], pending: dict[int, _Conversation]) -> bool:
-    """Continue the conversation to which the next message belongs. Return whether there was one before the network became quiet."""
-    for port, data in attend(wire, hosts, time.monotonic() + _QUIET):
+def _are_over(conversations: Sequence[_Conversation]) -> bool:
+    return all(one.is_over for one in conversations)
+
+
+def _listen(wire: Wire, hosts: Mapping[str, Sequence[Host]], conversations: Mapping[int, _Conversation], seconds: float) -> bool:
+    """Continue the conversation to which the next message belongs. Return whether there was one in time."""
+    for port, data in attend(wire, hosts, time.monotonic() + seconds):
         frame = Frame.parse(data)
         message = read(frame.packet())
-        receivers = [host for host in hosts[port] if host.accepts(frame)]  # several if a machine has several addresses
-        conversation = pending.get(message.said.number) if message else None
-        if message and conversation and (receivers or not wire.is_shared(port)):
-            conversation.follow(wire, port, receivers, message)
-            if conversation.is_over:
-                del pending[conversation.number]
+        conversation = conversations.get(message.said.number) if message else None
+        if message and conversation and not conversation.is_over and frame.destination != UNKNOWN_MAC:
+            receivers = [host for host in hosts[port] if host.accepts(frame)]  # several if a machine has several addresses
+            if receivers or not wire.is_shared(port) or group_mac(message.destination):
+                conversation.follow(wire, port, receivers, message)
+            elif message.is_question and port not in conversation.answer.left:
+                conversation.answer.left.append(port)
             return True
     return False
 
@@ -123,19 +172,43 @@ class _Conversation:
 
     def __init__(self, question: Question, hosts: Sequence[Host]) -> None:
         self.question, self.answer, self.is_over = question, Answer(), False
-        self.number = _FIRST_PORT + next(_NUMBERS) % _PORTS
-        clients = [host for host in hosts if (host.has(question.source) if question.source else host.address(question.destination))]
-        self._client = (*clients, *hosts, _NOBODY)[0]
+        self.number = _FIRST_PORT + next(_NUMBERS) % CLIENT_PORTS
+        self._client = max(hosts, key=lambda host: _fitness(host, question), default=_NOBODY)
         self._server: Optional[Host] = None
         self._is_closed = False  # the port of the server
         self._stranger = ""  # replied instead of the destination
         self._message = _first(question, self._client, self.number)
+        self._sightings: dict[Step, list[Sighting]] = {}  # of this attempt
+        self._state: Optional[tuple[object, ...]] = None  # after the last attempt
 
-    def send(self, wire: Wire) -> None:
+    def begin(self, wire: Wire) -> None:
+        """Begin an attempt."""
+        self._sightings = {}
+        self._send(wire)
+
+    def _send(self, wire: Wire) -> None:
         """Send the current message of the client."""
         if self._message.source:
-            for sent in self._client.send(write(self._message)):
-                wire.send(self.question.sender, sent)
+            packet, mac = write(self._message), self.question.forced_mac
+            frames = self._client.send(packet)
+            if mac and self._state and self._client.obstacle(packet.destination):
+                frames.append(packet.frame(mac, self._client.mac, self._client.vlan).pack())
+            for frame in frames:
+                wire.send(self.question.sender, frame)
+
+    def note(self, sighting: Sighting, message: Message) -> None:
+        """Note that a flow has reported a message."""
+        if sighting.choice:
+            self.answer.choices.setdefault(*sighting.choice)
+        elif message.said.step != Step.REJECTED:
+            self._sightings.setdefault(message.said.step, []).append(sighting)
+            self.answer.destinations |= {message.destination} if message.is_question else set()
+
+    def has_changed(self) -> bool:
+        """Return whether this attempt had another result than the one before."""
+        flows = {one.flow["_uuid"] + one.datapath for some in self._sightings.values() for one in some}
+        before, self._state = self._state, (self._message.said.step, len(self.answer.arrived), flows)
+        return before != self._state
 
     def follow(self, wire: Wire, port: str, receivers: Sequence[Host], message: Message) -> None:
         """Note that a message has arrived, and let the client continue."""
@@ -144,6 +217,7 @@ class _Conversation:
             if port not in self.answer.arrived:
                 self.answer.arrived.append(port)
             self.answer.seen = {"source": message.source, "destination": message.destination}
+            self.answer.destinations.add(message.destination)
             for receiver in receivers:
                 if receiver.has(message.destination):
                     self.answer.answered_by, self._server = port, receiver
@@ -151,7 +225,7 @@ class _Conversation:
         elif self._client not in receivers:
             return
         elif step == Step.REJECTED:
-            self.answer.reason, self.is_over = "the request was rejected", True
+            self.answer.is_rejected = self.is_over = True
         elif own.protocol not in _DHCP and message.destination != own.source:
             return
         elif own.protocol not in _DHCP and (message.source, message.ports[0]) != (own.destination, own.ports[1]):
@@ -160,30 +234,38 @@ class _Conversation:
             self.answer.connects = self.is_over = True
         elif own.said.step == Step.OPEN:
             self._message = own._replace(said=message.answer().said)
-            self.send(wire)
+            self._send(wire)
 
     def result(self) -> Answer:
         """Return the answer."""
-        self.answer.reason = self.answer.reason or self._reason()
-        return self.answer
+        answer, own = self.answer, self._message
+        answer.unresolved = bool(own.source and self._client.obstacle(own.destination))
+        answer.was_sent = bool(own.source) and (not answer.unresolved or bool(self.question.forced_mac))
+        answer.connects &= not answer.unresolved  # an ordinary host would not have sent the packets
+        if not answer.connects:
+            step = own.said.step
+            replies = end_of(self._sightings.get(Step(step + 1), ()))
+            answer.end, answer.is_reply_lost = replies or end_of(self._sightings.get(step, ())), bool(replies)
+        answer.reason = self._reason()
+        return answer
 
     def _reason(self) -> str:
         answer, own = self.answer, self._message
         if answer.connects:
             return f"{answer.answered_by or 'OVN'} replied"
+        if answer.is_rejected:
+            return "the request was rejected"
         if not own.source:
             return f"{self.question.sender}: no address from which it can reach {own.destination}"
-        obstacle = self._client.obstacle(own.destination)
-        if obstacle:
-            answer.unresolved = own.destination in obstacle
-            return f"{self.question.sender}: {obstacle}"
+        if answer.unresolved:
+            return f"{self.question.sender}: {self._client.obstacle(own.destination)}"
         if self._stranger:
             return f"the reply came from {self._stranger} instead of {_end(own.destination, own.ports[1])}"
         if own.protocol in _HANDSHAKES and own.said.step == Step.REQUEST:
             return "the handshake succeeded, but the packets after it were lost"
         if not answer.arrived:
             return "the request arrived at no port"
-        if group_mac(own.destination):
+        if self._client.group(own.destination):
             return "no reply"
         if not self._server:
             return f"the request arrived at {answer.arrived[0]}, which does not have the address {answer.seen['destination']}"
@@ -191,6 +273,12 @@ class _Conversation:
             return f"the request arrived at {answer.answered_by}, where OVN's health check has found no service"
         obstacle = self._server.obstacle(answer.seen["source"])
         return f"the request arrived at {answer.answered_by}, {obstacle or 'but its reply was lost'}"
+
+
+def _fitness(host: Host, question: Question) -> tuple[bool, ...]:
+    """Return how well one of the hosts at a port fits the sender of a question."""
+    source, to = question.source, question.destination
+    return host.mac == question.source_mac, source in host.own, bool(source and host.has(source)), host.is_near(to), bool(host.address(to))
 
 
 def _end(address: str, port: int) -> str:

@@ -8,14 +8,15 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import count
 
 from .._packets._frames import Frame
-from ._conversation import Answer, Question, Wire
+from ._conversation import Answer, Question, Wire, until_quiet
+from ._evidence import end_of
 from ._ip_stack import Host
 
 _AT_ONCE = 50  # frames: an interface of Open vSwitch without a device queues 100 packets, and loses others
-_QUIET = 0.1  # seconds without any frame: longer than OVN delays packets on purpose
 
 
 @dataclass(frozen=True)
@@ -31,24 +32,28 @@ class Probe(Question):
 
 def deliver(wire: Wire, hosts: Mapping[str, Sequence[Host]], probes: Sequence[Probe]) -> list[Answer]:
     """Return where frames arrive, and with which source address. The hosts only answer other frames, such as requests for their MAC addresses."""
-    answers = {probe.mark: Answer() for probe in probes}
+    answers = {probe.mark: Answer(reason="the packet arrived at no port") for probe in probes}
     left = list(probes)
     for attempt in count(1):
         before = len(left)
         for start in range(0, before, _AT_ONCE):
-            for probe in left[start : start + _AT_ONCE]:
+            some = left[start : start + _AT_ONCE]
+            for probe in some:
                 wire.send(probe.sender, probe.frame)
-            while _listen(wire, hosts, left, answers) or wire.is_busy():
-                pass
+            sightings = until_quiet(wire, partial(_listen, wire, hosts, left, answers), lambda: False)
+            for probe in some:
+                own, answer = [one for one in sightings if probe.mark in one.frame], answers[probe.mark]
+                answer.choices.update(one.choice for one in own if one.choice)
+                answer.end = [] if answer.connects else end_of(own)
         left = [probe for probe in left if not answers[probe.mark].connects]
         if attempt > 1 and len(left) == before:  # a router loses the first packets while it resolves a MAC address
             break
     return list(answers.values())
 
 
-def _listen(wire: Wire, hosts: Mapping[str, Sequence[Host]], probes: Sequence[Probe], answers: Mapping[bytes, Answer]) -> bool:
-    """Handle the next frame. Return whether there was one before the network became quiet."""
-    for port, data in wire.receive(time.monotonic() + _QUIET):
+def _listen(wire: Wire, hosts: Mapping[str, Sequence[Host]], probes: Sequence[Probe], answers: Mapping[bytes, Answer], seconds: float) -> bool:
+    """Handle the next frame. Return whether there was one in time."""
+    for port, data in wire.receive(time.monotonic() + seconds):
         probe = next((probe for probe in probes if probe.mark in data), None)
         if not probe:
             for sent in (sent for host in hosts[port] for sent in host.receive(data)):

@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from ipaddress import ip_address, ip_interface, ip_network
+from ipaddress import ip_address, ip_interface
 from typing import Optional
 
 from .._addresses import link_local
+from .._network._dhcp import next_hop
 from .._packets._formats import read, write
 from .._packets._frames import BROADCAST, Frame, Packet, Resolution, group_mac, request
 from .._packets._message import Message
@@ -20,7 +21,7 @@ class Host:
 
     :param addresses: with their prefix lengths.
     :param gateways: the next hop to all other networks, for each IP version.
-    :param routes: the next hops to some networks.
+    :param routes: the next hops to some networks, as `dhcp_routes` returns them.
     """
 
     def __init__(
@@ -29,8 +30,9 @@ class Host:
         self.mac, self.vlan = mac.lower(), vlan
         self._interfaces = [ip_interface(address) for address in (*addresses, f"{link_local(mac)}/64")]
         self.own = {str(interface.ip) for interface in self._interfaces}
-        everything = [("::/0" if ":" in gateway else "0.0.0.0/0", gateway) for gateway in gateways]
-        self._routes = [(ip_network(network), hop) for network, hop in [*(routes or {}).items(), *everything]]
+        self._routes = dict(routes or {})
+        for gateway in gateways:
+            self._routes.setdefault("::/0" if ":" in gateway else "0.0.0.0/0", gateway)
         self.closed: Collection[tuple[str, int]] = ()  # addresses and ports
         self._neighbors: dict[str, str] = {}  # the MAC addresses that the host knows
         self._waiting: dict[str, list[Packet]] = {}  # for the MAC address of their next hop
@@ -52,14 +54,15 @@ class Host:
         return self.has(address) and (address, port) not in self.closed
 
     def _next_hop(self, destination: str) -> Optional[str]:
-        if destination in self._neighbors or self._is_near(destination):
+        if destination in self._neighbors or self.is_near(destination):
             return destination
-        return next((hop for network, hop in self._routes if ip_address(destination) in network), None)
+        return next_hop(self._routes, destination)
 
-    def _is_near(self, address: str) -> bool:
+    def is_near(self, address: str) -> bool:
+        """Whether an address is in a network of the host."""
         return any(ip_address(address) in interface.network for interface in self._interfaces)
 
-    def _group(self, destination: str) -> Optional[str]:
+    def group(self, destination: str) -> Optional[str]:
         """Return the MAC address of a multicast or broadcast address, also of that of a network of the host."""
         own = (str(interface.network.broadcast_address) for interface in self._interfaces if interface.network.num_addresses > 2)
         return BROADCAST if destination in own else group_mac(destination)
@@ -67,7 +70,7 @@ class Host:
     def obstacle(self, destination: str) -> str:
         """Return why the host cannot send to a destination, or an empty string."""
         hop = self._next_hop(destination)
-        if self._group(destination) or hop in self._neighbors:
+        if self.group(destination) or hop in self._neighbors:
             return ""
         return f"no reply to the request for the MAC address of {hop}" if hop else f"no route to {destination}"
 
@@ -82,7 +85,7 @@ class Host:
 
     def send(self, packet: Packet) -> list[bytes]:
         """Send a packet, or first a request for the MAC address of its next hop."""
-        group, hop = self._group(packet.destination), self._next_hop(packet.destination)
+        group, hop = self.group(packet.destination), self._next_hop(packet.destination)
         mac = group or self._neighbors.get(hop or "")
         if mac:
             return [packet.frame(mac, self.mac, self.vlan).pack()]
@@ -130,13 +133,14 @@ class Router(Host):
         is_elsewhere: Callable[[str], bool] = lambda dummy: False,
     ) -> None:
         super().__init__(mac, addresses, gateways, vlan, routes)
-        self._is_elsewhere = is_elsewhere
+        self._is_elsewhere, self._versions = is_elsewhere, {ip_interface(address).version for address in addresses}
 
     def has(self, address: str) -> bool:
         """Whether the address belongs to the router, or to a network behind it."""
-        return super().has(address) or not (self._is_near(address) or self._is_elsewhere(address))
+        is_routed = ip_address(address).version in self._versions and not self.group(address)
+        return super().has(address) or (is_routed and not self.is_near(address) and not self._is_elsewhere(address))
 
     def _answer(self, message: Message, sender: str) -> list[bytes]:
-        if not self._is_near(message.source):
+        if not self.is_near(message.source):
             self._neighbors[message.source] = sender
         return super()._answer(message, sender)

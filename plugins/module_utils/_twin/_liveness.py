@@ -33,40 +33,60 @@ def check_quickly(northbound: Client) -> None:
     northbound.transact([{"op": "mutate", "table": "Load_Balancer_Health_Check", "where": [], "mutations": changes}])
 
 
+def assume_alive(northbound: Client, closed: Collection[tuple[str, int]]) -> None:
+    """Let routes work without their BFD sessions, for a copy that has no chassis. Those to the `closed` addresses and ports stay off."""
+    (sessions,) = native_rows(northbound, Select("BFD", (), ("_uuid", "dst_ip")))
+    alive = [[["bfd", "==", ["uuid", row["_uuid"]]]] for row in sessions if (row["dst_ip"], BFD) not in closed]
+    northbound.transact([{"op": "update", "table": "Logical_Router_Static_Route", "where": where, "row": {"bfd": ["set", []]}} for where in alive])
+
+
 def is_noticed(chassis: Collection[Chassis]) -> bool:
     """Return whether all chassis know which others are alive."""
     alive = [one.ip for one in chassis]
     return all(one.knows(alive) for one in chassis)
 
 
-def find_alive(southbound: Client, chassis: Collection[Chassis], wire: Wire, hosts: Mapping[str, Sequence[Host]], settle: Callable[[], None]) -> None:
-    """Carry BFD and health checks between the chassis and the hosts until OVN has found them alive.
+class Liveness:
+    """What OVN must have found out about gateways, next hops and backends.
 
     :param settle: waits until all chassis know what the databases contain.
     """
-    everybody = list(chain.from_iterable(hosts.values()))
-    addresses = {address for host in everybody for address in host.own}
-    closed = {end for host in everybody for end in host.closed}
 
-    def is_known() -> bool:
-        sessions, monitors, gateways, places = native_rows(southbound, _SESSIONS, _MONITORS, _GATEWAYS, _CHASSIS)
-        found = [(row["status"], "up") for row in sessions if row["dst_ip"] in addresses and (row["dst_ip"], BFD) not in closed]
-        open_ = [row["ip"] in addresses and (row["ip"], row["port"]) not in closed for row in monitors]
-        found += [(row["status"], "online" if is_open else "offline") for row, is_open in zip(monitors, open_) if row["logical_port"] in hosts]
-        failed = [row["_uuid"] for row in places if row["name"] not in [one.name for one in chassis]]
+    def __init__(self, southbound: Client, chassis: Collection[Chassis], wire: Wire, hosts: Mapping[str, Sequence[Host]], settle: Callable[[], None]) -> None:
+        self._southbound, self._chassis, self._wire, self._hosts, self._settle = southbound, chassis, wire, hosts, settle
+        everybody = list(chain.from_iterable(hosts.values()))
+        self._addresses = {address for host in everybody for address in host.own}
+        self._closed = {end for host in everybody for end in host.closed}
+
+    def is_known(self) -> bool:
+        """Return whether the Southbound and the tunnels show each host and chassis as it is."""
+        sessions, monitors, gateways, places = native_rows(self._southbound, _SESSIONS, _MONITORS, _GATEWAYS, _CHASSIS)
+        found = [(row["status"], "up") for row in sessions if self._is_open(row["dst_ip"], BFD)]
+        found += [(row["status"], "online" if self._is_open(row["ip"], row["port"]) else "offline") for row in monitors if row["logical_port"] in self._hosts]
+        failed = [row["_uuid"] for row in places if row["name"] not in [one.name for one in self._chassis]]
         is_moved = not any(row["chassis"] in failed for row in gateways)
-        return is_moved and all(status == expected for status, expected in found) and is_noticed(chassis)
+        return is_moved and all(status == expected for status, expected in found) and is_noticed(self._chassis)
 
-    if is_known():
-        return
-    end = time.monotonic() + _PATIENCE
-    while not is_known() and time.monotonic() < end:
-        _attend(wire, hosts)
-    with ThreadPoolExecutor(1) as pool:
-        settled = pool.submit(settle)
-        while not settled.done():  # a session without answers would go down
-            _attend(wire, hosts)
-    settled.result()
+    def _is_open(self, address: str, port: int) -> bool:
+        return address in self._addresses and (address, port) not in self._closed
+
+    def wait(self) -> bool:
+        """Carry BFD and health checks between the chassis and the hosts until OVN has found them alive. Return whether it has."""
+        if self.is_known():
+            return True
+        end = time.monotonic() + _PATIENCE
+        while not (is_known := self.is_known()) and time.monotonic() < end:
+            _attend(self._wire, self._hosts)
+        self.settle()
+        return is_known
+
+    def settle(self) -> None:
+        """Wait until all chassis know what the databases contain. The hosts keep answering, since a session without answers would go down."""
+        with ThreadPoolExecutor(1) as pool:
+            settled = pool.submit(self._settle)
+            while not settled.done():
+                _attend(self._wire, self._hosts)
+        settled.result()
 
 
 def _attend(wire: Wire, hosts: Mapping[str, Sequence[Host]]) -> None:

@@ -15,6 +15,7 @@ from .._ovsdb._errors import InvalidValue
 from .._packets._formats import BFD
 from .._southbound._read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, pairs
 from ._chassis import Place
+from ._learned_routes import learned_routes
 from ._wire import Vlan
 
 Row = dict[str, Any]
@@ -38,7 +39,7 @@ _REQUESTING = ("requested-chassis", "l2gateway-chassis", "chassis")
 
 
 class Bindings:
-    """Where the ports of a running site are, and the addresses and ports C<closed> that OVN has found dead."""
+    """What only the Southbound of a running site knows: where its ports are, the `learned` routes, and the addresses and ports `closed` that are dead."""
 
     def __init__(self, southbound: Client) -> None:
         chassis, bound, sessions, monitors = native_rows(southbound, _CHASSIS, _BOUND, *_ALIVE)
@@ -49,6 +50,8 @@ class Bindings:
         self.parents: dict[str, str] = {row["logical_port"]: row["virtual_parent"] for row in bound}
         self.hostnames: dict[str, str] = {row["name"]: row["hostname"] for row in chassis}
         self.networks = {row["name"]: list(pairs(row["other_config"].get("ovn-bridge-mappings"))) for row in chassis}
+        self.with_router_macs = {row["name"] for row in chassis if row["other_config"].get("ovn-chassis-mac-mappings")}
+        self.learned = learned_routes(southbound)
 
 
 def check_chassis(names: Collection[str], northbound: Client, site: Optional[Bindings] = None) -> None:
@@ -95,6 +98,7 @@ class Layout:
     :param parents: the port and the VLAN through which each port of a container is reached.
     :param others: ports whose hosts are at another port: at the parent of a virtual port, or at a port of the same physical network.
     :param failed: ports without a host, since their chassis has failed, and the name of this chassis.
+    :param homes: the chassis of each workload and gateway.
     :param closed: addresses and ports that OVN has found dead in the running site.
     """
 
@@ -103,6 +107,7 @@ class Layout:
     parents: dict[str, tuple[str, Vlan]] = field(default_factory=dict)
     others: dict[str, str] = field(default_factory=dict)
     failed: dict[str, str] = field(default_factory=dict)
+    homes: dict[str, str] = field(default_factory=dict)
     closed: Collection[tuple[str, int]] = ()
 
 
@@ -113,6 +118,7 @@ def layout(
     site: Optional[Bindings] = None,
     failed: Collection[str] = (),
     gateways: Collection[str] = (),
+    within: Optional[Collection[str]] = None,
 ) -> Layout:
     """Return the layout of a twin.
 
@@ -121,6 +127,7 @@ def layout(
     :param site: the running site. Without it, ports are where the Northbound requests them.
     :param failed: chassis that do not run.
     :param gateways: chassis that must run. If there are some, one other chassis has the workloads of all others with the same physical networks.
+    :param within: the datapaths whose gateways are needed; all by default.
     """
     ports = {row["logical_port"]: row for row in network.load()}
     found, plugged = Layout(closed=site.closed if site else ()), dict[str, Row]()
@@ -148,10 +155,12 @@ def layout(
             plugged[row["parent_port"]] = ports[row["parent_port"]]
         else:
             plugged[row["logical_port"]] = row
-    homes = _homes(southbound, [*plugged.values(), *_gateway_ports(network)], site, failed)
+    routing = [row for row in _gateway_ports(network) if within is None or row["datapath"] in within]
+    homes = _homes(southbound, [*plugged.values(), *routing], site, failed)
     if gateways:
         first: dict[Any, str] = {}
         homes = {port: name if name in gateways else first.setdefault(site and frozenset(site.networks.get(name, ())), name) for port, name in homes.items()}
+    found.homes = homes
     found.failed = {name: homes[name] for name, row in plugged.items() if homes[name] in failed and row["type"] != "localport"}
     found.failed |= {name: found.failed[parent] for name, (parent, dummy) in found.parents.items() if parent in found.failed}
     found.parents = {name: place for name, place in found.parents.items() if name not in found.failed}
@@ -163,6 +172,7 @@ def layout(
             [port for port, row in plugged.items() if row["type"] == "localport" or homes[port] == name],
             sorted(physical.intersection(site.networks.get(name, physical)) if site else physical),
             site.hostnames.get(name, name) if site else name,
+            not site or name in site.with_router_macs or name not in site.networks,
         )
         for name in names
     ]

@@ -5,25 +5,36 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from typing import Optional
 
 from .._ovsdb._client import Select
+from .._ovsdb._errors import InvalidValue
 from .._program._daemons import Daemons
+from .._southbound._read import native_rows
 from .._southbound._wait import synchronise
 from ._chassis import Chassis
-from ._conversation import PORTLESS, Answer, Question
+from ._conversation import CLIENT_PORTS, PORTLESS, Answer, Question
 from ._conversation import ask as converse  # pylint takes the method of this name for it
+from ._evidence import Evidence, is_rule
 from ._ip_stack import Host
-from ._liveness import check_quickly, find_alive, is_noticed
+from ._liveness import Liveness, check_quickly, is_noticed
 from ._placement import Layout
 from ._site import Site, wait_until
+from ._ways import Choices, explore
 from ._wire import Wire
 
 _REGISTERED = Select("Chassis_Private", (), ("name",))
 _WAITING = Select("Port_Binding", (("chassis", "!=", ["set", []]), ("up", "==", False)), ("_uuid",))
+_BOUND = Select("Port_Binding", (("chassis", "!=", ["set", []]),), ("logical_port",))
+_LOCAL = Select("Port_Binding", (("type", "==", "localport"),), ("logical_port",))
+# Each port is where it is plugged in, whatever else its real interface must have or do first.
+_CONDITIONS = ["set", ["requested-chassis", "iface-id-ver", "activation-strategy", "vif-plug-type"]]
+_FREE = {"op": "mutate", "table": "Logical_Switch_Port", "where": [["type", "==", ""]], "mutations": [["options", "delete", _CONDITIONS]]}
+_NOT_ALIVE = "OVN did not find all next hops and backends of the copy alive in time"
 _DOUBT = "a packet took more steps than a userspace datapath allows; the datapath of the kernel has no such limit"
 
 
@@ -44,6 +55,7 @@ class Twin:
         chassis = list(self._chassis.values())
         with closing(site.client("OVN_Northbound")) as northbound:
             check_quickly(northbound)
+            northbound.transact([_FREE])
         for one in chassis:
             one.start(site.remote)
         for one in chassis:
@@ -61,6 +73,9 @@ class Twin:
             # Now each chassis has its ports. What other chassis and ovn-northd do when a port is up follows.
             wait_until(southbound, _WAITING, [])
             self.settle()
+            working = {row["logical_port"] for rows in native_rows(southbound, _BOUND, _LOCAL) for row in rows}
+        for name in (name for one in self._chassis.values() for name in one.ports if name not in working):
+            raise InvalidValue(f"ovn-controller of the copy does not bind the port {name}; set answer_by to simulation", table="Port_Binding", object=name)
 
     def settle(self) -> None:
         """Wait until all chassis have installed what the databases contain."""
@@ -70,8 +85,40 @@ class Twin:
     def ask(self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question]) -> list[Answer]:
         """Answer questions by the packets of hosts at the ports."""
         with closing(self._site.client("OVN_Southbound")) as southbound:
-            find_alive(southbound, self._chassis.values(), self.wire, hosts, self.settle)
+            Liveness(southbound, self._chassis.values(), self.wire, hosts, self.settle).wait()
         return self.ask_at_once(hosts, questions)
+
+    def examine(self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question], each_way: bool = True) -> list[list[Answer]]:
+        """Answer questions, and see at which flows their packets end.
+
+        :param each_way: return an answer for each backend and ECMP route, instead of one for the path that OVN chooses.
+        """
+        with closing(self._site.client("OVN_Southbound")) as southbound, closing(Evidence(self._chassis.values())) as evidence:
+            liveness = Liveness(southbound, self._chassis.values(), self.wire, hosts, self.settle)
+
+            def ask(choices: Choices, numbers: list[int]) -> list[Answer]:
+                answers: dict[int, Answer] = {}
+                for is_repeated in (False, True):
+                    unsure = [number for number in numbers if not is_repeated or not answers[number].is_certain]
+                    if unsure and is_repeated:  # a loss only counts after each daemon has responded
+                        liveness.settle()
+                        evidence.watch(southbound)
+                    if unsure and each_way:
+                        evidence.select(choices)
+                    answers.update(zip(unsure, self.ask_at_once(hosts, [questions[number] for number in unsure])))
+                return [answers[number] if each_way else replace(answers[number], choices={}) for number in numbers]
+
+            self.wire.evidence = evidence
+            try:
+                while True:
+                    was_alive = liveness.wait()
+                    evidence.watch(southbound)
+                    found = explore(len(questions), ask)
+                    evidence.release()
+                    if not was_alive or liveness.is_known():  # otherwise a session went down while a daemon stalled
+                        return found if was_alive else [[_doubted(answer) for answer in some] for some in found]
+            finally:
+                self.wire.evidence = None
 
     def ask_at_once(self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question]) -> list[Answer]:
         """Answer questions without waiting until OVN has noticed failures."""
@@ -80,11 +127,12 @@ class Twin:
 
     def _rounds(self, questions: Sequence[Question]) -> Iterator[list[int]]:
         """Return the questions that can be asked at once: connection tracking takes packets without ports for replies to others between the same hosts."""
-        alone = {} if all(one.tracks_sctp() for one in self._chassis.values()) else {"sctp": 1}
-        limits = {"ip": PORTLESS, **alone}
-        yield [index for index, question in enumerate(questions) if question.protocol not in limits]
-        for protocol, limit in limits.items():
-            some = [index for index, question in enumerate(questions) if question.protocol == protocol]
+        limits = {"ip": PORTLESS, **({} if all(one.tracks_sctp() for one in self._chassis.values()) else {"sctp": 1})}
+        kinds = defaultdict[str, list[int]](list)
+        for index, question in enumerate(questions):
+            kinds[question.protocol if question.protocol in limits else ""].append(index)
+        for kind, some in kinds.items():
+            limit = limits.get(kind, CLIENT_PORTS)
             yield from (some[start : start + limit] for start in range(0, len(some), limit))
 
     def _ask(self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question]) -> list[Answer]:
@@ -144,3 +192,9 @@ class Twin:
     def close(self) -> None:
         """Disconnect the hosts."""
         self.wire.close()
+
+
+def _doubted(answer: Answer) -> Answer:
+    """Return an answer that was given although a route or backend was missing. Only an ACL, a policy or port security does not depend on these."""
+    is_independent = answer.connects or answer.arrived or (answer.end and is_rule(answer.end[-1]))
+    return answer if is_independent else replace(answer, doubt=_NOT_ALIVE)

@@ -17,6 +17,7 @@ from typing import Optional, Union
 from .._packets._frames import mac_bytes
 from .._program._daemons import DaemonFailed, Daemons
 from ._chassis import Chassis
+from ._evidence import Evidence, Sighting
 
 _LENGTH = struct.Struct("!H")  # precedes each frame
 _VLAN = b"\x81\x00"
@@ -141,6 +142,7 @@ class Wire:
 
     def __init__(self, daemons: Daemons, chassis: Sequence[Chassis], networks: Mapping[str, tuple[str, Vlan]], parents: Mapping[str, tuple[str, Vlan]]) -> None:
         self.is_busy = daemons.are_busy  # whether packets can still be on their way
+        self.evidence: Optional[Evidence] = None
         self._selector, self._sockets = DefaultSelector(), dict[str, _Socket]()  # by path
         self._segments: dict[str, _Segment] = {}  # by port
         self._arrived: deque[tuple[str, bytes]] = deque()
@@ -174,19 +176,25 @@ class Wire:
         """Return whether a port also receives frames for others, as in a physical network."""
         return self._segments[port].switched
 
+    def sightings(self) -> list[Sighting]:
+        """Wait until each switch responds, and return the frames that its flows have reported since the last call."""
+        return self.evidence.sightings() if self.evidence else []
+
     def send(self, port: str, frame: bytes) -> None:
         """Send a frame from the host at a port. Behind a port with a VLAN, the frame has its tag."""
         self._forward(self._segments[port], port, frame)
 
     def receive(self, deadline: float) -> Iterator[tuple[str, bytes]]:
         """Return the frames that arrive at hosts until a time of C<time.monotonic()>, each with the port."""
+        is_late = False
         while True:
             while self._arrived:
                 yield self._arrived.popleft()
-            left = deadline - time.monotonic()
-            if left <= 0:
+            if is_late:
                 return
-            for key, dummy in self._selector.select(left):
+            left = deadline - time.monotonic()
+            is_late = left <= 0  # this process can have been the slow one, so it looks once more
+            for key, dummy in self._selector.select(max(left, 0)):
                 for cable, frame in key.data.read():
                     if cable in cable.segment.cables:
                         self._forward(cable.segment, cable, frame)

@@ -1,0 +1,164 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Simulate packets and send them, and turn both results into one outcome for each path."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing, contextmanager
+from dataclasses import dataclass, field, replace
+from typing import NamedTuple, Optional
+
+from .._addresses import host
+from .._network._ports import Network
+from .._ovsdb._client import Client
+from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, OvsdbError
+from .._trace._addressing import Request, resolve
+from .._trace._limits import limits
+from .._trace._packet import Packet
+from .._trace._parse import Output, Step
+from .._trace._program import Program, TraceFailed
+from .._trace._tracer import Traced, Tracer
+from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict, drop_reason
+from ._expect import Check
+from ._rule import PACKETS, SIMULATION, STOPPED, Observation, who_is_right
+
+Observe = Callable[[Sequence[Check]], list[list[Observation]]]
+STRANGER = "02:00:5e:00:53:01"  # a MAC address that no port has
+
+
+class Tools(NamedTuple):
+    """What answers a question.
+
+    :param observe: sends real packets; `None` if only a simulation is wanted.
+    :param is_copy: whether the databases are those of the copy, which its chassis change.
+    :param knows_learned: whether the routes that the site has learned are known.
+    """
+
+    southbound: Client
+    northbound: Optional[Client]
+    program: Program
+    observe: Optional[Observe] = None
+    is_copy: bool = False
+    knows_learned: bool = True
+
+    @contextmanager
+    def tracer(self, state: str = "new", member: int = 1) -> Iterator[tuple[Network, Tracer, list[str]]]:
+        """Start ovn-trace for many packets. Return the network as it is now, the tracer, and its warnings."""
+        network = Network(self.southbound, self.northbound)
+        with closing(self.program.daemon([state], member)) as daemon:  # noqa: SIM117
+            with closing(Tracer(self.southbound, network, self.program, [state], member, daemon.trace)) as tracer:
+                yield network, tracer, daemon.complaints
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """The answer for one path of a packet.
+
+    :param path: the flows that the request meets, as far as they are known.
+    :param end: flows among which one has decided, if they are not those of `path`.
+    :param hints: the Northbound rows of flows that only the copy has.
+    :param seen: what real packets have shown, if they are right.
+    :param simulated_because: why they are not, if some were to be sent.
+    """
+
+    verdict: Verdict
+    path: list[Step] = field(default_factory=list)
+    backend: Optional[str] = None
+    limits: list[str] = field(default_factory=list)
+    end: list[Step] = field(default_factory=list)
+    hints: dict[str, str] = field(default_factory=dict)
+    seen: Optional[Observation] = None
+    answered_by: str = SIMULATION
+    simulated_because: Optional[str] = None
+
+
+class Simulation(NamedTuple):
+    """What ovn-trace says about a packet.
+
+    :param error: why it has no answer. If no host has the destination, `outcomes` are those of a packet to an unknown MAC address.
+    """
+
+    packet: Optional[Packet] = None
+    outcomes: Sequence[Outcome] = ()
+    error: Optional[OvsdbError] = None
+
+    def guide(self, check: Check) -> Check:
+        """Return a check that tells the copy which ports the packet needs."""
+        steps = [step for outcome in self.outcomes for step in outcome.path if not step.generated]
+        outputs = [output for outcome in self.outcomes if outcome.verdict.verdict == UNRESOLVED for output in outcome.verdict.outputs if output.type]
+        ports = [*(name for step in steps for name in (step.inport, step.outport) if name), *(output.port for output in outputs)]
+        return replace(check, via=tuple(dict.fromkeys(ports)), mac=self.packet.destination_mac if self.packet else None)
+
+
+def simulated(tracer: Tracer, packet: Packet, traced: Traced) -> Outcome:
+    """Return the outcome of a trace."""
+    return Outcome(traced.verdict, traced.path, traced.backend, limits(packet, traced.path, traced.verdict, tracer.places))
+
+
+def simulate(network: Network, tracer: Tracer, request: Request) -> Simulation:
+    """Trace a packet on each of its paths."""
+    try:
+        packet = resolve(network, request, tracer.neighbor)
+        return Simulation(packet, [simulated(tracer, packet, traced) for traced in tracer.ways(packet)])
+    except NotFound as e:
+        forced = Simulation() if request.destination_mac else simulate(network, tracer, replace(request, destination_mac=STRANGER))
+        return forced._replace(error=e)
+    except (Ambiguous, InvalidValue, TraceFailed) as e:
+        return Simulation(error=e)
+
+
+def combine(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:
+    """Return the outcome of each path of a packet.
+
+    :param seen: what real packets have shown on each path; empty if none were to be sent.
+    :raises OvsdbError: only ovn-trace can answer, and it cannot.
+    """
+    if simulation.error and all(one.doubt and not one.passes for one in seen):
+        simulation.error.message += "".join(f" (real packets cannot answer either: {one.doubt})" for one in seen[:1])
+        raise simulation.error
+    traced, found = simulation.outcomes, list[Outcome]()
+    for one in seen:
+        same = [outcome for outcome in traced if outcome.backend and host(outcome.backend) in one.destinations] or traced
+        right, why = who_is_right(one, [outcome.verdict for outcome in same])
+        if right == SIMULATION:
+            found += [replace(outcome, limits=[*outcome.limits, *one.limits], simulated_because=why) for outcome in same]
+        else:
+            found.append(_observed(network, one, same) if right else Outcome(Verdict(UNKNOWN, reason=why), limits=one.limits, answered_by=PACKETS))
+    return [*found, *_untried(traced, seen)] if seen else [*traced]
+
+
+def _untried(traced: Sequence[Outcome], seen: Sequence[Observation]) -> Iterator[Outcome]:
+    """Return the outcomes for paths that ovn-trace knows, and the copy lacks."""
+    tried = {address for one in seen for address in one.destinations}
+    others = [outcome for outcome in traced if outcome.backend and host(outcome.backend) not in tried]
+    if len(others) < sum(bool(outcome.backend) for outcome in traced):
+        yield from (replace(outcome, simulated_because=f"no packet of the copy went to the backend {outcome.backend}") for outcome in others)
+    elif len(seen) < len(traced) and not any(one.is_evident or one.doubt for one in seen) and any(outcome.verdict.verdict not in STOPPED for outcome in traced):
+        yield Outcome(Verdict(UNKNOWN, reason="ovn-trace lets the packet pass on a path that the copy lacks"), answered_by=PACKETS)
+
+
+def _observed(network: Network, seen: Observation, traced: Sequence[Outcome]) -> Outcome:
+    """Return what packets have shown, with the path of ovn-trace where it agrees."""
+    steps, hints = (seen.stop.steps, seen.stop.hints) if seen.stop and not seen.obstacle else ([], {})
+    last = steps[-1] if steps else None
+    if seen.passes:
+        outputs = [Output(port, network.port(port, "to")["type"], (), False) for port in seen.arrived]
+        verdict = Verdict(DELIVERED if seen.arrived else ANSWERED, outputs, last, "" if seen.connects else seen.reason)
+        same = [outcome for outcome in traced if outcome.verdict.verdict not in (*STOPPED, UNKNOWN)]
+        same.sort(key=lambda outcome: not any(output.port in seen.arrived for output in outcome.verdict.outputs))
+    else:
+        reason = seen.obstacle or "; ".join([*map(drop_reason, steps[-1:]), *([] if seen.is_rejected or seen.reason.endswith("no port") else [seen.reason])])
+        verdict = Verdict(REJECTED if seen.is_rejected else DROPPED, [], last, reason)
+        same = [outcome for outcome in traced if last and outcome.verdict.step and _is_same(outcome, steps)]
+        if same and same[0].verdict.verdict == verdict.verdict and not (seen.stop and not seen.stop.is_rule and "MAC address" in seen.reason):
+            return replace(same[0], verdict=replace(same[0].verdict), limits=seen.limits, seen=seen, answered_by=PACKETS)
+    backend = next((outcome.backend for outcome in traced if outcome.backend and host(outcome.backend) in seen.destinations), None)
+    return Outcome(verdict, same[0].path if same else [], backend, seen.limits, steps, hints, seen, PACKETS)
+
+
+def _is_same(outcome: Outcome, end: Sequence[Step]) -> bool:
+    """Return whether ovn-trace ends a packet at the flows at which the real one has ended."""
+    flows = [(step.datapath, step.stage, step.priority, step.match) for step in (*end, *filter(None, [outcome.verdict.step]), *outcome.path)]
+    return flows[len(end) - 1] == flows[len(end)] and set(flows[: len(end)]) <= set(flows[len(end) :])
