@@ -119,8 +119,8 @@ options:
         and the module acts as the hosts. They have whole conversations, such as a TCP handshake with a request and its reply. This needs no root privileges,
         opens no network port, and sends nothing into the network itself.
       - With V(simulation), C(ovn-trace) computes the way of each packet.
-      - V(auto) means V(packets) if the programs are installed, have the release of the site, and need not copy more than 2000 ports. Otherwise it means
-        V(simulation), and RV(simulated_because) says why.
+      - V(auto) means V(packets) if the programs are installed, have the release of the site, and the copy needs at most 2000 ports, 16 chassis and 80 % of
+        O(timeout). Otherwise it means V(simulation), with a warning, and RV(simulated_because) says why. If a daemon of the copy dies, the task fails.
       - In the copy, ports and gateways are on the same chassis as in the running network. Physical networks have a host for each address in question, and
         routers that reach all other networks.
     type: str

@@ -39,6 +39,7 @@ from ._twin._placement import Bindings, check_chassis, keep_active_gateways
 from ._twin._site import Server, Site
 
 _PACKAGES = {"ovn-controller": "ovn-host", "ovs-vswitchd": "openvswitch-switch (Debian, Ubuntu) or openvswitch (Fedora, RHEL)"}
+_BY_DEPLOY = ", or deploy with ovn_northd_test_programs: true"
 _ROUTERS = Select("Logical_Router", (), ("name", "options"))
 _RELEASE = Select("NB_Global", (), ("options",))
 _DATA = {"ovn-northd": ("ovn", "OVN_PKGDATADIR"), "ovs-vswitchd": ("openvswitch", "OVS_PKGDATADIR")}
@@ -62,8 +63,8 @@ def find_programs(module: AnsibleModule, names: Iterable[str], northd: Optional[
         if path and not os.access(path, os.X_OK):
             raise ProgramMissing(f"northd: {path} is not a program", object=path)
         if not path:
-            package = _PACKAGES.get(name, "ovn-central")
-            raise ProgramMissing(f"{name} is not installed on the host that runs this task; install the package {package} there", object=name)
+            remedy = f"install the package {_PACKAGES.get(name, 'ovn-central')} there" + (_BY_DEPLOY if name in _PACKAGES else "")
+            raise ProgramMissing(f"{name} is not installed on the host that runs this task; {remedy}", object=name)
     return found
 
 

@@ -67,8 +67,7 @@ options:
     description:
       - With V(packets), real packets verify the result in a copy of the network, in a temporary directory. M(northbound.ovn.trace_info) has its requirements.
       - With V(simulation), C(ovn-trace) alone computes the way of the packet.
-      - V(auto) means V(packets) if the programs are installed, have the release of the site, and need not copy more than 2000 ports. Otherwise it means
-        V(simulation).
+      - V(auto) means V(packets) if a copy is possible, as in O(northbound.ovn.trace_info#module:answer_by). Otherwise it means V(simulation), with a warning.
     type: str
     choices: [auto, packets, simulation]
     default: auto
@@ -113,7 +112,7 @@ summary:
     - "web-1 -> db-1, tcp 22: does not connect."
     - Cause   The ACL no-ssh of db drops the packet.
 connects:
-  description: V(false) if there is a cause, V(true) if packets have got a reply, and V(null) if a simulation has found no cause.
+  description: V(false) if there is a cause, V(true) if packets have got a reply, and V(null) if neither is known.
   returned: success
   type: bool
 cause:

@@ -47,10 +47,10 @@ options:
       expect:
         description:
           - With V(allow), the port must reply to the sender. If O(expectations[].to) has an address, any port or OVN itself may reply.
-          - With V(deny), the packet must arrive at no port, and get no reply.
+          - With V(deny), OVN must stop the packet. A packet that is only lost has the verdict V(unknown), which meets no expectation.
           - A simulation has no replies. With V(allow), the packet must then arrive at the port; one to an address may also be answered by OVN, or only wait
             for the MAC address of the next hop.
-          - If a load balancer has several backends, this must be true for each of them.
+          - This must be true for each backend of a load balancer, and for each ECMP route.
         type: str
         choices: [allow, deny]
         required: true
@@ -135,7 +135,7 @@ options:
     type: str
     default: new
   ecmp_member:
-    description: Number of the route or policy to select among equal ones, counted from 1. Only a simulation knows other ones than the default.
+    description: With V(1), all equal routes or policies are tested. A higher number selects only that one, which needs a simulation.
     type: int
     default: 1
   junit:
@@ -231,7 +231,7 @@ answered_by:
   returned: always, unless an option is wrong
   type: str
 simulated_because:
-  description: Why no packets have answered with O(answer_by=auto); C(null) if they have, or if O(answer_by) decided it.
+  description: Why C(ovn-trace) has answered for some or all packets; C(null) if real packets have, or if O(answer_by) decided it.
   returned: always, unless an option is wrong
   type: str
 total:
@@ -268,13 +268,15 @@ checks:
     packet:
       description: With C(packets=any), a packet that arrives, as a match expression that C(ovn-trace) reads; otherwise C(null).
       type: str
+    answered_by: {description: "V(packets) or V(simulation), for this packet.", type: str}
+    simulated_because: {description: "Why C(ovn-trace) has answered for this packet instead of real packets, or C(null).", type: str}
     delivered_to: {description: Ports to which the packet is delivered., type: list, elements: str}
     backend: {description: "Backend that a load balancer chose. If there are several, the first one that did not pass.", type: str}
     summary: {description: The result in one sentence., type: str}
     decided_by:
       description:
-        - Logical flow table that dropped or answered the packet, as in M(northbound.ovn.trace_info); C(null) if the packet was delivered.
-        - C(row) is only set for packets that did not pass.
+        - Logical flow that stopped the packet or its reply, with its ACL, policy or route as C(row), as in M(northbound.ovn.trace_info).
+        - C(null) if no flow did.
       type: dict
     limits: {description: "As in M(northbound.ovn.trace_info).", type: list, elements: str}
     rows:

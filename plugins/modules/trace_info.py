@@ -176,7 +176,7 @@ verdict:
     - V(answered) - OVN itself answers it, as RV(answer) says.
     - V(unresolved) - a router does not know the MAC address of the next hop, and requests it through RV(delivered_to). Routing and policies have allowed the
       packet. Its further path is only known after the next hop has answered.
-    - V(unknown) - C(ovn-trace) does not simulate an action on the way, such as that of a forwarding group.
+    - V(unknown) - nothing has shown that the packet arrives, or what stops it. RV(reason) says what is missing.
   returned: success
   type: str
   sample: dropped
@@ -226,7 +226,8 @@ delivered_to:
     datapath_type: {description: "V(switch) or V(router).", type: str}
     network_name: {description: Physical network of a port of type V(localnet)., type: str}
 decided_by:
-  description: Entry of RV(steps) that decided; C(null) if the packet is delivered.
+  description: Entry of RV(steps) that decided; C(null) if the packet is delivered. If a real request
+    arrives, it is the flow that has stopped the reply.
   returned: success
   type: dict
 rows:

@@ -1,0 +1,16 @@
+---
+minor_changes:
+  - reachability - each check has ``answered_by`` and ``simulated_because``, and a ``deny`` that passes names the ACL, policy or route in ``decided_by``.
+  - topology_preview - ``sb_remotes`` names the Southbound, from which the routes that BGP has learned are read.
+  - reachability, trace_info, path_info - the copy of the network starts only the chassis that a question can reach, and at most 16.
+security_fixes:
+  - reachability - ``deny`` only passes if OVN was seen to stop the packet. A packet that is only lost has the verdict ``unknown``, which meets no expectation.
+  - reachability - an expectation must hold for each ECMP route, and real packets test each backend.
+  - topology_preview - ``fail_on`` also fails for connections that may be opened, closed or moved.
+bugfixes:
+  - reachability, trace_info, path_info, topology_preview - warn if ``ovn-trace`` answers instead of real packets, and fail if a daemon of the copy dies.
+  - >-
+    reachability, trace_info, path_info - real packets work with dual-stack uplinks, learned routes, DHCP routes, link-local next hops, ports of other zones and
+    of OVN-Kubernetes, broadcasts, addresses that only port security lists, load balancer templates and session affinity. Clients use ports from 49152.
+  - path_info - name the ACL that drops a reply, also behind NAT and load balancers.
+  - failure_test - ``fail_on`` fails if it is unknown why a service does not answer in the copy.
