@@ -278,7 +278,7 @@ class _Conversation:
 def _fitness(host: Host, question: Question) -> tuple[bool, ...]:
     """Return how well one of the hosts at a port fits the sender of a question."""
     source, to = question.source, question.destination
-    return host.mac == question.source_mac, source in host.own, bool(source and host.has(source)), host.is_near(to), bool(host.address(to))
+    return source in host.own, bool(source and host.has(source)), host.mac == question.source_mac, host.is_near(to), bool(host.address(to))
 
 
 def _end(address: str, port: int) -> str:

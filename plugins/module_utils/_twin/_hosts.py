@@ -132,12 +132,12 @@ class Population:
         names = [name, *(other for other, its in self._layout.others.items() if its == name)]
         here = [stranger for stranger in self._strangers if stranger.port in (None, *names)]
         routers = [address for one in names for address in self._routers(one)]
-        gateways, routes = [str(router.ip) for router in routers], self._routes(names)
         networks = {ip_network(str(router.network.cidr)): [str(router.ip)] for router in reversed(routers)}
         for network in self._served(names):
             networks.setdefault(network, [])
         hops, found = self._hops.keys() - self._own, list[Host]()
         for network, gateway in networks.items():
+            routes = self._routes(names, network)
             own = sorted(hop for hop in hops if ip_address(hop) in network) or self._free(network)
             found += [Router(self._mac(ExternalHost(hop)), [f"{hop}/{network.prefixlen}"], gateway, vlan, routes, self._is_inside) for hop in own]
             near = [stranger for stranger in here if ip_address(stranger.address) in network and stranger.address not in own]
@@ -145,7 +145,8 @@ class Population:
         # A route that names its port can have a next hop in no network of this port, such as fe80::1.
         ports = {row["logical_port"] for one in names for row, dummy in self._network.routers(self._ports[one]["datapath"])}
         stray = [hop for hop in sorted(hops) if self._hops[hop] & ports and not any(ip_address(hop) in network for network in networks)]
-        found += [Router(self._mac(ExternalHost(hop)), [hop], gateways, vlan, routes, self._is_inside) for hop in stray]
+        gateways = [str(router.ip) for router in routers]
+        found += [Router(self._mac(ExternalHost(hop)), [hop], gateways, vlan, None, self._is_inside) for hop in stray]
         # Without a router, all hosts are neighbors.
         alone = [stranger for stranger in here if not any(one.has(stranger.address) or one.address(stranger.address) for one in found)]
         return found + [Host(self._mac(stranger), [f"{stranger.address}/0"], (), vlan) for stranger in alone]
@@ -159,13 +160,13 @@ class Population:
         """Return the MAC address of a host in a physical network, which routers can know."""
         return stranger.mac or self._neighbors.get(stranger.address) or next(self._macs)
 
-    def _routes(self, names: Iterable[str]) -> dict[str, str]:
-        """Return the networks behind the routers of a physical network, and the addresses of these routers in it."""
+    def _routes(self, names: Iterable[str], network: IpNetwork) -> dict[str, str]:
+        """Return the networks behind the routers of a physical network, and the addresses of these routers in one of its subnets."""
         found: dict[str, str] = {}
         for row, own in (router for name in names for router in self._network.routers(self._ports[name]["datapath"])):
             for port in self._network.members(row["datapath"]):
                 for behind in self._network.addresses(port):
-                    hops = [str(address.ip) for address in own if address.version == behind.version and address.network is not None]
+                    hops = [str(address.ip) for address in own if address.version == behind.version and ip_address(str(address.ip)) in network]
                     if behind.network is not None and hops:
                         found.setdefault(str(behind.network.cidr), hops[0])
         return found

@@ -1,0 +1,355 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An answer needs evidence: networks that a copy must invent a part of, and daemons of the copy that stall or die."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._questions import _in_copy
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
+from ansible_collections.northbound.ovn.tests.integration.test_reachability_by_packets import acl, expect
+from ansible_collections.northbound.ovn.tests.integration.test_topology_preview import preview
+from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.twin import install
+
+Row = dict[str, Any]
+NEWEST = list(suites())[-1]
+FAR = "203.0.113.9"
+INTERNET = {"source": FAR, "source_mac": "02:00:00:00:99:01"}
+PASSES, UNKNOWN = "passes", "unknown"
+
+
+def vm(name: str, net: int, host: int, more: str = "", **columns: Any) -> Row:
+    """Return a workload in 10.NET.0.0/24."""
+    return {"name": name, "addresses": [f"02:00:00:{net:02x}:00:{host:02x} 10.{net}.0.{host} {more}".strip()], **columns}
+
+
+def wire(name: str, **columns: Any) -> Row:
+    """Return a port to a physical network."""
+    return {"name": name, "type": "localnet", "addresses": ["unknown"], "options": {"network_name": name}, **columns}
+
+
+class Document(dict[str, Any]):
+    """A network whose switches have numbers."""
+
+    def switch(self, net: int, *ports: Row, **columns: Any) -> None:
+        self.setdefault("logical_switches", []).append({"name": f"s{net}", "ports": list(ports), **columns})
+
+    def router(self, name: str, *links: tuple[int, Row], **columns: Any) -> None:
+        """Add a router with a port in each switch; by default, it has the address 10.NET.0.1."""
+        ports = []
+        for net, more in links:
+            ports.append({"name": f"{name}-{net}", "mac": f"02:00:01:{net:02x}:00:{ord(name[0]):02x}", "networks": [f"10.{net}.0.1/24"], **more})
+            peer = {"name": f"{net}-{name}", "type": "router", "addresses": ["router"], "options": {"router-port": f"{name}-{net}"}}
+            next(row for row in self["logical_switches"] if row["name"] == f"s{net}")["ports"].append(peer)
+        self.setdefault("logical_routers", []).append({"name": name, "ports": ports, **columns})
+
+
+def gateway(*networks: str, **columns: Any) -> Row:
+    return {"networks": list(networks), "gateway_chassis": [{"chassis_name": "gw", "priority": 1}], **columns}
+
+
+def route(prefix: str, hop: str, **columns: Any) -> Row:
+    return {"ip_prefix": prefix, "nexthop": hop, **columns}
+
+
+def dhcp(name: str, net: int, **options: str) -> Row:
+    return {
+        "name": name,
+        "cidr": f"10.{net}.0.0/24",
+        "options": {"server_id": f"10.{net}.0.2", "server_mac": "02:00:00:00:00:fe", "lease_time": "60", **options},
+    }
+
+
+def untidy() -> Document:
+    """Return independent networks, each with something that a copy can miss."""
+    net = Document()
+    # An uplink with both IP versions and two IPv4 networks, a link-local next hop, and a next hop outside the network of its port.
+    net.switch(1, vm("dual", 1, 11, "fd00:1::11"), acls=[acl('outport == "dual" && tcp.dst == 23', "drop")])
+    net.switch(2, wire("world"))
+    routes = [route("0.0.0.0/0", "192.0.2.254"), route("::/0", "fe80::1", output_port="a-2"), route("100.64.0.0/10", "172.31.1.1", output_port="a-2")]
+    nat = [{"type": "dnat_and_snat", "external_ip": "192.0.2.11", "logical_ip": "10.1.0.11"}]
+    uplink = gateway("2001:db8:f::1/64", "192.0.2.1/24", "198.51.100.1/24")
+    net.router("a", (1, {"networks": ["10.1.0.1/24", "fd00:1::1/64"]}), (2, uplink), static_routes=routes, nat=nat)
+    # Ports of OVN-Kubernetes, addresses that only port security has, floods, the ports of clients, and ARP that an ACL drops.
+    pods = [vm(f"pod-{host}", 3, host, options={"iface-id-ver": f"uid-{host}"}) for host in (11, 12)]
+    pairs = [vm(f"pair-{host}", 3, host, port_security=[f"02:00:00:03:00:{host:02x} 10.3.0.{host} 10.3.0.50 10.3.0.{host - 8}0/31"]) for host in (20, 21)]
+    rules = [
+        acl('outport == "pod-12" && tcp.dst == 22 && tcp.src < 32768', "drop"),
+        acl('outport == "pair-21" && tcp.dst == {22, 23}', "drop"),
+        acl('outport == "pair-20" && tcp.dst == 23', "drop"),
+        acl('inport == "mute" && arp', "drop", 1, "from-lport"),
+        acl("udp.dst == 138", "drop"),
+    ]
+    net.switch(3, *pods, *pairs, vm("mute", 3, 13), vm("secured", 3, 14, port_security=["02:00:00:03:00:0e 10.3.0.14"]), acls=rules)
+    net.router("b", (3, {}))
+    # Two ECMP routes, of which an ACL closes one; backends of which one cannot reply; affinity.
+    rules = [acl('outport == "fw-2" && tcp.dst == {22, 23}', "drop"), acl('outport == "fw-1" && tcp.dst == 23', "drop")]
+    rules += [acl('inport == "fw-2" && tcp.src == 81', "drop", 1, "from-lport")]
+    net.switch(4, vm("client", 4, 11), vm("fw-1", 4, 21), vm("fw-2", 4, 22), acls=rules)
+    net.switch(5, vm("buyer", 5, 11), load_balancer=["both", "sticky"])
+    net.router("c", (4, {}), (5, {}), static_routes=[route("10.8.0.0/24", "10.4.0.21"), route("10.8.0.0/24", "10.4.0.22")])
+    net["load_balancers"] = [
+        {"name": "both", "protocol": "tcp", "vips": {f"10.96.0.1:{port}": f"10.4.0.21:{port},10.4.0.22:{port}" for port in (80, 81)}},
+        {"name": "sticky", "protocol": "tcp", "vips": {"10.96.0.2:80": "10.4.0.21:80"}, "options": {"affinity_timeout": "60"}},
+    ]
+    # Another zone behind a transit switch, and a machine behind a hardware switch.
+    net.switch(6, vm("near", 6, 11), {"name": "metal", "type": "vtep", "addresses": ["unknown"]})
+    net.switch(7, {"name": "zone", "type": "remote", "addresses": ["02:00:00:07:00:03 10.7.0.3/24"], "options": {"requested-chassis": "far"}})
+    net.router("d", (6, {}), (7, {}), static_routes=[route("10.70.0.0/24", "10.7.0.3")])
+    # A provider network whose DHCP names a physical router, and a metadata service.
+    net["dhcp_options"] = [dhcp("provider", 9, router="10.9.0.254", classless_static_route="{169.254.169.254/32,10.9.0.2}")]
+    net.switch(9, wire("provider"), vm("direct", 9, 11, dhcpv4_options="provider"), vm("metadata", 9, 2, type="localport"))
+    net.router("e", (9, gateway("10.9.0.1/24")))
+    # A VLAN behind a gateway that gets its packets through the physical network.
+    net.switch(10, wire("tenant", tag_request=10), vm("tagged", 10, 11))
+    net.switch(11, wire("bridged"))
+    net.router("f", (10, {}), (11, gateway("10.11.0.1/24", options={"redirect-type": "bridged"})), static_routes=[route("0.0.0.0/0", "10.11.0.254")])
+    # Two routers, of which only the second one leads to a network; and a switch of its own.
+    net.switch(12, vm("torn", 12, 11))
+    net.switch(13, vm("behind", 13, 11))
+    net.router("g", (12, {}))
+    net.router("h", (12, {"networks": ["10.12.0.2/24"]}), (13, {}))
+    net.switch(14, vm("island", 14, 11))
+    return net
+
+
+# The sender, the destination, the port and other options; whether `allow` holds; and the answer for `deny`: a part of the flow's table, or of its ACL.
+CASES: list[tuple[str, str, int, Row, bool, str]] = [
+    ("world", "192.0.2.11", 22, INTERNET, True, PASSES),
+    ("world", "192.0.2.11", 22, {**INTERNET, "source": "198.51.100.77"}, True, PASSES),
+    ("world", "192.0.2.11", 23, INTERNET, False, "tcp.dst == 23"),
+    ("world", "192.0.2.12", 22, INTERNET, False, "l2_unknown"),
+    ("dual", "2001:db8:9::9", 443, {}, True, PASSES),
+    ("dual", "100.64.0.9", 443, {}, True, PASSES),
+    ("pod-11", "pod-12", 22, {}, True, PASSES),
+    ("pod-11", "10.3.0.50", 80, {}, True, PASSES),
+    ("pod-11", "10.3.0.50", 22, {}, False, PASSES),
+    ("pod-11", "10.3.0.50", 23, {}, False, "23"),
+    ("pod-11", "10.3.0.121", 80, {}, True, PASSES),
+    ("pod-11", "224.0.0.251", 5353, {"protocol": "udp"}, True, PASSES),
+    ("pod-11", "10.3.0.255", 137, {"protocol": "udp"}, True, PASSES),
+    ("pod-11", "255.255.255.255", 138, {"protocol": "udp"}, False, "udp.dst == 138"),
+    ("pod-11", "10.3.0.99", 80, {}, False, "l2_unknown"),
+    ("pod-11", FAR, 80, {}, False, "ip_routing"),
+    ("mute", "pod-11", 80, {}, False, PASSES),
+    ("secured", "pod-11", 80, {"source": "10.3.0.15"}, False, "port_sec"),
+    ("secured", "pod-11", 80, {"source_mac": "02:00:00:03:00:99"}, False, "port_sec"),
+    ("client", "10.8.0.9", 80, {}, True, PASSES),
+    ("client", "10.8.0.9", 22, {}, False, PASSES),
+    ("client", "10.8.0.9", 23, {}, False, "23"),
+    ("buyer", "10.96.0.1", 80, {}, True, PASSES),
+    ("buyer", "10.96.0.1", 81, {}, False, PASSES),
+    ("buyer", "10.96.0.2", 80, {}, True, PASSES),
+    ("buyer", "10.4.0.99", 80, {}, False, "arp_request"),
+    ("near", "10.70.0.5", 22, {}, True, PASSES),
+    ("near", "10.6.0.77", 22, {}, True, PASSES),
+    ("direct", FAR, 443, {}, True, PASSES),
+    ("direct", "169.254.169.254", 80, {}, True, PASSES),
+    ("direct", "island", 80, {}, False, PASSES),
+    ("tagged", FAR, 443, {}, True, PASSES),
+    ("torn", "behind", 80, {}, False, PASSES),
+    ("island", "pod-11", 80, {}, False, "l2_unknown"),
+]
+
+
+def options(release: str, directory: Path, document: Row, monkeypatch: pytest.MonkeyPatch) -> Row:
+    """Return the options for a question about a document."""
+    install(release, monkeypatch)
+    (directory / "network.json").write_text(json.dumps(document))
+    return {"src": str(directory / "network.json"), "executable": ovn_trace(release), "timeout": 180}
+
+
+def answer(check: Row) -> str:
+    """Return the answer to a `deny`."""
+    by = check["decided_by"]
+    if check["passed"]:
+        return str(by["row"]["name"] if "acl" in by["stage"] else by["stage"])
+    return UNKNOWN if check["verdict"] == UNKNOWN else PASSES
+
+
+@pytest.mark.parametrize("release", suites())
+def test_untidy_networks(release: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    wanted = [expect(what, {"ports": [sender]}, to, port, **more) for sender, to, port, more, *dummy in CASES for what in ("allow", "deny")]
+    checks = run_module("reachability", {**options(release, tmp_path, untidy(), monkeypatch), "expectations": wanted}, fails=True)["checks"]
+    wrong = [
+        (allow["summary"], deny["summary"])
+        for (*dummy, connects, stopped), allow, deny in zip(CASES, checks[::2], checks[1::2])
+        if allow["passed"] != connects or stopped not in answer(deny) or UNKNOWN in (allow["verdict"], deny["verdict"])
+    ]
+    assert not wrong, "\n".join(map(str, wrong))
+    assert {check["answered_by"] for check in checks} == {"packets"}
+
+
+def test_unknown_meets_no_expectation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """One packet leaves into a physical network without its receiver, and the other lacks a route that BGP can provide."""
+    net = Document()
+    net.switch(1, vm("left", 1, 11), wire("one"))
+    net.switch(2, vm("right", 2, 11))
+    net.router("a", (2, {}), options={"dynamic-routing": "true"})
+    wanted = [expect(what, {"ports": [sender]}, to, 22) for sender, to in (("left", "right"), ("right", FAR)) for what in ("allow", "deny")]
+    report = tmp_path / "report.xml"
+    found = run_module("reachability", {**options(NEWEST, tmp_path, net, monkeypatch), "expectations": wanted, "junit": str(report)}, fails=True)
+    assert [check["verdict"] for check in found["failures"]] == [UNKNOWN] * 4
+    assert "left OVN through one" in found["checks"][1]["summary"]
+    assert "placement" in found["checks"][3]["summary"]
+    assert report.read_text().count('type="unknown"') == 4
+
+
+def outbound(**columns: Any) -> Document:
+    """Return a workload behind a gateway with SNAT."""
+    net = Document()
+    net.switch(1, vm("vm", 1, 11))
+    net.switch(2, wire("public"))
+    net.router("r", (1, {}), (2, gateway("192.0.2.1/24")), nat=[{"type": "snat", "external_ip": "192.0.2.1", "logical_ip": "10.1.0.0/24"}], **columns)
+    return net
+
+
+@pytest.fixture(name="site")
+def _site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Site]:
+    install(NEWEST, monkeypatch)
+    site = Site(directory, NEWEST)
+    yield site
+    site.stop()
+
+
+def deploy(site: Site, document: Row, gateway_port: str = "cr-r-2", mappings: str = "public:br-ex") -> Row:
+    """Create a network whose workload and gateway are on the chassis gw, and return the options for questions."""
+    run_module("topology", {"remotes": site.nb.remotes, "document": document, "wait": "sb", "sb_remotes": site.sb.remotes, "owner": "test"}, warnings=True)
+    site.sb.ctl("chassis-add", "gw", "geneve", "127.0.0.1", "--", "set", "Chassis", "gw", f'other_config:ovn-bridge-mappings="{mappings}"')
+    for port in ("vm", gateway_port):
+        site.sb.ctl("lsp-bind", port, "gw", "--", "set", "Port_Binding", port, "up=true")
+    site.settle()
+    return {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(NEWEST), "timeout": 180}
+
+
+def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    document = outbound(options={"dynamic-routing": "true"})
+    where = deploy(site, document)
+    port = site.sb.row("Port_Binding", ["logical_port", "==", "r-2"])
+    site.sb.insert("Learned_Route", {"datapath": port["datapath"], "logical_port": port["_uuid"], "ip_prefix": "0.0.0.0/0", "nexthop": "192.0.2.254"})
+    site.settle()
+    question = {**where, "expectations": [expect(what, {"ports": ["vm"]}, FAR, 443) for what in ("allow", "deny")]}
+    assert [(check["passed"], check["verdict"]) for check in run_module("reachability", question, fails=True)["checks"]] == [
+        (True, "delivered"),
+        (False, "delivered"),
+    ]
+    document["logical_switches"][0]["acls"] = [acl(f"ip4.dst == {FAR} && tcp.dst == 443", "drop", 1, "from-lport")]
+    assert [row["to"] for row in preview(site, document, sb_remotes=site.sb.remotes)["closed"]] == [["public"]]
+    # A copy that lacks something of the site ends the packet at the routing table, which is no evidence.
+    monkeypatch.setattr("ansible_collections.northbound.ovn.plugins.module_utils._copied_network.add_learned_routes", lambda *dummy: None)
+    assert [check["verdict"] for check in run_module("reachability", question, fails=True)["failures"]] == [UNKNOWN] * 2
+
+
+def test_missing_bridge_mapping(site: Site) -> None:
+    where = deploy(site, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]), mappings="other:br-ex")
+    found = run_module("trace_info", {**where, "from": "public", "to": "192.0.2.1", **INTERNET})
+    assert (found["verdict"], found["reason"]) == ("dropped", "gw has no bridge mapping for the physical network public")
+
+
+def test_load_balancer_template(site: Site) -> None:
+    """OVN-Kubernetes has node ports like this."""
+    net = Document()
+    net.switch(1, vm("vm", 1, 11))
+    net.switch(2, wire("public"))
+    net.router("r", (1, {}), (2, {"networks": ["192.0.2.1/24"]}), options={"chassis": "gw"}, load_balancer=["node"])
+    net["load_balancers"] = [{"name": "node", "protocol": "tcp", "vips": {"^ip:30080": "^backends"}, "options": {"template": "true", "address-family": "ipv4"}}]
+    net["chassis_template_vars"] = [{"chassis": "gw", "variables": {"ip": "192.0.2.1", "backends": "10.1.0.11:80"}}]
+    wanted = [expect("allow", {"ports": ["public"]}, "192.0.2.1", 30080, **{**INTERNET, "source": "192.0.2.50"})]
+    (check,) = run_module("reachability", {**deploy(site, net, "r-2"), "expectations": wanted})["checks"]
+    assert (check["delivered_to"], check["answered_by"]) == (["vm"], "packets")
+
+
+def test_acl_that_drops_a_translated_reply(site: Site) -> None:
+    """OVN tracks no connections at the port of a router."""
+    net = outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")])
+    rules = [acl("inport == @nfs && udp.dst == 111", "allow-related", 2, "from-lport"), acl("outport == @nfs && ip", "drop")]
+    net["port_groups"] = [{"name": "nfs", "ports": ["vm", "2-r"], "acls": rules}]
+    cause = run_module("path_info", {**deploy(site, net), "from": "vm", "to": "192.0.2.99", "protocol": "udp", "destination_port": 111})["cause"]
+    assert cause["code"] == "acl"
+    assert "outport == @nfs && ip" in cause["text"]
+    assert "reply" in cause["text"]
+
+
+def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each node has a gateway router. Those of the first 20 are connected."""
+    net, started = Document(), []
+    net.switch(99)
+    for node in range(1, 23):
+        net.switch(node, vm(f"pod-{node}", node, 11, options={"requested-chassis": f"node-{node}"}))
+        join = [(99, {"networks": [f"10.99.0.{node}/24"]})] if node <= 20 else []
+        routes = [route(f"10.{other}.0.0/24", f"10.99.0.{other}") for other in (1, 2) if other != node and join]
+        net.router(chr(96 + node), (node, {}), *join, options={"chassis": f"node-{node}"}, static_routes=routes)
+    monkeypatch.setattr(_in_copy, "Twin", lambda *given: (started.append([place.name for place in given[-1].chassis]), Twin(*given))[1])
+    given = options(NEWEST, tmp_path, net, monkeypatch)
+    run_module("reachability", {**given, "expectations": [expect("allow", {"ports": ["pod-1"]}, "pod-2"), expect("deny", {"ports": ["pod-21"]}, "10.1.0.11")]})
+    (names,) = started
+    assert len(names) == 4, "one chassis has the gateways beside the paths"
+    assert {"node-1", "node-2", "node-21"} < set(names)
+    assert "node-22" not in names
+    found = run_module(
+        "reachability", {**given, "expectations": [expect("allow", {"switches": [f"s{node}" for node in range(3, 21)]}, "pod-1")]}, warnings=True
+    )
+    assert (found["answered_by"], len(started)) == ("simulation", 1)
+    assert ["at most 16" in text for text in warning_texts(found)] == [True]
+
+
+def _daemons(twin: Twin, name: str) -> list[int]:
+    return [chassis._controller if name == "ovn-controller" else chassis._switch for chassis in twin._chassis.values()]
+
+
+@pytest.mark.parametrize("name", ["ovn-controller", "ovs-vswitchd"])
+def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The daemon stands still from the first packet until the copy waits for it."""
+    stalled: list[int] = []
+    ask, settle = Twin.ask_at_once, Twin.settle
+
+    def resume() -> None:
+        for pid in stalled:
+            os.kill(pid, signal.SIGCONT)
+
+    def stalling(twin: Twin, *given: Any) -> Any:
+        if not stalled:
+            answer_, sightings = twin._answer, twin.wire.sightings
+            stalled.extend(_daemons(twin, name))
+
+            def once(*some: Any) -> Any:
+                twin._answer = answer_
+                for pid in stalled:
+                    os.kill(pid, signal.SIGSTOP)
+                return answer_(*some)
+
+            twin._answer = once
+            if name == "ovs-vswitchd":
+                monkeypatch.setattr(twin.wire, "sightings", lambda: (resume(), sightings())[1])
+        return ask(twin, *given)
+
+    monkeypatch.setattr(Twin, "ask_at_once", stalling)
+    monkeypatch.setattr(Twin, "settle", lambda twin: (resume(), settle(twin))[1])
+    given = options(NEWEST, tmp_path, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]), monkeypatch)
+    found = run_module("reachability", {**given, "expectations": [expect(what, {"ports": ["vm"]}, FAR, 443) for what in ("allow", "deny")]}, fails=True)
+    assert stalled
+    assert [(check["passed"], check["verdict"]) for check in found["checks"]] == [(True, "delivered"), (False, "delivered")]
+
+
+def test_daemon_that_dies(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The simulation would not see that the reply is dropped, so it must not answer instead."""
+    net, ask = Document(), Twin.ask_at_once
+    net.switch(1, vm("a", 1, 11), vm("b", 1, 12), acls=[acl('inport == "b" && ip', "drop", 1, "from-lport")])
+    monkeypatch.setattr(Twin, "ask_at_once", lambda twin, *given: (os.kill(_daemons(twin, "ovs-vswitchd")[0], signal.SIGKILL), ask(twin, *given))[1])
+    found = run_module(
+        "reachability", {**options(NEWEST, tmp_path, net, monkeypatch), "expectations": [expect("allow", {"ports": ["a"]}, "b", 443)]}, fails=True
+    )
+    assert found["failure"]["code"] == "daemon_failed"
+    assert "ovs-vswitchd" in found["msg"]
