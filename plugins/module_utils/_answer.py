@@ -45,7 +45,7 @@ class _Copy:
         self.is_needed = module.params["answer_by"] == PACKETS or bool(module.params["without"])
         self._deadline = time.monotonic() + module.params["timeout"] * (1 if self.is_needed else _SHARE)
         self._send: Optional[Observe] = None
-        self.reason = ""
+        self.remote, self.reason = "", ""
         self.was_asked = False
 
     def run(self) -> Optional[str]:
@@ -54,8 +54,8 @@ class _Copy:
 
         with self._noted():
             self._check_size()
-            remote, self._send = run_copy(self._module, self._stack, self._deadline, not self.is_needed)
-            return remote
+            self.remote, self._send = run_copy(self._module, self._stack, self._deadline, not self.is_needed)
+            return self.remote
         return None
 
     def observe(self, checks: Sequence[Check]) -> list[list[Observation]]:
@@ -87,6 +87,17 @@ class _Copy:
                 raise InvalidValue(f"a copy of a network with {ports} ports needs much time and memory; set answer_by to packets, and raise timeout")
 
 
+def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tools:
+    """Return the databases and ovn-trace: for the site, or for the remote of a copy."""
+    params: dict[str, Any] = {**module.params, "remotes": [copy], "nb_remotes": [copy], "private_key": None} if copy else module.params
+    server = Server(tuple(params["remotes"]), tls(params), params["leader_only"])
+    southbound = stack.enter_context(closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"])))
+    northbound = traced_northbound(params)
+    if northbound is not None:
+        stack.enter_context(closing(northbound))
+    return Tools(southbound, northbound, Program(module.run_command, params["executable"], server, southbound))
+
+
 def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: str = "") -> dict[str, Any]:
     """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
 
@@ -101,19 +112,15 @@ def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], o
     is_copy, knows_learned = bool(params["src"] or params["with"] or params["without"]), bool(params["placement"] or not params["src"])
     with ExitStack() as stack:
         copy = _Copy(module, stack) if params["answer_by"] != SIMULATION and not obstacle else None
-        running = copy.run() if copy and is_copy else None
-        if is_copy:
+        running = remote = copy.run() if copy and is_copy else None
+        if is_copy and not running:
             from ._copied_network import compile_copy
 
-            remote = running or compile_copy(module, stack)
-            params = {**params, "remotes": [remote], "nb_remotes": [remote], "private_key": None}
-        server = Server(tuple(params["remotes"]), tls(params), params["leader_only"])
-        southbound = stack.enter_context(closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"])))
-        northbound = traced_northbound(params)
-        if northbound is not None:
-            stack.enter_context(closing(northbound))
-        program = Program(module.run_command, params["executable"], server, southbound)
-        result = question(Tools(southbound, northbound, program, copy.observe if copy else None, bool(running), knows_learned))
+            remote = compile_copy(module, stack)
+        tools = _tools(module, stack, remote)._replace(knows_learned=knows_learned)
+        if copy:
+            tools = tools._replace(observe=copy.observe, is_copy=bool(running), of_copy=None if is_copy else lambda: _tools(module, stack, copy.remote))
+        result = question(tools)
     if not copy or not copy.was_asked:
         return {**result, "answered_by": SIMULATION, "simulated_because": obstacle if obstacle and params["answer_by"] == AUTO else None}
     result = {"answered_by": PACKETS, **result, **({"answered_by": SIMULATION, "simulated_because": copy.reason} if copy.reason else {})}

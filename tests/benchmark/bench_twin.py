@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure how long a twin of two chassis needs until it is ready, and how many questions it then answers in a second, beside ovn-trace.
 
-Each workload asks one on the other chassis, through a router. Run it with `make bench`, or
+Each workload asks one on the other chassis, through a router, for an open port and for one that an ACL closes. Run it with `make bench`, or
 `tools/env python tests/benchmark/bench_twin.py [--ports N] [--acls N]`.
 """
 
@@ -28,6 +28,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import schemas, s
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.twin import programs, site
 
+OPEN, CLOSED = 80, 8000
 GROUP = 10  # ports in a port group
 
 
@@ -56,7 +57,7 @@ def network(ports: int, acls: int) -> dict[str, Any]:
             "name": f"g{start}",
             "ports": names[start : start + GROUP],
             "acls": [
-                {"direction": "to-lport", "priority": 1, "match": f"outport == @g{start} && tcp.dst == {8000 + number}", "action": "drop"}
+                {"direction": "to-lport", "priority": 1, "match": f"outport == @g{start} && tcp.dst == {CLOSED + number}", "action": "drop"}
                 for number in range(acls * GROUP // ports)
             ],
         }
@@ -72,8 +73,16 @@ def network(ports: int, acls: int) -> dict[str, Any]:
 
 def simulate(release: str, remote: str, questions: list[Question]) -> float:
     """Return the seconds that the module reachability needs without packets."""
-    common = {"expect": "allow", "protocol": "tcp", "destination_ports": [80]}
-    expectations = [{**common, "from": {"ports": [question.sender]}, "to": {"addresses": [question.destination]}} for question in questions]
+    expectations = [
+        {
+            "from": {"ports": [question.sender]},
+            "to": {"addresses": [question.destination]},
+            "protocol": "tcp",
+            "destination_ports": [question.destination_port],
+            "expect": "allow" if question.destination_port == OPEN else "deny",
+        }
+        for question in questions
+    ]
     options = {"remotes": [remote], "nb_remotes": [remote], "executable": ovn_trace(release), "answer_by": "simulation", "timeout": 300}
     begin = time.monotonic()
     run_module("reachability", {**options, "expectations": expectations})
@@ -87,7 +96,7 @@ def main() -> None:
     parser.add_argument("--acls", type=int, default=100)
     given = parser.parse_args()
     names = [[f"vm{switch}-{number}" for number in range(given.ports // 2)] for switch in (1, 2)]
-    questions = [Question(name, None, address(2, number), "tcp", 80) for number, name in enumerate(names[0])]
+    questions = [Question(name, None, address(2, number), "tcp", port) for number, name in enumerate(names[0]) for port in (OPEN, CLOSED)]
     print(f"Two chassis with {given.ports} ports and {given.acls} ACLs:")
     for release in suites():
         with site(release, network(given.ports, given.acls)) as (daemons, databases):
@@ -97,12 +106,16 @@ def main() -> None:
                 rows = Network(southbound)
                 places = layout(southbound, rows, [*names[0], *names[1]])
                 with closing(Twin(daemons, programs(release), str(schemas("vswitch")[0]), databases, places)) as twin:
+                    hosts = Population(northbound, rows, places, []).hosts()
                     ready = time.monotonic()
-                    answers = twin.ask(Population(northbound, rows, places, []).hosts(), questions)
+                    twin.ask(hosts, questions)
+                    blind = time.monotonic()
+                    answers = twin.examine(hosts, questions)
                     end = time.monotonic()
             simulated = simulate(release, databases.remote, questions)
-        assert all(answer.connects for answer in answers)
-        print(f"  OVN {release}: ready after {ready - begin:.1f} s, {len(questions)} TCP connections in {end - ready:.2f} s")
+        assert all(answer.connects if question.destination_port == OPEN else answer.end for question, (answer,) in zip(questions, answers))
+        print(f"  OVN {release}: ready after {ready - begin:.1f} s, {len(questions) / (end - blind):.0f} TCP connections per second")
+        print(f"    without watching the flows: {len(questions) / (blind - ready):.0f} per second")
         print(f"    ovn-trace: {simulated:.2f} s for the same questions")
 
 

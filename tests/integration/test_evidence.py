@@ -252,6 +252,16 @@ def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     assert [check["verdict"] for check in run_module("reachability", question, fails=True)["failures"]] == [UNKNOWN] * 2
 
 
+def test_southbound_that_is_behind(site: Site) -> None:
+    """The Northbound has an ACL that ovn-northd has not compiled. The copy drops the packet, and the site does not."""
+    where = deploy(site, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]))
+    site.northd.stop()
+    site.nb.ctl("acl-add", "s1", "from-lport", "1", "tcp.dst == 22", "drop")
+    found = run_module("reachability", {**where, "expectations": [expect("deny", {"ports": ["vm"]}, FAR, 22)]}, fails=True, warnings=True)
+    assert found["failures"][0]["answered_by"] == "simulation"
+    assert ["check ovn-northd" in text for text in warning_texts(found)] == [True]
+
+
 def test_missing_bridge_mapping(site: Site) -> None:
     where = deploy(site, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]), mappings="other:br-ex")
     found = run_module("trace_info", {**where, "from": "public", "to": "192.0.2.1", **INTERNET})

@@ -75,3 +75,8 @@ def name_of(text: str) -> Optional[str]:
     """Return the name of an action, or of the function whose result it assigns; C<None> for other assignments."""
     match = _NAME.fullmatch(text)
     return match[1] or match[2] if match else None
+
+
+def is_rule(stage: str) -> bool:
+    """Return whether a table drops packets by ACLs, port security or policies. Others drop them since something is missing, or another chassis has them."""
+    return any(piece in stage for piece in ("_acl", "port_sec", "_policy"))

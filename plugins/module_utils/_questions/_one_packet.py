@@ -20,7 +20,7 @@ from .._trace._tracer import Tracer
 from .._trace._verdict import ANSWERED
 from ._expect import ALLOW, Check
 from ._explanation import Explainer
-from ._outcomes import Outcome, Simulation, Tools, combine, simulated
+from ._outcomes import Outcome, Simulation, Tools, combine, observe, simulated
 from ._rule import PACKETS, STOPPED
 
 Row = dict[str, Any]
@@ -60,8 +60,7 @@ class OnePacket:
 
     def outcomes(self) -> list[Outcome]:
         """Send real packets if that is possible, and return the outcome of each path. The first one belongs to the trace."""
-        check = Simulation(self._packet, [self._traced]).guide(Check(0, "", self._request, ALLOW, None))
-        (seen,) = self._tools.observe([check]) if self._tools.observe else [[]]
+        (seen,) = observe(self._tools, [Check(0, "", self._request, ALLOW, None)], [Simulation(self._packet, [self._traced])])
         if self._tools.is_copy and not all(one.is_evident for one in seen):
             self._trace()  # only now, the databases have chassis and what these have learned
         first = combine(self._network, Simulation(self._packet, [self._traced]), seen[:1])

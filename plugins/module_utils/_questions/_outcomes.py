@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import NamedTuple, Optional
 
 from .._addresses import host
+from .._isolation._actions import is_rule
 from .._network._ports import Network
 from .._ovsdb._client import Client
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, OvsdbError
@@ -25,6 +26,7 @@ from ._expect import Check
 from ._rule import PACKETS, SIMULATION, STOPPED, Observation, who_is_right
 
 Observe = Callable[[Sequence[Check]], list[list[Observation]]]
+_BEHIND = "the Southbound of the site has other rules than ovn-northd compiles from its Northbound; check ovn-northd with northbound.ovn.health"
 STRANGER = "02:00:5e:00:53:01"  # a MAC address that no port has
 
 
@@ -33,6 +35,7 @@ class Tools(NamedTuple):
 
     :param observe: sends real packets; `None` if only a simulation is wanted.
     :param is_copy: whether the databases are those of the copy, which its chassis change.
+    :param of_copy: returns the tools for the databases of the copy, if these are those of a site and packets have been sent.
     :param knows_learned: whether the routes that the site has learned are known.
     """
 
@@ -41,6 +44,7 @@ class Tools(NamedTuple):
     program: Program
     observe: Optional[Observe] = None
     is_copy: bool = False
+    of_copy: Optional[Callable[[], Tools]] = None
     knows_learned: bool = True
 
     @contextmanager
@@ -107,6 +111,33 @@ def simulate(network: Network, tracer: Tracer, request: Request) -> Simulation:
         return forced._replace(error=e)
     except (Ambiguous, InvalidValue, TraceFailed) as e:
         return Simulation(error=e)
+
+
+def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulation]) -> list[list[Observation]]:
+    """Return what real packets show on each path; nothing if none are to be sent.
+
+    The copy is compiled from the Northbound. If its rules treat a packet differently from those in the Southbound of the site, it proves nothing.
+    """
+    if not tools.observe or not checks:
+        return [[] for dummy in checks]
+    observed = tools.observe([simulation.guide(check) for check, simulation in zip(checks, simulations)])
+    disputed = [index for index, seen in enumerate(observed) if _disagree(seen, simulations[index])]
+    if disputed and tools.of_copy:
+        with tools.of_copy().tracer() as (network, tracer, dummy):
+            for index in disputed:
+                again = simulate(network, tracer, checks[index].request)
+                if again.outcomes and not _disagree(observed[index], again):
+                    observed[index] = [Observation(doubt=_BEHIND)]
+    return observed
+
+
+def _disagree(seen: Sequence[Observation], simulation: Simulation) -> bool:
+    """Return whether a rule stops all real packets and no simulated one, or the reverse."""
+    verdicts = [] if simulation.error else [outcome.verdict for outcome in simulation.outcomes]
+    if all(one.stop and one.stop.is_rule and not one.passes and not one.doubt for one in seen):
+        return any(verdict.verdict in (DELIVERED, ANSWERED, UNRESOLVED) for verdict in verdicts)
+    by_rule = [verdict.verdict in STOPPED and verdict.step and is_rule(verdict.step.stage) for verdict in verdicts]
+    return all(one.passes for one in seen) and bool(by_rule) and all(by_rule)
 
 
 def combine(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:

@@ -15,7 +15,7 @@ from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, UNKNOWN, UNRESOLVED,
 from ._every_packet import PROVEN, Proof, check_options, prove, summary
 from ._expect import ANY, DENY, Check, expand, named
 from ._explanation import Explainer
-from ._outcomes import Outcome, Simulation, Tools, combine, simulate
+from ._outcomes import Outcome, Simulation, Tools, combine, observe, simulate
 from ._rule import STOPPED, Observation
 
 Row = dict[str, Any]
@@ -32,7 +32,7 @@ def check(tools: Tools, expectations: list[Row], state: str, member: int = 1) ->
         simulations = [simulate(network, tracer, entry.request) for entry in checks]
         proofs = prove(Source(tools.southbound), network, tracer, every, tools.program.deadline) if every else []
         complaints = tracer.complaints(complaints)
-    observed = _observe(tools, checks, simulations) if tools.observe and checks else [[] for dummy in checks]
+    observed = _observe(tools, checks, simulations)
     explainer = Explainer(tools.southbound, network, tools.knows_learned)
     results = [*(_result(network, explainer, *each) for each in zip(checks, simulations, observed)), *map(_proven, proofs)]
     explainer.read([outcome for _entry, outcome, _passed in results], [outcome for _entry, outcome, passed in results if not passed])
@@ -44,7 +44,7 @@ def check(tools: Tools, expectations: list[Row], state: str, member: int = 1) ->
 
 def _observe(tools: Tools, checks: Sequence[Check], simulations: list[Simulation]) -> list[list[Observation]]:
     """Send the packets. Simulate those again that ovn-trace must judge, if only now its databases have chassis and what these have learned."""
-    observed = tools.observe([simulation.guide(entry) for entry, simulation in zip(checks, simulations)]) if tools.observe else []
+    observed = observe(tools, checks, simulations)
     again = [index for index, seen in enumerate(observed) if tools.is_copy and not all(one.is_evident for one in seen)]
     if again:
         with tools.tracer() as (network, tracer, dummy):

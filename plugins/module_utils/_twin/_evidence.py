@@ -12,7 +12,7 @@ from enum import Enum
 from ipaddress import ip_address
 from typing import Any, NamedTuple, Optional
 
-from .._isolation._actions import actions_of, name_of
+from .._isolation._actions import actions_of, is_rule, name_of
 from .._ovsdb._client import Client, Select
 from .._packets._openflow import Report
 from .._southbound._read import native_rows
@@ -126,15 +126,10 @@ def _next_hop(flow: Row, report: Report) -> str:
     return str(ip_address(data if "nd_ns" in flow["actions"] else data[:4]))
 
 
-def is_rule(sighting: Sighting) -> bool:
-    """Return whether ACLs, port security or a policy stop a packet. Other flows stop it since something is missing, or another chassis handles it."""
-    return any(piece in sighting.stage for piece in ("_acl", "port_sec", "_policy"))
-
-
 def _weight(end: Sighting) -> tuple[bool, ...]:
     """Return how much the end of one copy of a packet tells. A copy that waits counts most, since it can still arrive."""
     is_routed = end.stage.startswith("lr_") and "admission" not in end.stage
-    return end.event is Event.WAITS, is_rule(end), is_routed, end.event is Event.DROPS
+    return end.event is Event.WAITS, is_rule(end.stage), is_routed, end.event is Event.DROPS
 
 
 def end_of(sightings: Sequence[Sighting]) -> list[Sighting]:

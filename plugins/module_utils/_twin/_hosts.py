@@ -15,6 +15,7 @@ from typing import Any, Optional, Union
 from .._addresses import host, link_local
 from .._network._dhcp import ON_LINK
 from .._network._ports import Address, Network, is_address
+from .._network._ports import addresses as addresses_of
 from .._network._routers import is_gateway
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
@@ -27,6 +28,11 @@ _HOPS = Select("Logical_Router_Static_Route", (), ("nexthop", "output_port")), S
 _NAT = Select("NAT", (), ("external_ip",))
 _NEIGHBORS = Select("Static_MAC_Binding", (), ("ip", "mac"))
 _BALANCERS = Select("Load_Balancer", (), ("vips",))
+_DISABLED = (
+    Select("Logical_Router", (("enabled", "==", False),), ("ports",)),
+    Select("Logical_Router_Port", (), ("_uuid", "name", "mac", "networks")),
+    Select("Logical_Switch_Port", (("type", "==", "router"),), ("name", "options")),
+)
 _TEMPLATES = Select("Chassis_Template_Var", (), ("variables",))
 
 
@@ -65,6 +71,14 @@ def virtual_addresses(northbound: Client) -> set[str]:
     return {str(ip_address(address)) for address in found if is_address(address)}
 
 
+def _disabled_routers(northbound: Client) -> dict[str, list[Address]]:
+    """Return the addresses of disabled routers by the ports of their switches. The Southbound lacks them, but hosts still use them."""
+    routers, ports, peers = native_rows(northbound, *_DISABLED)
+    uuids = {uuid for row in routers for uuid in row["ports"]}
+    own = {row["name"]: addresses_of({"mac": [" ".join([row["mac"], *row["networks"]])]}) for row in ports if row["_uuid"] in uuids}
+    return {row["name"]: own[name] for row in peers if (name := row["options"].get("router-port")) in own}
+
+
 class Population:
     """The hosts of a twin.
 
@@ -80,9 +94,8 @@ class Population:
         self._networks = {address.network.cidr for address in addresses if address.network is not None}
         self._own = {address.ip for address in addresses if address.ip}
         self._own |= virtual_addresses(northbound)
-        strangers = list(dict.fromkeys(strangers))
-        known = self._own | {stranger.address for stranger in strangers if stranger.port}
-        self._strangers = [stranger for stranger in strangers if stranger.port or stranger.address not in known]
+        self._strangers = [stranger for stranger in dict.fromkeys(strangers) if stranger.port or stranger.address not in self._own]
+        self._disabled = _disabled_routers(northbound)
         self._hops = next_hops(northbound, network)
         self._macs = (f"0e:01:00:00:{number >> 8:02x}:{number & 255:02x}" for number in count(1))
         self._virtual: dict[str, list[str]] = defaultdict(list)  # the addresses of virtual ports, by their parents
@@ -125,12 +138,17 @@ class Population:
         """Return the addresses of the routers that the hosts at a port can use."""
         found = self._network.routers(self._ports[name]["datapath"])
         chosen = [(row, own) for row, own in found if is_gateway(self._gateway, row, own)]
-        return [address for dummy, own in chosen or found for address in own if address.network is not None]
+        usable = [address for dummy, own in chosen or found for address in own]
+        if self._disabled and not usable:
+            usable = [address for row in self._network.members(self._ports[name]["datapath"]) for address in self._disabled.get(row["logical_port"], ())]
+        return [address for address in usable if address.network is not None]
 
     def _physical(self, name: str, vlan: Optional[int]) -> list[Host]:
         """Return the hosts of a physical network, and its routers, which lead to all other networks."""
         names = [name, *(other for other, its in self._layout.others.items() if its == name)]
-        here = [stranger for stranger in self._strangers if stranger.port in (None, *names)]
+        switches = {self._ports[one]["datapath"] for one in names}
+        placed = {stranger.address for stranger in self._strangers if stranger.port and self._ports.get(stranger.port, {}).get("datapath") in switches}
+        here = [stranger for stranger in self._strangers if stranger.port in names or not (stranger.port or stranger.address in placed)]
         routers = [address for one in names for address in self._routers(one)]
         networks = {ip_network(str(router.network.cidr)): [str(router.ip)] for router in reversed(routers)}
         for network in self._served(names):

@@ -11,6 +11,7 @@ from contextlib import ExitStack, closing
 from dataclasses import replace
 from typing import Optional
 
+from .._isolation._actions import is_rule
 from .._ovsdb._client import Select
 from .._ovsdb._errors import InvalidValue
 from .._program._daemons import Daemons
@@ -19,7 +20,7 @@ from .._southbound._wait import synchronise
 from ._chassis import Chassis
 from ._conversation import CLIENT_PORTS, PORTLESS, Answer, Question
 from ._conversation import ask as converse  # pylint takes the method of this name for it
-from ._evidence import Evidence, is_rule
+from ._evidence import Evidence
 from ._ip_stack import Host
 from ._liveness import Liveness, check_quickly, is_noticed
 from ._placement import Layout
@@ -196,5 +197,5 @@ class Twin:
 
 def _doubted(answer: Answer) -> Answer:
     """Return an answer that was given although a route or backend was missing. Only an ACL, a policy or port security does not depend on these."""
-    is_independent = answer.connects or answer.arrived or (answer.end and is_rule(answer.end[-1]))
+    is_independent = answer.connects or answer.arrived or (answer.end and is_rule(answer.end[-1].stage))
     return answer if is_independent else replace(answer, doubt=_NOT_ALIVE)
