@@ -16,12 +16,13 @@ from .._network._ports import Network
 from .._ovsdb._client import Client
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, OvsdbError
 from .._trace._addressing import Request, resolve
+from .._trace._balancers import balanced
 from .._trace._limits import limits
 from .._trace._packet import Packet
 from .._trace._parse import Output, Step
 from .._trace._program import Program, TraceFailed
 from .._trace._tracer import Traced, Tracer
-from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict, drop_reason
+from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict, drop_reason, translated
 from ._expect import Check
 from ._rule import PACKETS, SIMULATION, STOPPED, Observation, who_is_right
 
@@ -105,12 +106,25 @@ def simulate(network: Network, tracer: Tracer, request: Request) -> Simulation:
     """Trace a packet on each of its paths."""
     try:
         packet = resolve(network, request, tracer.neighbor)
-        return Simulation(packet, [simulated(tracer, packet, traced) for traced in tracer.ways(packet)])
+        ways = tracer.ways(packet)
+        if not request.destination_mac and _stays_outside(network, packet, ways):
+            return simulate(network, tracer, replace(request, destination_mac=STRANGER))
+        return Simulation(packet, [simulated(tracer, packet, traced) for traced in ways])
     except NotFound as e:
         forced = Simulation() if request.destination_mac else simulate(network, tracer, replace(request, destination_mac=STRANGER))
         return forced._replace(error=e)
     except (Ambiguous, InvalidValue, TraceFailed) as e:
         return Simulation(error=e)
+
+
+def _stays_outside(network: Network, packet: Packet, ways: Sequence[Traced]) -> bool:
+    """Return whether a packet from a physical network is for another host of this network, to which a router of OVN would only return it."""
+    sender = network.port(packet.inport, "from")
+    if sender["type"] != "localnet" or not all(any(output.port == packet.inport for output in traced.verdict.outputs) for traced in ways):
+        return False
+    is_translated = any(translated(step) or balanced(step) for traced in ways for step in traced.path)
+    is_neighbor = any(address.is_neighbor(packet.destination) for dummy, own in network.routers(sender["datapath"]) for address in own)
+    return is_neighbor and not is_translated and all(traced.verdict.verdict != ANSWERED for traced in ways)
 
 
 def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulation]) -> list[list[Observation]]:
