@@ -92,7 +92,7 @@ def who_is_right(seen: Observation, simulated: Collection[Verdict]) -> tuple[Opt
         return SIMULATION if simulated else None, seen.doubt
     waits = bool(seen.stop and seen.stop.steps[-1].stage.endswith("arp_request"))
     passing = [one for one in simulated if one.verdict in (DELIVERED, ANSWERED) or (one.verdict == UNRESOLVED and not waits)]
-    ports = ", ".join(dict.fromkeys(output.port for one in passing for output in one.outputs))
+    ports = ", ".join(dict.fromkeys(output.port for one in passing if one.verdict != UNRESOLVED for output in one.outputs))
     against = f", although ovn-trace lets it pass{f' to {ports}' if ports else ''}" if passing else ""
     if seen.stop:
         if len(passing) < max(len(simulated), 1):

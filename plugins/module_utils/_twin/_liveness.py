@@ -17,6 +17,7 @@ from ._chassis import Chassis
 from ._conversation import Wire, attend
 from ._ip_stack import Host
 
+ROUTES, BACKENDS = "routes", "backends"
 _PATIENCE = 10.0  # seconds; a host that OVN has not found alive by then is dead
 _PAUSE = 0.05  # seconds between two reads of the Southbound
 _SESSIONS = Select("BFD", (), ("dst_ip", "status"))
@@ -58,27 +59,28 @@ class Liveness:
         self._addresses = {address for host in everybody for address in host.own}
         self._closed = {end for host in everybody for end in host.closed}
 
-    def is_known(self) -> bool:
-        """Return whether the Southbound and the tunnels show each host and chassis as it is."""
+    def missing(self) -> set[str]:
+        """Return what the Southbound and the tunnels do not show as it is: `ROUTES` for next hops and gateways, and `BACKENDS`."""
         sessions, monitors, gateways, places = native_rows(self._southbound, _SESSIONS, _MONITORS, _GATEWAYS, _CHASSIS)
-        found = [(row["status"], "up") for row in sessions if self._is_open(row["dst_ip"], BFD)]
-        found += [(row["status"], "online" if self._is_open(row["ip"], row["port"]) else "offline") for row in monitors if row["logical_port"] in self._hosts]
         failed = [row["_uuid"] for row in places if row["name"] not in [one.name for one in self._chassis]]
         is_moved = not any(row["chassis"] in failed for row in gateways)
-        return is_moved and all(status == expected for status, expected in found) and is_noticed(self._chassis)
+        are_up = all(row["status"] == "up" for row in sessions if self._is_open(row["dst_ip"], BFD))
+        probed = [row for row in monitors if any(row["ip"] in host.own for host in self._hosts.get(row["logical_port"], ()))]
+        are_known = all(row["status"] == ("online" if self._is_open(row["ip"], row["port"]) else "offline") for row in probed)
+        return {*(() if is_moved and are_up and is_noticed(self._chassis) else [ROUTES]), *(() if are_known else [BACKENDS])}
 
     def _is_open(self, address: str, port: int) -> bool:
         return address in self._addresses and (address, port) not in self._closed
 
-    def wait(self) -> bool:
-        """Carry BFD and health checks between the chassis and the hosts until OVN has found them alive. Return whether it has."""
-        if self.is_known():
-            return True
-        end = time.monotonic() + _PATIENCE
-        while not (is_known := self.is_known()) and time.monotonic() < end:
-            _attend(self._wire, self._hosts)
-        self.settle()
-        return is_known
+    def wait(self) -> set[str]:
+        """Carry BFD and health checks between the chassis and the hosts until OVN has found them alive. Return what is still missing."""
+        end, missing = time.monotonic() + _PATIENCE, self.missing()
+        if missing:
+            while missing and time.monotonic() < end:
+                _attend(self._wire, self._hosts)
+                missing = self.missing()
+            self.settle()
+        return missing
 
     def settle(self) -> None:
         """Wait until all chassis know what the databases contain. The hosts keep answering, since a session without answers would go down."""

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from typing import Optional
@@ -22,7 +22,7 @@ from ._conversation import CLIENT_PORTS, PORTLESS, Answer, Question
 from ._conversation import ask as converse  # pylint takes the method of this name for it
 from ._evidence import Evidence
 from ._ip_stack import Host
-from ._liveness import Liveness, check_quickly, is_noticed
+from ._liveness import BACKENDS, ROUTES, Liveness, check_quickly, is_noticed
 from ._placement import Layout
 from ._site import Site, wait_until
 from ._ways import Choices, explore
@@ -112,12 +112,12 @@ class Twin:
             self.wire.evidence = evidence
             try:
                 while True:
-                    was_alive = liveness.wait()
+                    missing = liveness.wait()
                     evidence.watch(southbound)
                     found = explore(len(questions), ask)
                     evidence.release()
-                    if not was_alive or liveness.is_known():  # otherwise a session went down while a daemon stalled
-                        return found if was_alive else [[_doubted(answer) for answer in some] for some in found]
+                    if liveness.missing() <= missing:  # otherwise a session went down while a daemon stalled
+                        return [[_doubted(answer, missing) for answer in some] for some in found]
             finally:
                 self.wire.evidence = None
 
@@ -195,7 +195,8 @@ class Twin:
         self.wire.close()
 
 
-def _doubted(answer: Answer) -> Answer:
-    """Return an answer that was given although a route or backend was missing. Only an ACL, a policy or port security does not depend on these."""
-    is_independent = answer.connects or answer.arrived or (answer.end and is_rule(answer.end[-1].stage))
-    return answer if is_independent else replace(answer, doubt=_NOT_ALIVE)
+def _doubted(answer: Answer, missing: Collection[str]) -> Answer:
+    """Return an answer, with a doubt if its packets were lost where a route or backend can have been missing."""
+    stage = answer.end[-1].stage if answer.end else ""
+    depends = (ROUTES in missing and not is_rule(stage)) or (BACKENDS in missing and stage.endswith(("_lb", "_dnat")))
+    return replace(answer, doubt=_NOT_ALIVE) if depends and not answer.connects and not answer.arrived else answer
