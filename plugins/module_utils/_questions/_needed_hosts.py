@@ -12,6 +12,7 @@ from ipaddress import ip_address, ip_interface
 from .._addresses import Entry, host, is_address, parse_entry
 from .._network._ports import Network, Row
 from .._ovsdb._client import Client, Select
+from .._packets._frames import group_mac
 from .._southbound._read import native_rows
 from .._twin._hosts import ExternalHost, next_hops, virtual_addresses
 from ._expect import Check
@@ -46,6 +47,8 @@ class NeededHosts:
         self._reached = {_canonical(check.request.to) for check in checks if check.request.to and is_address(check.request.to)}
         while behind := {after for before, after in pairs if before in self._reached} - self._reached:
             self._reached |= behind
+        broadcasts = {str(one.network.broadcast) for row in network.load() for one in network.addresses(row) if one.version == 4 and one.network is not None}
+        self._reached = {address for address in self._reached if not group_mac(address) and address not in broadcasts}  # no host has those
         self._hops = set(next_hops(northbound, network))
         flexible = [datapath for datapath, rows in self._switches.items() if any(map(self._is_flexible, rows))]
         guesses = [self._guesses(datapath, address) for datapath in flexible for address in sorted(self._reached | self._hops)]
@@ -103,7 +106,7 @@ class NeededHosts:
         found = [ExternalHost(address, entry.mac, port) for port, entry in entries if _permits(entry, address, is_near)]
         if not found and is_near and not any(row["type"] in _PHYSICAL for row in rows):
             found = [ExternalHost(address, None, row["logical_port"]) for row in rows if self._is_open(row)]
-        if not found or ip_address(address).is_multicast or address in self._virtual or any(one.ip == address for one in routers):
+        if not found or address in self._virtual or any(one.ip == address for one in routers):
             return []
         return [] if any(address in self._own(row) for row in rows) else found
 
