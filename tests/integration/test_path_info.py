@@ -79,7 +79,8 @@ def _site(request: pytest.FixtureRequest) -> Iterator[Site]:
 def ask(site: Site, start: str, end: str, port: int | None = None, by: str = "simulation", fails: bool = False, **args: object) -> Result:
     """The result of the module."""
     databases = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release)}
-    return run_module("path_info", {**databases, "from": start, "to": end, "destination_port": port, "answer_by": by, **args}, fails=fails)
+    warns = bool(args.pop("warnings", False))
+    return run_module("path_info", {**databases, "from": start, "to": end, "destination_port": port, "answer_by": by, **args}, fails=fails, warnings=warns)
 
 
 def test_healthy(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -223,6 +224,7 @@ class Fault(NamedTuple):
 
 
 OUTSIDE = "198.51.100.7"
+DEFAULT_ROUTE = ("lr-route-del edge", "lr-route-add edge 0.0.0.0/0 192.0.2.254")
 FAULTS = {
     "an unknown host": Fault("not_found", (), (), ("No port has the name or address web-9", "Did you mean"), start="web-9"),
     "an address without a host": Fault("not_found", (), (), ("10.1.0.99",), end="10.1.0.99"),
@@ -258,7 +260,40 @@ FAULTS = {
     ),
     "a missing route": Fault("no_route", ("lr-route-del edge",), ("lr-route-add edge 0.0.0.0/0 192.0.2.254",), ("edge has no route to 198.51.100.7",), OUTSIDE),
     "a route without its next hop": Fault(
-        "no_neighbor", ("lr-route-add edge 10.9.0.0/24 10.2.0.99",), ("lr-route-del edge 10.9.0.0/24",), ("next hop",), "10.9.0.1"
+        "no_neighbor", ("lr-route-add edge 10.9.0.0/24 10.2.0.99",), ("lr-route-del edge 10.9.0.0/24",), ("next hop of the route 10.9.0.0/24",), "10.9.0.1"
+    ),
+    "a policy without its next hop": Fault(
+        "no_neighbor", ("lr-policy-add edge 9 ip4 reroute 10.2.0.99",), ("lr-policy-del edge 9",), ("10.2.0.99, the next hop of the routing policy 9",)
+    ),
+    "a route to the router's own address": Fault(
+        "wrong_route", (f"lr-route-add edge {OUTSIDE} 192.0.2.1",), (f"lr-route-del edge {OUTSIDE}",), ("via 192.0.2.1 of edge is an address of",), OUTSIDE
+    ),
+    "a route to the router's SNAT address": Fault(
+        "wrong_route", (f"lr-route-add edge {OUTSIDE} 192.0.2.10",), (f"lr-route-del edge {OUTSIDE}",), ("Replace 192.0.2.10",), OUTSIDE
+    ),
+    "a next hop in no network": Fault(
+        "no_route", ("lr-route-del edge", "lr-route-add edge 0.0.0.0/0 172.16.0.1"), DEFAULT_ROUTE, ("via 172.16.0.1 of edge is in no network",), OUTSIDE
+    ),
+    "a discard route": Fault("no_route", (f"lr-route-add edge {OUTSIDE} discard",), DEFAULT_ROUTE, ("via discard of edge discards",), OUTSIDE),
+    "a routing loop": Fault(
+        "wrong_route",
+        (
+            "lr-add two",
+            "lrp-add two two-edge 02:00:00:00:77:02 10.7.0.2/30 peer=edge-two",
+            "lrp-add edge edge-two 02:00:00:00:77:01 10.7.0.1/30 peer=two-edge",
+            "lr-route-add two 0.0.0.0/0 10.7.0.1",
+            f"lr-route-add edge {OUTSIDE} 10.7.0.2",
+        ),
+        ("lr-del two", "lrp-del edge-two", *DEFAULT_ROUTE),
+        ("routing loop between", "via 10.7.0.2 of edge", "via 10.7.0.1 of two"),
+        OUTSIDE,
+    ),
+    "SNAT without a gateway": Fault(
+        "no_gateway",
+        ("lrp-del-gateway-chassis edge-public gw1",),
+        ("lrp-set-gateway-chassis edge-public gw1 20",),
+        ("SNAT to 192.0.2.10 has no effect", "gateway_chassis of edge-public"),
+        OUTSIDE,
     ),
     "a route whose BFD session is down": Fault(
         "bfd_down",
@@ -308,17 +343,47 @@ def test_fault_in_the_northbound(site: Site, name: str, monkeypatch: pytest.Monk
         site.settle("hv")
     try:
         for by in ("simulation", "packets"):
-            result = ask(site, fault.start, fault.end, fault.port, by)
+            result = ask(site, fault.start, fault.end, fault.port, by, warnings=fault.code == "wrong_route")  # no flow stops such a packet
             text = "\n".join(result["summary"])
             print(text)
             assert result["connects"] is False, text
             assert result["cause"]["code"] == fault.code, text
             assert all(words in text for words in fault.words), text
+            assert fault.code not in ("wrong_route", "no_neighbor") or "routes it" not in text, text
     finally:
         if fault.undo:
             nbctl(site, *fault.undo)
             site.settle("hv")
     assert ask(site, "web-1", "db-1", 80)["cause"] is None
+
+
+def test_route_past_the_receiver(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    install(site.release, monkeypatch)
+    nbctl(site, "lr-route-add edge 10.2.0.11 192.0.2.254")
+    site.settle("hv")
+    try:
+        result = ask(site, "web-1", "db-1", 80, "packets")
+    finally:
+        nbctl(site, *DEFAULT_ROUTE)
+        site.settle("hv")
+    assert result["cause"]["code"] == "wrong_route"
+    assert "via 192.0.2.254 of edge sends the packet to 192.0.2.254 instead of db-1" in result["cause"]["text"]
+
+
+def test_vlan_behind_a_router(site: Site) -> None:
+    """Only hosts of the VLAN itself reach its workloads without the router."""
+    vlan = ("lsp-add db db-net '' 7", "lsp-set-type db-net localnet", "lsp-set-addresses db-net unknown", "lsp-set-options db-net network_name=public")
+    nbctl(site, *vlan, "lr-nat-add edge dnat_and_snat 192.0.2.22 10.2.0.11")
+    site.settle("hv")
+    try:
+        far, near = (ask(site, start, "db-1", 80) for start in ("internet", "10.2.0.99"))
+    finally:
+        nbctl(site, "lsp-del db-net", "lr-nat-del edge dnat_and_snat")
+        site.settle("hv")
+    assert [(result["ports"][0]["logical_port"], result["trace"]["packet"]["destination"]) for result in (far, near)] == [
+        ("public-net", "192.0.2.22"),
+        ("db-net", "10.2.0.11"),
+    ]
 
 
 def test_hosts_of_neutron_and_incus(site: Site) -> None:

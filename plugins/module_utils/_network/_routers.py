@@ -69,7 +69,7 @@ def balancers_of(router: Row, groups: Mapping[str, Iterable[str]]) -> list[str]:
 
     :param groups: the load balancers of each group, by uuid.
     """
-    return [*dict.fromkeys([*router["load_balancer"], *(uuid for group in router["load_balancer_group"] for uuid in groups[group])])]
+    return [*dict.fromkeys([*router["load_balancer"], *(uuid for group in router["load_balancer_group"] for uuid in groups.get(group, ()))])]
 
 
 def is_distributed(nat: Row) -> bool:
@@ -113,8 +113,9 @@ class Router:
         self._network, self.datapath, self.physical = network, datapath, physical
         self.name = network.datapath(datapath)[0]
         self.external_ids: dict[str, str] = row.get("external_ids", {})
+        # An older ovsdb-server can keep a weak reference to a load balancer that was deleted.
         self.nat, self.routes, self.policies, self.balancers, ports = (
-            [rows[uuid] for uuid in row.get(column, ())] for column in ("nat", "static_routes", "policies", "load_balancer", "ports")
+            [rows[uuid] for uuid in row.get(column, ()) if uuid in rows] for column in ("nat", "static_routes", "policies", "load_balancer", "ports")
         )
         self._port_names = {port["_uuid"]: port["name"] for port in ports}
         self.route_tables: dict[str, str] = {port["name"]: port["options"].get("route_table", "") for port in ports}
@@ -167,10 +168,7 @@ class Routers:
 
     def __init__(self, network: Network) -> None:
         self._network = network
-        routers, groups, *others = native_rows(network.northbound, *_ROWS) if network.northbound else ([], [])
-        members = {group["_uuid"]: group["load_balancer"] for group in groups}
-        rows = {row["_uuid"]: row for some in others for row in some}
-        rows |= {row["_uuid"]: {**row, "load_balancer": balancers_of(row, members)} for row in routers}
+        rows = _read(network)
         physical: dict[str, list[Uplink]] = {}
         for uplink in _in_physical_networks(network):
             physical.setdefault(uplink.router, []).append(uplink)
@@ -208,6 +206,20 @@ class Routers:
     def in_front_of(self, switch: str) -> list[Router]:
         """Return the routers between a switch and the outside, the nearest ones first."""
         return [self[datapath] for datapath in reachable(self._network, [switch], stop_at=self.outside) if datapath in self._routers]
+
+
+def read_router(network: Network, datapath: str) -> Router:
+    """Return one router without its ports in physical networks. Unlike `Routers`, this does not read the ports of all switches."""
+    rows = _read(network)
+    return Router(network, datapath, [], rows.get(network.datapath(datapath)[2] or "", {}), rows)
+
+
+def _read(network: Network) -> dict[str, Row]:
+    """Return the routers of the Northbound, and the rows that they can refer to, by uuid."""
+    routers, groups, *others = native_rows(network.northbound, *_ROWS) if network.northbound else ([], [])
+    members = {group["_uuid"]: group["load_balancer"] for group in groups}
+    rows = {row["_uuid"]: row for some in others for row in some}
+    return rows | {row["_uuid"]: {**row, "load_balancer": balancers_of(row, members)} for row in routers}
 
 
 def _in_physical_networks(network: Network) -> Iterator[Uplink]:

@@ -9,15 +9,18 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any, Optional
 
+from .._network._ports import Network
 from .._ovsdb._client import Client
 from ._balancers import bypassed, without_backend
 from ._cause import Cause, capitalized
 from ._hops import Row, Way
+from ._routes import detours, inactive_snat, steering, without_neighbor, wrong_routes
 
 Rule = Callable[[Way, Row], Cause]
+_ASTRAY = ("wrong_route", "no_neighbor", "lost")  # with these causes, nothing shows that the routes are right
 
 
-def causes(southbound: Client, way: Way) -> Iterator[Cause]:
+def causes(southbound: Client, network: Network, way: Way) -> Iterator[Cause]:
     """Yield the causes, the first one first. Where packets have got a reply, they are right about the rules."""
     yield from _port(way, way.ports[way.sender])
     for gateway in way.gateways:
@@ -26,19 +29,22 @@ def causes(southbound: Client, way: Way) -> Iterator[Cause]:
         for place in way.entrances:
             yield from _network(way, *place, "enters")
         yield from bypassed(southbound, way)
+        yield from wrong_routes(network, way)
+    yield from inactive_snat(network, way)  # the copy of a network routes private addresses back, but the internet does not
     receivers = [cause for port in way.receivers for cause in _port(way, port)]
     ended, verdict = stopped(way), way.traced["verdict"]
+    is_unresolved = verdict == "unresolved" and not way.exits
     if not way.connects:
-        if ended:
+        if ended and not (is_unresolved and ended.traced["decided_by"]["stage"].endswith("arp_request")):
             yield from (cause for cause in receivers if cause.code == "port_disabled")
             yield dropped(ended, ended.traced["decided_by"])
         for place in way.exits:
             yield from _network(way, *place)
     yield from receivers
-    if verdict == "unresolved" and not way.exits and not way.connects:
-        text = "No host has the address of the next hop."
-        yield Cause("no_neighbor", text, way.traced["summary"], "Start the host with this address, or correct the route.")
+    if is_unresolved and not way.connects:
+        yield without_neighbor(way)
     if way.connects is False:
+        yield from detours(network, way)
         remedy = "Follow the steps of the packet with northbound.ovn.trace_info."
         yield Cause("lost", f"{capitalized(way.answered['reason'])}.", "Packets in a copy of the network have shown this.", remedy)
 
@@ -160,15 +166,16 @@ _RULES: tuple[tuple[str, Rule], ...] = (
 )
 
 
-def fine(way: Way) -> list[str]:
+def fine(way: Way, cause: Optional[Cause]) -> list[str]:
     """Return what works on the way."""
     last = way.answered["decided_by"] if not way.connects else None
-    blamed = last["row"]["uuid"] if last and last["row"] else None
+    blamed = {last["row"]["uuid"]} if last and last["row"] else set()
+    blamed |= {row["uuid"] for row in steering(way) if cause and cause.code in _ASTRAY}
     found = [
         f"{name} is up on {port['chassis']}" for name, port in way.ports.items() if port["chassis"] and port["up"] is not False and port not in way.gateways
     ]
     for row in way.traced["rows"]:
-        if row["uuid"] != blamed and row["table"] in _WORDS and (row["table"] != "Load_Balancer" or way.traced["load_balancing"]):
+        if row["uuid"] not in blamed and row["table"] in _WORDS and (row["table"] != "Load_Balancer" or way.traced["load_balancing"]):
             of = row["of"]["name"] if row["of"] else ""
             found.append(_WORDS[row["table"]].format(name=row["name"], of=of))
     found += [f"{change['type'].upper()} to {change['address']}" for change in way.traced["nat"]]

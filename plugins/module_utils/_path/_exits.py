@@ -54,13 +54,13 @@ def exits(southbound: Client, network: Network, way: Way, again: Callable[[Clien
     """
     if not way.exits:
         return []
-    next_hop, traced = _next_hop(way.traced), way.traced
+    hop, traced = next_hop(way.traced), way.traced
     waiting = _waiting_port(traced)
     if waiting and (port := network.find(waiting)):
-        binding = {"logical_port": waiting, "ip": next_hop, "mac": _MAC, "datapath": ["uuid", port["datapath"]], "override_dynamic_mac": True}
+        binding = {"logical_port": waiting, "ip": hop, "mac": _MAC, "datapath": ["uuid", port["datapath"]], "override_dynamic_mac": True}
         traced = again(Answered(southbound, binding))
     source = next((change["address"] for change in reversed(traced["nat"]) if change["type"] == "snat"), traced["packet"]["source"])
-    return [_exit(network, way, output, chassis) | {"next_hop": next_hop, "source": source} for output, chassis in way.exits]
+    return [_exit(network, way, output, chassis) | {"next_hop": hop, "source": source} for output, chassis in way.exits]
 
 
 def _exit(network: Network, way: Way, output: Row, chassis: Optional[str]) -> Row:
@@ -69,14 +69,15 @@ def _exit(network: Network, way: Way, output: Row, chassis: Optional[str]) -> Ro
     return {"network": name, "chassis": chassis, "bridge": bridge, "vlan": network.port(output["port"], "to")["tag"]}
 
 
-def _own(traced: Row) -> list[dict[str, Any]]:
+def own_steps(traced: Row) -> list[dict[str, Any]]:
     """Return the tables that the packet itself has met."""
     return [step for step in traced["steps"] if not is_generated(tuple(step["within"]))]
 
 
-def _next_hop(traced: Row) -> str:
+def next_hop(traced: Row) -> str:
     """Return the address whose MAC address the last router uses; without a router, or in its own network, this is the destination."""
-    chosen = [found[1] for step in _own(traced) if step["stage"].startswith(_ROUTING) for action in step["actions"] if (found := _NEXT_HOP.fullmatch(action))]
+    actions = (action for step in own_steps(traced) if step["stage"].startswith(_ROUTING) for action in step["actions"])
+    chosen = [found[1] for action in actions if (found := _NEXT_HOP.fullmatch(action))]
     if chosen and not chosen[-1].endswith(".dst"):
         return str(chosen[-1])
     return destination(traced)
@@ -91,7 +92,7 @@ def destination(traced: Row) -> str:
 
 def _waiting_port(traced: Row) -> Optional[str]:
     """Return the router port at which the path ends, since older releases only continue it when the next hop has answered; C<None> if it continues."""
-    if not _own(traced)[-1]["stage"].startswith("lr_in_arp_re"):
+    if not own_steps(traced)[-1]["stage"].startswith("lr_in_arp_re"):
         return None
     requests = (step["outport"] for step in traced["steps"] if is_generated(tuple(step["within"])) and step["datapath_type"] == "router" and step["outport"])
     return next(requests, None)

@@ -54,7 +54,7 @@ def explain(tools: Tools, request: Request, hosts: Hosts) -> dict[str, Any]:
         if e.message.startswith("gateway: "):  # the question is incomplete
             raise
         cause = next(northd(southbound, northbound, e.object), _of_error(e))
-    works = fine(way) if way else []
+    works = fine(way, cause) if way else []
     connects = False if cause or not way else way.connects
     shown = cause._asdict() if cause else None
     return {
@@ -98,7 +98,7 @@ def _follow(tools: Tools, network: Network, packet: Request, state: str = "new")
 
 def _all_causes(tools: Tools, network: Network, way: Way) -> Iterator[Cause]:
     yield from northd(tools.southbound, network.northbound)  # otherwise the Southbound does not show the network as it should be
-    first = next(causes(tools.southbound, way), None)
+    first = next(causes(tools.southbound, network, way), None)
     if not way.connects and (first is None or first.code == "lost"):
         seen = seen_reply_cause(way)
         for search in (reply_causes, route_back_causes):
