@@ -72,12 +72,14 @@ options:
     description:
       - MAC address to which the packet is sent. By default the address that ARP or neighbor discovery would return, determined from the database.
       - That is the port of the same switch that has the destination IP address, a router that answers for it, or otherwise the router on the way.
+        If the port has DHCP options with a router or with classless routes, they determine that router.
+      - For an address that no port has, the simulation assumes a host behind a port that permits it in C(port_security), or has the address C(unknown).
     type: str
   gateway:
-    description: Router port to send to, by name or by one of its addresses, if the switch of the sender has several routers.
+    description: Router port to send to, by name or by one of its addresses, if the switch of the sender has several routers. Overrides DHCP.
     type: str
   vlan:
-    description: VLAN of the packet, if it is tagged.
+    description: VLAN of the packet, if it is tagged. With the tag of a child port or of a port of type V(localnet), the packet belongs to that port.
     type: int
   ttl:
     description: TTL or hop limit of the packet.

@@ -369,7 +369,8 @@ def test_several_routers(site: Site) -> None:
     second = ("lr-add side", "lrp-add side side-web 02:00:00:00:20:01 10.1.0.2/24", "lsp-add web web-side", "lsp-set-type web-side router")
     linked = ("lsp-set-addresses web-side router", "lsp-set-options web-side router-port=side-web")
     with changed(site, *second, *linked, back=("lsp-del web-side", "lr-del side")):
-        failure = run_module("trace_info", {**options(site), "from": "web-1", "to": "db-1"}, fails=True)
+        assert trace(site, "web-1", "db-1")["verdict"] == "delivered", "DHCP names its router"
+        failure = run_module("trace_info", {**options(site), "from": "web-2", "to": "db-1"}, fails=True)
         assert failure["failure"]["code"] == "ambiguous"
         assert "edge-web, side-web" in failure["msg"]
         for gateway in ("edge-web", "web-up", "10.1.0.1"):

@@ -26,12 +26,14 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 Row = dict[str, Any]
 BACKENDS = [f"10.8.0.{number}:80" for number in (1, 2, 3)]
+SHARED = "10.1.0.50 10.8.0.0/16"  # addresses that each host can have
 FIREWALLS = ["fw-1", "fw-2"]
 
 
 def _switch(name: str, routers: list[str], hosts: dict[str, str]) -> Row:
     ports: list[Row] = [{"name": f"{port}-up", "type": "router", "addresses": ["router"], "options": {"router-port": port}} for port in routers]
-    return {"name": name, "ports": ports + [{"name": host, "addresses": [f"02:00:00:00:00:{ip[-2:]} {ip}"]} for host, ip in hosts.items()]}
+    entries = {host: f"02:00:00:00:00:{ip[-2:]} {ip}" for host, ip in hosts.items()}
+    return {"name": name, "ports": ports + [{"name": host, "addresses": [own], "port_security": [f"{own} {SHARED}"]} for host, own in entries.items()]}
 
 
 def _router(name: str, networks: list[list[str]], hops: list[str], **more: Any) -> Row:
@@ -46,7 +48,7 @@ NETWORK = {
         {"name": "large", "protocol": "tcp", "vips": {"10.96.0.2:80": ",".join(f"10.8.0.1:{port}" for port in range(1, 4098))}},
     ],
     "logical_switches": [
-        {**_switch("clients", ["r1-0"], {"vm": "10.1.0.11", "neighbor": "10.1.0.12"}), "load_balancer": ["shop", "large"]},
+        {**_switch("clients", ["r1-0"], {"vm": "10.1.0.11", "neighbor": "10.1.0.12", "standby": "10.1.0.13"}), "load_balancer": ["shop", "large"]},
         _switch("transit", ["r1-1", "r2-0"], {}),
         _switch("firewalls", ["r2-1"], {"fw-1": "10.3.0.21", "fw-2": "10.3.0.22", "fw-3": "10.3.0.23"}),
     ],
@@ -96,6 +98,7 @@ def test_each_combination_is_traced_with_two_processes(site: Site, monkeypatch: 
 
         own = tracer(1)
         assert _ends(ways("neighbor")) == [(None, "neighbor")]
+        assert _ends(ways("10.1.0.50")) == [(None, "neighbor"), (None, "standby")]
         assert len(started) == 1
         found = _ends(ways("10.96.0.1"))
         assert [way[:3] for way in found] == list(product(BACKENDS, (1, 2), (1, 2)))

@@ -165,6 +165,20 @@ def test_port_security() -> None:
         assert bool(examples(check, ports=lambda rule=rule: [port("a", security=rule), port("b")], flows=later)) is spoofed
 
 
+def test_port_security_accepts_dhcp_requests() -> None:
+    """A host has no address yet when it sends them."""
+    check = (2, "1", "reg0[15] = check_in_port_sec(); next;")
+    later = {("s", "ingress", 1): [flow(2, "reg0[15] == 0 && ip4.src == 0.0.0.0", 'outport = "b"; output;')]}
+    found = examples(check, ports=lambda: [port("a", security=(f"{MAC['a']} {IP['a']}",)), port("b")], flows=later)
+    assert {str(one) for one in found} == {"udp from 0.0.0.0 port 68 to 255.255.255.255 port 67"}
+
+
+@pytest.mark.parametrize(("ports", "arrives"), [("22", True), ("23", False), ("20-30", True)])
+def test_port_range_of_dnat_changes_each_port(ports: str, arrives: bool) -> None:
+    later = {("s", "ingress", 1): [flow(2, "tcp.dst == 22", 'outport = "b"; output;')]}
+    assert bool(examples((1, "tcp.dst == 80", f"ct_dnat({IP['b']},{ports});"), flows=later)) is arrives
+
+
 @pytest.mark.parametrize("backends", ["2001:db8::b", "[2001:db8::b]:80", '"b":2001:db8::b', "2001:db8::9,2001:db8::b; force_snat"])
 def test_ipv6_backend(backends: str) -> None:
     """A host that has only the address of the backend."""
@@ -196,6 +210,8 @@ def test_datapaths_on_the_way() -> None:
     assert on_the_way(ports, switches, {"dev"}, {"prod"}) == {"dev", "r", "prod"}
     assert on_the_way(ports, switches, {"dev"}, {"dev"}) == {"dev", "r"}, "a router can return packets"
     assert on_the_way(ports, switches, {"dev"}, {"alone"}) == set()
+    transit = [*ports, *link("transit", "r"), *link("transit", "r2")]
+    assert on_the_way(transit, {*switches, "transit"}, {"dev"}, {"alone"}) == {"dev", "r", "transit", "r2", "alone"}
     outside = [Port(f"{name}-net", "localnet", name) for name in ("dev", "alone")]
     assert on_the_way([*ports, *outside], switches, {"dev"}, {"alone"}) >= {"dev", "alone"}
 

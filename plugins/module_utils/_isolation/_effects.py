@@ -237,6 +237,9 @@ class Effects:
         end = "src" if "snat" in name else "dst"
         address, _comma, ports = arguments.partition(",")
         after, packets = self._translated(header, address, end, taken)
+        if end == "dst" and len({*ports.strip().split("-")}) == 1 and ports:  # a range of one port
+            yield after.write("l4.dst", 0, [int(ports.partition("-")[0]) >> bit & 1 for bit in range(16)]), packets
+            return
         # Connection tracking can choose another port for the source.
         yield _unknown(after, f"l4.{end}") if ports or end == "src" else after, packets
 

@@ -8,19 +8,22 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from ipaddress import ip_address, ip_network
 from typing import Any, Optional
 
 with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
     import netaddr
 
+from .._network._dhcp import ON_LINK, next_hop
 from .._network._ports import Address, Network, Row, addresses, is_address, is_mac, link_local
 from .._network._routers import is_gateway
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
 from ._causes import unannounced
+from ._neighbors import Answer
 from ._packet import BROADCAST, PROTOCOLS, Packet, check_ports, group_mac
 
 _ROUTERS, _DHCP_SERVERS = "ff02::2", "ff02::1:2"
-Neighbor = Callable[[Packet], Optional[str]]
+Neighbor = Callable[[Packet], Optional[Answer]]
 
 
 @dataclass(frozen=True)
@@ -64,13 +67,16 @@ class Request:
 def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
     """Return the packet with all addresses.
 
-    :param neighbor: sends an ARP request or neighbor solicitation to the simulated network, and returns the MAC address in the answer.
+    :param neighbor: sends an ARP request or neighbor solicitation to the simulated network, and returns the answer.
     :raises NotFound: the port does not exist, or no port has the address.
     :raises InvalidValue: an address is missing and cannot be chosen.
     :raises Ambiguous: the switch has several suitable routers.
     """
     request.check()
     sender = network.port(request.sender, "from")
+    tagged = _of_vlan(network, sender, request.vlan) if request.vlan else None
+    if tagged:  # OVN removes the tag
+        sender, request = tagged, replace(request, vlan=None)
     own = network.addresses(sender) if network.datapath(sender["datapath"])[1] == "switch" else []
     inport = _inport(network, sender)
     source_mac = request.source_mac or (own[0].mac if own else None)
@@ -94,10 +100,25 @@ def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
         request.vlan,
         request.ttl,
     )
-    mac = request.destination_mac
-    if not mac and request.protocol != "arp":
-        mac = group_mac(destination) or _next_hop(network, request, sender, packet, neighbor)
-    return replace(packet, destination_mac=mac.lower()) if mac else packet
+    if request.destination_mac:
+        return replace(packet, destination_mac=request.destination_mac.lower())
+    if request.protocol == "arp":
+        return packet
+    group = group_mac(destination)
+    macs, assumption = Answer((group,)) if group else _next_hop(network, request, sender, packet, neighbor)
+    return replace(packet, destination_mac=macs[0].lower(), other_macs=macs[1:], assumption=assumption)
+
+
+def _of_vlan(network: Network, sender: Row, vlan: int) -> Optional[Row]:
+    """Return the port to which OVN assigns the packets with a VLAN tag: a child port, or a port of the same physical network."""
+    if sender["tag"] == vlan:
+        return sender
+    found = [row for row in network.load() if row["tag"] == vlan]
+    if sender["type"] == "localnet":
+        found = [row for row in found if row["type"] == "localnet" and row["options"].get("network_name") == sender["options"].get("network_name")]
+    else:
+        found = [row for row in found if row["parent_port"] == sender["logical_port"]]
+    return min(found, key=lambda row: str(row["logical_port"]), default=None)
 
 
 def _inport(network: Network, sender: Row) -> str:
@@ -178,40 +199,73 @@ def _source(request: Request, own: list[Address], version: int, destination: str
     raise InvalidValue(f"source: missing, and port {request.sender} has no IPv{version} address of its own; set source")
 
 
-def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, neighbor: Neighbor) -> str:
+def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, neighbor: Neighbor) -> Answer:
     """Return the MAC address that the sender uses: that of the destination, or of the router on the way to it."""
-    name, kind = network.datapath(sender["datapath"])[:2]
-    destination = packet.destination
+    switch, destination = sender["datapath"], packet.destination
+    name, kind = network.datapath(switch)[:2]
     if kind == "router":  # the packet enters the router through this port
-        return addresses(sender)[0].mac
-    mac = network.mac(sender["datapath"], destination)
-    if mac:
-        return mac
-    routers = network.routers(sender["datapath"])
-    for dummy, found in routers:
-        if found and (any(address.ip == destination for address in found) or link_local(found[0].mac) == destination):
-            return found[0].mac
+        return Answer((addresses(sender)[0].mac,))
+    uses_dhcp = packet.version == 4 and not request.gateway
+    routes = (network.routes.get(sender["logical_port"]) or network.routes.get(packet.inport, {})) if uses_dhcp else {}
+    hop = next_hop(routes, destination)
+    if hop and hop != destination:
+        return _router_of_dhcp(network, switch, hop, packet, neighbor)
+    answer = _listed(network, switch, destination)
+    if answer:
+        return answer
+    routers = network.routers(switch)
     local = [(row, found) for row, found in routers if any(_contains(address, packet.source) for address in found)]
     shared = [address for dummy, found in local for address in found if _contains(address, packet.source) and _contains(address, destination)]
-    if routers and not shared:
-        return _choose_router(request, local or routers, name)
-    if shared and destination == str(shared[0].network.broadcast):
-        return BROADCAST
-    mac = neighbor(replace(packet, protocol="arp", source_port=None, destination_port=None))
-    if mac:  # routers answer for the addresses of NAT rules and load balancers
-        return mac
-    for row in network.members(sender["datapath"]):
-        if row["type"] == "virtual" and row["options"].get("virtual-ip") == destination:
-            raise NotFound(f"to: {_without_parent(row)}", table="Port_Binding", object=destination)
-    balancer = unannounced(network.northbound, destination)
-    if balancer:
-        raise NotFound(f"to: {balancer}", table="Load_Balancer", object=destination)
-    where = f"network {shared[0].network.cidr} of switch {name}" if shared else f"switch {name}, which is not connected to a router,"
+    networks = [str(address.network.cidr) for address in shared]
+    networks += [one for one, via in routes.items() if via == ON_LINK and ip_address(destination) in ip_network(one)]
+    is_routed = bool(routers) and not networks
+    if is_routed and (request.gateway or any(address.version == packet.version for dummy, found in routers for address in found)):
+        return Answer((_choose_router(request, local or routers, name),))
+    if networks and packet.version == 4 and ip_network(networks[0]).num_addresses > 2 and destination == str(ip_network(networks[0]).broadcast_address):
+        return Answer((BROADCAST,))
+    answer = _asked(network, switch, packet, neighbor)
+    if answer or is_routed:
+        return answer or Answer((_choose_router(request, routers, name),))
+    where = f"network {networks[0]} of switch {name}" if networks else f"switch {name}, which is not connected to a router,"
     raise NotFound(
         f"to: no port in {where} has the address {destination}; if it belongs to a host that OVN does not know, set destination_mac",
         table="Port_Binding",
         object=destination,
     )
+
+
+def _router_of_dhcp(network: Network, switch: str, hop: str, packet: Packet, neighbor: Neighbor) -> Answer:
+    """Return the MAC address of the next hop that DHCP gives to the sender."""
+    answer = _listed(network, switch, hop) or _asked(network, switch, replace(packet, destination=hop), neighbor)
+    if not answer:
+        text = f"no port in switch {network.datapath(switch)[0]} has the address {hop}, which DHCP gives to {packet.inport} as its router"
+        raise NotFound(f"to: {text}; correct the DHCP options of the port, or connect the router", table="DHCP_Options", object=hop)
+    return answer
+
+
+def _listed(network: Network, switch: str, ip: str) -> Optional[Answer]:
+    """Return the MAC address of the switch port or router port that has an address."""
+    routers = (found[0].mac for dummy, found in network.routers(switch) if found and ip in (*(address.ip for address in found), link_local(found[0].mac)))
+    mac = network.mac(switch, ip) or next(routers, None)
+    return Answer((mac,)) if mac else None
+
+
+def _asked(network: Network, switch: str, packet: Packet, neighbor: Neighbor) -> Optional[Answer]:
+    """Return the answer to a request for the MAC address of the destination. Routers answer for the addresses of NAT rules and load balancers.
+
+    :raises NotFound: the address is that of a virtual port or load balancer, which does not answer.
+    """
+    destination = packet.destination
+    answer = neighbor(replace(packet, protocol="arp", source_port=None, destination_port=None, destination_mac=_solicited(destination, packet.version)))
+    if answer and not answer.assumption:
+        return answer
+    for row in network.members(switch):
+        if row["type"] == "virtual" and row["options"].get("virtual-ip") == destination:
+            raise NotFound(f"to: {_without_parent(row)}", table="Port_Binding", object=destination)
+    balancer = unannounced(network.northbound, destination)
+    if balancer:
+        raise NotFound(f"to: {balancer}", table="Load_Balancer", object=destination)
+    return answer
 
 
 def _contains(address: Address, ip: str) -> bool:

@@ -12,14 +12,18 @@ from __future__ import annotations
 import json
 import re
 import uuid
+from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from typing import Any, Optional
 
 from .._match._fields import OMITTED
 from .._ovsdb._client import Client, Select
 from . import _choices as choices
+from ._doubts import PORT_RANGE
+from ._packet import PORTED
 from ._parse import Step
 from ._places import GROUP, NAME, RESIDENT, Places, moves, returns
+from ._port_security import answers_of_hosts, exceptions
 from ._program import TEMPLATE, Daemon, Program, Server
 from ._view import Tables, View
 
@@ -50,6 +54,7 @@ _FLAGS = {
 }
 _MARK = re.compile(r"pkt\.mark[^;]* = [^;]*; ?")
 _READS_MARK = re.compile(r"pkt\.mark(?!\[)")
+_CLEAR = "ct_clear;"  # ovn-controller does so when a packet enters the next switch or router
 _UNMARKED = "ct_label[32..63]"  # always 0 in ovn-trace
 
 
@@ -70,6 +75,7 @@ class Exact:
         self.complaints: list[str] = []
         # The original matches of changed flows, by the first 8 digits of their uuids, and the actions of split flows for each process.
         self._matches: dict[str, str] = {}
+        self._priorities: dict[str, int] = {}
         self._actions: dict[Optional[str], dict[str, str]] = {}
 
     def trace(self, flow: str, chassis: Optional[str], chosen: int = 0) -> str:
@@ -106,6 +112,9 @@ class Exact:
         for step in path:
             flow = step.flow or ""
             step.match = self._matches.get(flow, step.match)
+            step.priority = self._priorities.get(flow, step.priority)
+            if (step.pipeline, step.table, step.actions[:1]) == ("ingress", 0, [_CLEAR]):
+                del step.actions[0]
             step.actions = [_with_flags(action) for action in step.actions if not _MARK.fullmatch(action)]
             if flow in split:
                 step.actions = [choices.restored(action, split[flow]) for action in step.actions]
@@ -134,15 +143,23 @@ class Exact:
             if omits(match):
                 match = _OMITTED.sub("ip", match)
             flow["match"], flow["actions"] = self._place(match, actions, flow)
+            if not flow.get("table_id") and flow["pipeline"] == "ingress" and "next" in actions:
+                flow["actions"] = f"{_CLEAR} {flow['actions']}"
+            variants = [*_with_new_port(flow)] if "ct_dnat" in actions else []
+            if variants:
+                self._priorities[key[:8]] = flow.get("priority", 0)
             among = choices.options(actions, self._member) if "select(" in actions or "backends=" in actions else []
             if len(among) > 1 and choices.width(len(among)) <= choices.BITS:
                 split[key[:8]] = actions
                 del flows[key]
-                for index, (own, its) in enumerate(choices.split(flow["match"], flow["actions"], among)):
-                    flows[f"{key[:-4]}{index:04x}"] = {**flow, "match": own, "actions": its}
-            if flow["match"] != original or key[:8] in split:
+                variants = [{**flow, "match": own, "actions": its} for own, its in choices.split(flow["match"], flow["actions"], among)]
+            for index, variant in enumerate(variants):  # ovn-trace only shows the first digits of a uuid
+                flows[f"{key[:9]}{int(key[9:13], 16) ^ (index + 1):04x}{key[13:]}"] = variant
+            if variants or flow["match"] != original:
                 self._matches[key[:8]] = original
-        _add_static_macs(tables, self._static_macs)
+        for key, own, flow in list(exceptions(tables)):
+            self._matches[key[:8]], self._priorities[key[:8]], flows[own] = flows[key]["match"], flows[key].get("priority", 0), flow
+        _add_static_macs(tables, [*self._static_macs, *answers_of_hosts(tables)])
         _open_gateways(tables)
 
     def _place(self, match: str, actions: str, flow: dict[str, Any]) -> tuple[str, str]:
@@ -172,6 +189,16 @@ class Exact:
         return f"{found[0]} {_CHASSIS} = {self._number(place)};" if place else found[0]
 
 
+def _with_new_port(flow: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield flows that take precedence over a DNAT flow with a port range, and move other ports into it. ovn-trace ignores the range."""
+    found = PORT_RANGE.search(flow["actions"])
+    if not found:
+        return
+    for protocol in PORTED:
+        match = f"({flow['match']}) && {protocol} && !({found[1]} <= {protocol}.dst <= {found[2] or found[1]})"
+        yield {**flow, "priority": flow.get("priority", 0) + 1, "match": match, "actions": f"{protocol}.dst = {found[1]}; {flow['actions']}"}
+
+
 def _with_flags(text: str) -> str:
     for flag, mark in _FLAGS.items():
         text = text.replace(mark, flag)
@@ -181,11 +208,11 @@ def _with_flags(text: str) -> str:
 def _add_static_macs(tables: Tables, macs: list[dict[str, Any]]) -> None:
     """Add the rows of Static_MAC_Binding, which ovn-trace does not read, to MAC_Binding."""
     learned = tables.setdefault("MAC_Binding", {})
+    keys = {(row.get("logical_port"), row.get("ip")): key for key, row in learned.items()}
     for static in macs:
-        same = [key for key, row in learned.items() if (row.get("logical_port"), row.get("ip")) == (static["logical_port"], static["ip"])]
-        if not same or static["override_dynamic_mac"]:
-            row = {name: static[name] for name in ("logical_port", "ip", "mac", "datapath")}
-            learned.update(dict.fromkeys(same or [str(uuid.uuid4())], row))
+        address = (static["logical_port"], static["ip"])
+        if address not in keys or static["override_dynamic_mac"]:
+            learned[keys.setdefault(address, str(uuid.uuid4()))] = {name: static[name] for name in ("logical_port", "ip", "mac", "datapath")}
 
 
 def _open_gateways(tables: Tables) -> None:

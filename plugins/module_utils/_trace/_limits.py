@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from .._addresses import host
 from ._balancers import balanced
+from ._doubts import port_range
 from ._packet import Packet
 from ._parse import REQUESTS, Step
 from ._places import RESIDENT, Places
@@ -17,7 +18,8 @@ _ON_A_CHASSIS = ("", "l2gateway", "vtep", "remote")  # types of ports that only 
 
 def limits(packet: Packet, path: list[Step], verdict: Verdict, places: Places) -> list[str]:
     """Return a sentence for each limit that this packet meets."""
-    found = []
+    found = [packet.assumption] if packet.assumption else []
+    found += [f"external_port_range of a NAT rule changes each other destination port to {ports}" for ports in map(port_range, path) if ports]
     unbound = [output.port for output in verdict.outputs if output.type in _ON_A_CHASSIS and not places.of(output.port)] if places.names else []
     if unbound:
         found.append(f"{', '.join(unbound)} is bound to no chassis, so no host receives the packet there")

@@ -24,7 +24,11 @@ _DHCP = {4: (68, 67), 6: (546, 547)}
 
 @dataclass(frozen=True)
 class Packet:
-    """A packet. C<protocol> is one of C<PROTOCOLS>; C<arp> is a neighbor solicitation in IPv6, and C<rs> a router solicitation."""
+    """A packet. C<protocol> is one of C<PROTOCOLS>; C<arp> is a neighbor solicitation in IPv6, and C<rs> a router solicitation.
+
+    :param other_macs: further destination MAC addresses, if several hosts can have the address of the next hop.
+    :param assumption: on which `destination_mac` rests, if the database does not determine it.
+    """
 
     inport: str
     version: int  # IP version
@@ -37,6 +41,8 @@ class Packet:
     destination_port: Optional[int] = None
     vlan: Optional[int] = None
     ttl: int = 64
+    other_macs: tuple[str, ...] = ()
+    assumption: str = ""
 
     def microflow(self) -> str:
         """Return the packet as an OVN match expression."""

@@ -21,6 +21,8 @@ from ._parse import Step
 Row = dict[str, Any]
 CHASSIS = Select("Chassis", (), ("_uuid", "name"))
 TEMPLATES = Select("Chassis_Template_Var", (), ("_uuid", "chassis", "variables"))
+_FLOWS = Select("Logical_Flow", (), ("match", "actions"))
+_WORD = re.compile(r"[\w^.:]+")
 NAME = r'"(?:[^"\\]|\\.)*"'
 RESIDENT = re.compile(rf"(?<!!)is_chassis_resident\(({NAME})\)")
 GROUP = 'outport = "_MC_'
@@ -60,11 +62,32 @@ class Places:
         """Return whether a template variable of the chassis has this address."""
         return any(address in value for value in self.variables(chassis).values())
 
-    def with_variable(self, address: str) -> Optional[str]:
-        """Return the only chassis with a template variable that has this address, or C<None>."""
+    @cached_property
+    def _templates(self) -> list[Row]:
         (rows,) = native_rows(self._southbound, TEMPLATES)
         self._variables.update((row["chassis"], row["variables"]) for row in rows)
-        found = [row["chassis"] for row in rows if self.has_variable(row["chassis"], address)]
+        return rows
+
+    @cached_property
+    def _templated(self) -> set[str]:
+        """The words in the matches of the flows whose backends are template variables."""
+        (flows,) = self._southbound.select(_FLOWS) if self._templates else [[]]
+        return {word for flow in flows if "^" in flow["actions"] and "backends=" in flow["actions"] for word in _WORD.findall(flow["match"])}
+
+    def has_variable_backends(self, address: str) -> bool:
+        """Return whether an address is that of a load balancer whose backends are template variables."""
+        return address in self._templated
+
+    def is_virtual_elsewhere(self, chassis: Optional[str], address: str) -> bool:
+        """Return whether an address can be that of a load balancer template whose variables this chassis does not have."""
+        if self.has_variable_backends(address):
+            return not self.variables(chassis)
+        owners = {row["chassis"] for row in self._templates for name, value in row["variables"].items() if value == address and f"^{name}" in self._templated}
+        return bool(owners) and chassis not in owners
+
+    def with_variable(self, address: str) -> Optional[str]:
+        """Return the only chassis with a template variable that has this address, or C<None>."""
+        found = [row["chassis"] for row in self._templates if self.has_variable(row["chassis"], address)]
         return found[0] if len(found) == 1 else None
 
     @cached_property

@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import takewhile
 from typing import Optional
 
 from .._network._ports import Network
@@ -17,6 +18,8 @@ from . import _choices as choices
 from ._balancers import balanced
 from ._causes import without_session
 from ._corrections import STATIC_MACS, Exact, omits
+from ._doubts import PORT_RANGE, doubted
+from ._neighbors import Answer, Neighbors
 from ._packet import Packet
 from ._parse import NotATrace, Step, steps
 from ._places import Places
@@ -26,6 +29,8 @@ from ._verdict import DROPPED, UNKNOWN, UNRESOLVED, Verdict, judge, source_mac
 Pick = Callable[[Step, int], list[int]]  # returns the indexes of the options to follow, for a step and the number of its options
 _MATCHES = Select("Logical_Flow", (), ("match",))
 UNFINISHED = re.compile(r"ct_snat;|commit_lb_aff\(.*")  # actions after which ovn-trace ends the path too early
+_STATE = re.compile(r"(?<!!)\bct\.(?:new|est|rel|rpl|inv)\b")
+_ELSEWHERE = "the destination is an address of a load balancer template, and the simulation does not know the chassis whose variables apply"
 _TOO_MANY = f"load balancers and ECMP routes give the packet more paths than the simulation follows (at most {2**choices.BITS})"
 
 
@@ -57,16 +62,17 @@ class Tracer:
     def __init__(self, southbound: Client, network: Network, program: Program, states: list[str], member: int, quick: Callable[[str], str]) -> None:
         self.places = Places(southbound, network)
         self._southbound, self._network, self._member = southbound, network, member
-        self._quick = quick
-        self._neighbors: dict[tuple[str, str], Optional[str]] = {}
+        self._quick, self._states, self._hosts = quick, states, Neighbors(southbound, network)
+        self._neighbors: dict[tuple[str, str], Optional[Answer]] = {}
         self._exact = Exact(program, southbound, self.places, states, member)
 
-    def neighbor(self, request: Packet) -> Optional[str]:
-        """Return the MAC address in OVN's answer to an ARP request or neighbor solicitation; C<None> if there is no answer."""
+    def neighbor(self, request: Packet) -> Optional[Answer]:
+        """Return the answer of OVN, or else of hosts, to an ARP request or neighbor solicitation; C<None> if there is no answer."""
         key = (request.inport, request.destination)
         if key not in self._neighbors:
             verdict = self.trace(request).verdict
-            self._neighbors[key] = source_mac(verdict.step) if verdict.step and verdict.answer in ("arp", "nd") else None
+            mac = source_mac(verdict.step) if verdict.step and verdict.answer in ("arp", "nd") else None
+            self._neighbors[key] = Answer((mac,)) if mac else self._hosts.answer(request)
         return self._neighbors[key]
 
     def trace(self, packet: Packet, backend: Optional[str] = None) -> Traced:
@@ -74,7 +80,8 @@ class Tracer:
         chassis = self._start(packet)
         if backend:
             return next(self._ways(packet, chassis, lambda step, count: [[*balanced(step)].index(backend) if backend in balanced(step) else 0]))
-        if not (packet.protocol == "rs" or self.places.has_variable(chassis, packet.destination) or self._omits):
+        is_template = self.places.has_variable(chassis, packet.destination) or self.places.has_variable_backends(packet.destination)
+        if not (packet.protocol == "rs" or is_template or self._omits):
             try:
                 found = self._read(self._quick(packet.microflow()), packet, chassis)
             except Crashed:
@@ -86,6 +93,8 @@ class Tracer:
 
     def ways(self, packet: Packet) -> list[Traced]:
         """Return a trace for each combination of backends and ECMP members that a packet can meet. If they are too many, some have the verdict `unknown`."""
+        if packet.other_macs:
+            return [way for mac in (packet.destination_mac, *packet.other_macs) for way in self.ways(replace(packet, destination_mac=mac, other_macs=()))]
         traced = self.trace(packet)
         if not self._forks(traced):
             return [traced]
@@ -156,10 +165,13 @@ class Tracer:
             raise TraceFailed(f"ovn-trace cannot trace the packet {flow}: {str(e) or 'it has written no output'}", object=flow, details=str(e)) from e
         if is_corrected:
             self._exact.restore(path, chassis)
-        verdict = judge(path, packet.inport)
+        verdict = doubted(judge(path, packet.inport), path, self._states)
         if verdict.verdict == DROPPED and verdict.step and "ip_routing" in verdict.step.stage:
             verdict.reason = "; ".join(filter(None, [verdict.reason, without_session(self._network.northbound, verdict.step.datapath, packet)]))
         first = next((step for step in path if not step.generated and balanced(step)), None)
+        is_lost = verdict.verdict == DROPPED and not first and not re.search("acl|port_sec", path[-1].stage)
+        if is_lost and self.places.is_virtual_elsewhere(chassis, packet.destination):
+            verdict = Verdict(UNKNOWN, [], verdict.step, _ELSEWHERE)
         backends, several = (self._usable(first, chassis), len(balanced(first)) > 1) if first else ([], False)
         return Traced(path, text, verdict, backends, several, None if several else next(iter(backends), None))
 
@@ -169,16 +181,27 @@ class Tracer:
 
     def _is_wrong(self, traced: Traced, inport: str) -> bool:
         """Return whether the packet meets something that ovn-trace does not simulate."""
-        if self.places.contradict(traced.path, inport) or any("_snat_for_" in action for step in traced.path for action in step.actions):
+        actions = " ".join(action for step in traced.path for action in step.actions)
+        if self.places.contradict(traced.path, inport) or "_snat_for_" in actions or PORT_RANGE.search(actions) or any(map(_has_stale_state, traced.path)):
             return True
         gateways = {step.outport for step in traced.path if step.pipeline == "egress" and step.outport.startswith("cr-")}
         if any(self.places.port_type(port) == "chassisredirect" for port in gateways):
             return True  # a multicast group has sent the packet there
         verdict = traced.verdict
         if verdict.verdict == UNRESOLVED:
-            return bool(self._southbound.select(STATIC_MACS)[0])
-        return verdict.verdict == DROPPED and verdict.step is not None and any(UNFINISHED.fullmatch(action) for action in verdict.step.actions)
+            return bool(self._southbound.select(STATIC_MACS)[0]) or any(self._hosts.has_unlisted(output.port) for output in verdict.outputs[:1])
+        if verdict.verdict == DROPPED and verdict.step and "apply_port_sec" in verdict.step.stage:
+            return True
+        return verdict.verdict in (DROPPED, UNKNOWN) and verdict.step is not None and any(UNFINISHED.fullmatch(action) for action in verdict.step.actions)
 
     def close(self) -> None:
         """Stop all processes."""
         self._exact.close()
+
+
+def _has_stale_state(step: Step) -> bool:
+    """Return whether a flow matches only because ovn-trace has kept the connection tracking state of the previous switch or router."""
+    if step.stage.endswith(("_hint", "_ct_extract")) or not _STATE.search(step.match):  # these tables decide nothing
+        return False
+    before = takewhile(lambda earlier: earlier.datapath == step.datapath, step.history())
+    return not any(change.startswith("ct_") for earlier in before if earlier is not step for change in earlier.changes)

@@ -29,6 +29,7 @@ _FOLLOWED = frozenset(
         *("get_arp", "get_nd", "get_fdb", "check_in_port_sec", "check_out_port_sec"),
     )
 )
+_GOING_ON = (*TRACKED, "select")  # actions after which a packet always meets another table
 _PORTS = re.compile(r"(?:tcp|sctp)\.(?:src|dst)")
 _OWN_ADDRESS = re.compile(r"ip[46]\.dst == \{[^}]*\}")
 _LOOPBACK = "omitting output because inport == outport"
@@ -114,6 +115,8 @@ def judge(steps: list[Step], inport: str) -> Verdict:
         for action in step.actions:
             if (name_of(action) or "next") not in _FOLLOWED:
                 return Verdict(UNKNOWN, [], step, f"ovn-trace does not simulate the action {action}")
+    if path[-1].actions and name_of(path[-1].actions[-1]) in _GOING_ON:
+        return Verdict(UNKNOWN, [], path[-1], f"ovn-trace does not follow the packet after the action {path[-1].actions[-1]}")
     return Verdict(DROPPED, [], path[-1], drop_reason(path[-1]))
 
 
