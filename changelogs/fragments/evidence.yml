@@ -14,3 +14,5 @@ bugfixes:
     of OVN-Kubernetes, broadcasts, addresses that only port security lists, load balancer templates and session affinity. Clients use ports from 49152.
   - path_info - name the ACL that drops a reply, also behind NAT and load balancers.
   - failure_test - ``fail_on`` fails if it is unknown why a service does not answer in the copy.
+  - path_info - name disabled router ports and discard routes.
+  - reachability - the sink of a mirror is not isolated from the mirrored port, and the simulation gives no effect to a match on ``ip.dscp`` that OVN rejects.

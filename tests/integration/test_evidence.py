@@ -121,11 +121,11 @@ def untidy() -> Document:
     net.switch(13, vm("behind", 13, 11))
     net.router("g", (12, {}))
     net.router("h", (12, {"networks": ["10.12.0.2/24"]}), (13, {}))
-    net.switch(14, vm("island", 14, 11))
+    net.switch(14, vm("island", 14, 11), vm("off", 14, 12, enabled=False))
     return net
 
 
-# The sender, the destination, the port and other options; whether `allow` holds; and the answer for `deny`: a part of the flow's table, or of its ACL.
+# The sender, the destination, the port and other options; whether `allow` holds; and the answer for `deny`: a part of its summary.
 CASES: list[tuple[str, str, int, Row, bool, str]] = [
     ("world", "192.0.2.11", 22, INTERNET, True, PASSES),
     ("world", "192.0.2.11", 22, {**INTERNET, "source": "198.51.100.77"}, True, PASSES),
@@ -161,6 +161,7 @@ CASES: list[tuple[str, str, int, Row, bool, str]] = [
     ("tagged", FAR, 443, {}, True, PASSES),
     ("torn", "behind", 80, {}, False, PASSES),
     ("island", "pod-11", 80, {}, False, "l2_unknown"),
+    ("island", "off", 80, {}, False, "is disabled"),
 ]
 
 
@@ -173,9 +174,8 @@ def options(release: str, directory: Path, document: Row, monkeypatch: pytest.Mo
 
 def answer(check: Row) -> str:
     """Return the answer to a `deny`."""
-    by = check["decided_by"]
     if check["passed"]:
-        return str(by["row"]["name"] if "acl" in by["stage"] else by["stage"])
+        return str(check["summary"].partition(": ")[2])
     return UNKNOWN if check["verdict"] == UNKNOWN else PASSES
 
 
@@ -290,6 +290,38 @@ def test_acl_that_drops_a_translated_reply(site: Site) -> None:
     assert cause["code"] == "acl"
     assert "outport == @nfs && ip" in cause["text"]
     assert "reply" in cause["text"]
+
+
+def test_causes_in_routers(site: Site) -> None:
+    net = Document()
+    for number, port in enumerate((vm("vm", 1, 11), wire("public"), vm("hidden", 3, 11), vm("cut", 4, 11)), 1):
+        net.switch(number, port)
+    net.router("r", (1, {}), (2, gateway("192.0.2.1/24")), (3, {}), (4, {"enabled": False}), static_routes=[route("10.3.0.11/32", "discard")])
+    where = {**deploy(site, net), "answer_by": "simulation", "from": "vm"}
+    discarded, cut = (run_module("path_info", {**where, "to": to})["cause"] for to in ("hidden", "cut"))
+    assert (discarded["code"], "discard" in discarded["text"]) == ("no_route", True)
+    assert (cut["code"], "r-4" in cut["text"]) == ("port_disabled", True)
+
+
+def test_acl_that_ovn_cannot_parse(site: Site) -> None:
+    where = deploy(site, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]))
+    site.nb.ctl("--wait=sb", "acl-add", "s1", "from-lport", "1", "ip.dscp != 0", "drop")
+    found = run_module("reachability", {**where, "answer_by": "simulation", "expectations": [expect("deny", {"ports": ["vm"]}, FAR, 22)]}, fails=True)
+    assert [check["passed"] for check in found["checks"]] == [False]
+
+
+def test_mirror(site: Site) -> None:
+    """The sink of a mirror gets its copies past the ACLs. That opens the sink, and no other port."""
+    net = outbound()
+    net["logical_switches"][0]["ports"][0]["port_security"] = vm("vm", 1, 11)["addresses"]
+    net["logical_switches"][0]["ports"] += [vm("sink", 1, 12), vm("other", 1, 13)]
+    net["logical_switches"][0]["acls"] = [acl('outport == {"sink", "other"} && ip', "drop")]
+    where = deploy(site, net)
+    site.nb.ctl("--wait=sb", "mirror-add", "tap", "lport", "from-lport", "sink", "--", "lsp-attach-mirror", "vm", "tap")
+    wanted = [expect("deny", {"ports": ["vm"]}, to, **more) for to in ("sink", "other") for more in ({"port": 22}, {"packets": "any"})]
+    for how in ("packets", "simulation"):
+        checks = run_module("reachability", {**where, "answer_by": how, "expectations": wanted}, fails=True)["checks"]
+        assert [check["verdict"] for check in checks] == ["delivered", "failed", "dropped", "proven"], how
 
 
 def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

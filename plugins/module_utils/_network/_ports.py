@@ -28,7 +28,7 @@ Row = dict[str, Any]
 PORTS = Select(
     "Port_Binding",
     (),
-    ("_uuid", "logical_port", "type", "datapath", "mac", "options", "chassis", "ha_chassis_group", "tag", "parent_port", "virtual_parent"),
+    ("_uuid", "logical_port", "type", "datapath", "mac", "options", "chassis", "ha_chassis_group", "tag", "parent_port", "virtual_parent", "mirror_port"),
 )
 DYNAMIC = Select("Logical_Switch_Port", (("dynamic_addresses", "!=", ["set", []]),), ("name", "dynamic_addresses"))
 GROUPS = Select("Port_Group", (), ("_uuid", "name", "ports"))
@@ -187,6 +187,11 @@ class Network:
     def with_address(self, ip: str) -> list[Row]:
         """Return the ports of all switches that have the IP address, without router ports."""
         return [row for row in self.load() if self.datapath(row["datapath"])[1] == "switch" and any(address.ip == ip for address in self.addresses(row))]
+
+    @cached_property
+    def mirrors(self) -> dict[str, str]:
+        """The sink of each port of the type `mirror`. The host at the sink gets the packets of this port, whatever its ACLs say."""
+        return {row["logical_port"]: row["mirror_port"] for row in self.load() if row["type"] == "mirror" and row["mirror_port"]}
 
     def mac(self, datapath: str, ip: str) -> Optional[str]:
         """Return the MAC address of the port that has the IP address, in this switch or one that is connected to it, or C<None>."""

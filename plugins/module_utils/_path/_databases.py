@@ -148,6 +148,14 @@ def _unknown(way: Way, last: Row) -> Cause:
     return Cause("no_neighbor", text, way.traced["summary"], remedy)
 
 
+def _router_port(way: Way, last: Row) -> Cause:
+    name = last["outport"] if last["pipeline"] == "egress" else last["inport"]
+    if name not in way.disabled:
+        return _other(way, last)
+    remedy = "Set enabled to true with northbound.ovn.logical_router_port."
+    return Cause("port_disabled", f"The router port {name} is disabled.", way.traced["summary"], remedy)
+
+
 def _other(way: Way, last: Row) -> Cause:
     reason = str(way.traced["reason"])
     return Cause("dropped", f"{last['datapath']} drops the packet: {reason}.", way.traced["summary"], "Follow its steps with northbound.ovn.trace_info.")
@@ -159,6 +167,8 @@ _RULES: tuple[tuple[str, Rule], ...] = (
     ("acl", _acl),
     ("ip_routing", _route),
     ("lr_in_policy", _policy),
+    ("lr_in_admission", _router_port),
+    ("lr_out_delivery", _router_port),
     ("l2_", _unknown),
     ("arp_re", _unknown),
     ("lb", _balancer),

@@ -17,6 +17,7 @@ from .._southbound._ports import find_ports
 from .._southbound._read import native_rows, where
 
 Row = dict[str, Any]
+_ROUTER_PORTS_OFF = Select("Logical_Router_Port", (("enabled", "==", False),), ("name",))
 _ENABLED = Select("Logical_Switch_Port", (), ("name", "enabled"))
 
 
@@ -27,7 +28,7 @@ class Way:
     :param traced: the result of the trace.
     :param ports: the sender, the gateways and the receivers in this order, as port_binding_info returns them, by name.
     :param gateway_names: the names of the gateways.
-    :param disabled: those of them that are disabled.
+    :param disabled: those of the ports that are disabled, and all disabled router ports.
     :param exits: the ports of physical networks through which the packet leaves, each with the chassis where it does.
     :param entrances: the port of a physical network through which it enters OVN, if its sender is outside.
     :param chassis: the chassis on the way, as chassis_info returns them, by name.
@@ -82,6 +83,7 @@ def read_way(southbound: Client, network: Network, sender: str, traced: Row, ans
     ports = {name: found[name] for name in names}
     rows = native_rows(network.northbound, *(where(_ENABLED, "name", name) for name in names)) if network.northbound else []
     disabled = [row["name"] for some in rows for row in some if row["enabled"] is False]
+    disabled += [row["name"] for row in native_rows(network.northbound, _ROUTER_PORTS_OFF)[0]] if network.northbound else []
     last = ports[[sender, *gateways][-1]]["chassis"]
     exits = [(output, last) for output in traced["delivered_to"] if output["type"] == "localnet"]
     entrances = [({"port": sender, "network_name": ports[sender]["options"].get("network_name")}, ports[first]["chassis"])] if first else []

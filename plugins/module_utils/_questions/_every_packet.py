@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any, Optional
 
@@ -21,7 +21,7 @@ from .._southbound._read import items
 from .._trace._packet import Packet
 from .._trace._program import TraceFailed
 from .._trace._tracer import Traced, Tracer
-from .._trace._verdict import ANSWERED, DELIVERED
+from .._trace._verdict import ANSWERED, DELIVERED, Verdict
 from ._expect import ENDS, chosen, workloads
 
 PROVEN, FAILED, UNKNOWN = "proven", "failed", "unknown"
@@ -89,6 +89,8 @@ def _prove(source: Source, network: Network, tracer: Tracer, entry: Row, number:
     if len(senders | receivers) < 2:
         raise InvalidValue(f"{where}: there is nothing to check, since from and to contain no two different ports")
     found = Proof(number, entry.get("name") or f"{where}: deny", (_label(entry["from"]), _label(entry["to"])))
+    mirrors = {port: sink for port, sink in network.mirrors.items() if sink in receivers}
+    receivers |= mirrors.keys()
     model = source.model(senders, receivers)
     for version in (entry["ip_version"],) if entry.get("ip_version") else (4, 6):
         try:
@@ -99,7 +101,7 @@ def _prove(source: Source, network: Network, tracer: Tracer, entry: Row, number:
         first = None
         for example in islice(question.examples(), _TRIES):
             first = first or example
-            traced = _arrives(tracer, example, receivers)
+            traced = _arrives(tracer, example, receivers, mirrors)
             if traced:
                 found.result, found.example, found.traced = FAILED, example, traced
                 found.secured = bool(model.ports[example.sender].security) or model.ports[example.sender].type in OUTSIDE
@@ -151,11 +153,13 @@ def traces(tracer: Tracer, example: Example) -> list[Traced]:
         return []
 
 
-def _arrives(tracer: Tracer, example: Example, receivers: set[str]) -> Optional[Traced]:
-    """Return the trace of a packet if it arrives at one of the ports."""
+def _arrives(tracer: Tracer, example: Example, receivers: set[str], mirrors: Mapping[str, str]) -> Optional[Traced]:
+    """Return the trace of a packet if it arrives at one of the ports, or a mirror copies it there."""
     for one in traces(tracer, example):
         if one.verdict.verdict in (DELIVERED, ANSWERED) and any(output.port in receivers for output in one.verdict.outputs):
             return one
+        for output in (output for step in one.path for output in step.outputs if output.port in mirrors):
+            return replace(one, verdict=Verdict(DELIVERED, [replace(output, port=mirrors[output.port], type="")]))
     return None
 
 
@@ -184,7 +188,9 @@ def summary(proof: Proof, rows: Iterable[Row]) -> str:
         return f"{who}: not proven, since {proof.reason}"
     rules: list[Any] = [row for row in rows if row["table"] == "ACL" and row["row"]["action"].startswith("allow")]
     own = [step.match for step in proof.traced.path if "_acl" in step.stage and (step.priority or 0) in _OWN_RULES]
-    if rules:
+    if not any(output in proof.traced.verdict.outputs for step in proof.traced.path for output in step.outputs):
+        because = "a mirror copies it there"
+    elif rules:
         because = f"ACL {rules[-1]['name']}" + (f" of {rules[-1]['of']['name']}" if rules[-1]["of"] else "") + " allows it"
     else:
         because = f"OVN itself allows it ({own[-1]})" if own else "no ACL stops it"

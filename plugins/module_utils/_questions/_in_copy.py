@@ -71,6 +71,8 @@ class Tester(NamedTuple):
             return [[self._observation(network, places, needed, foreign, check, one) for one in some] for check, some in zip(checks, answers)]
 
     def _observation(self, network: Network, places: Layout, needed: NeededHosts, foreign: Collection[str], check: Check, answer: Answer) -> Observation:
+        sinks = {*network.mirrors.values()} - {answer.answered_by, *check.via} if answer.arrived else ()  # they only get copies for other hosts
+        answer = replace(answer, arrived=[port for port in answer.arrived if port not in sinks])
         last = answer.end[-1] if answer.end else None
         seen = observation(network, answer, bool(last and last.next_hop and needed.is_unused(last.outport, last.next_hop)))
         workloads = [port for port in answer.arrived if port not in foreign and network.port(port, "to")["type"] == ""]

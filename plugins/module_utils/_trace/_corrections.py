@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from typing import Any, Optional
 
+from .._match._check import MatchError, check
 from .._match._fields import OMITTED
 from .._ovsdb._client import Client, Select
 from . import _choices as choices
@@ -61,6 +62,15 @@ _UNMARKED = "ct_label[32..63]"  # always 0 in ovn-trace
 def omits(match: str) -> bool:
     """Return whether ovn-controller omits a part of a match, unlike ovn-trace."""
     return any(name in match for name in OMITTED)
+
+
+def _is_valid(match: str) -> bool:
+    """Return whether OVN can parse a match. A correction must not give an effect to a flow that ovn-controller ignores."""
+    try:
+        check(match)
+    except MatchError:
+        return False
+    return True
 
 
 class Exact:
@@ -140,7 +150,7 @@ class Exact:
             if _SPECIAL.search(actions):
                 for wrong, right in _REPLACED:
                     actions = wrong.sub(right, actions)
-            if omits(match):
+            if omits(match) and _is_valid(match):
                 match = _OMITTED.sub("ip", match)
             flow["match"], flow["actions"] = self._place(match, actions, flow)
             if not flow.get("table_id") and flow["pipeline"] == "ingress" and "next" in actions:

@@ -21,10 +21,10 @@ from ._corrections import STATIC_MACS, Exact, omits
 from ._doubts import PORT_RANGE, doubted
 from ._neighbors import Answer, Neighbors
 from ._packet import Packet
-from ._parse import NotATrace, Step, steps
+from ._parse import NotATrace, Output, Step, steps
 from ._places import Places
 from ._program import Crashed, Program, TraceFailed
-from ._verdict import DROPPED, UNKNOWN, UNRESOLVED, Verdict, judge, source_mac
+from ._verdict import DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict, judge, source_mac
 
 Pick = Callable[[Step, int], list[int]]  # returns the indexes of the options to follow, for a step and the number of its options
 _MATCHES = Select("Logical_Flow", (), ("match",))
@@ -166,6 +166,11 @@ class Tracer:
         if is_corrected:
             self._exact.restore(path, chassis)
         verdict = doubted(judge(path, packet.inport), path, self._states)
+        copies = [output for step in path for output in step.outputs if output.type == "mirror"]
+        sinks = [self._network.mirrors.get(output.port, "") for output in copies]
+        addressed = [sink for sink in sinks if (row := self._network.find(sink)) and any(own.ip == packet.destination for own in self._network.addresses(row))]
+        if addressed and verdict.verdict in (DROPPED, REJECTED):  # the host at the sink takes the copy for the packet itself
+            verdict = Verdict(DELIVERED, [Output(addressed[0], "", (), False)])
         if verdict.verdict == DROPPED and verdict.step and "ip_routing" in verdict.step.stage:
             verdict.reason = "; ".join(filter(None, [verdict.reason, without_session(self._network.northbound, verdict.step.datapath, packet)]))
         first = next((step for step in path if not step.generated and balanced(step)), None)

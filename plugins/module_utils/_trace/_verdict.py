@@ -32,6 +32,7 @@ _FOLLOWED = frozenset(
 _GOING_ON = (*TRACKED, "select")  # actions after which a packet always meets another table
 _PORTS = re.compile(r"(?:tcp|sctp)\.(?:src|dst)")
 _OWN_ADDRESS = re.compile(r"ip[46]\.dst == \{[^}]*\}")
+_ONE_PORT = re.compile(r'eth\.dst == [0-9a-f:]{17}|outport == "(?!none").*"')
 _LOOPBACK = "omitting output because inport == outport"
 
 # The reason why a packet ends in a logical flow table, by a part of the table's name.
@@ -42,7 +43,7 @@ _DROP_REASONS: tuple[tuple[str, str], ...] = (
     ("acl", "an ACL, or the default action for packets that no ACL matches"),
     ("l2_unknown", "no port of the switch has the destination MAC address"),
     ("l2_lkup", "no port of the switch has the destination MAC address"),
-    ("lr_in_admission", "the router port does not accept packets for the destination MAC address"),
+    ("lr_in_admission", "the router port is disabled, or does not accept packets for the destination MAC address"),
     ("lr_in_ip_input", "the router does not accept the packet"),
     ("lr_in_ip_routing", "the router has no route to the destination, or only a discard route"),
     ("lr_in_policy", "a routing policy"),
@@ -197,6 +198,10 @@ def drop_reason(step: Step) -> str:
             return note[4:]
     if "lr_in_ip_input" in step.stage and _OWN_ADDRESS.fullmatch(step.match):
         return "the destination is an address of the router itself, and no rule of the type snat uses it"
+    if "drop;" in step.actions and step.stage.startswith("ls_in_l2_") and _ONE_PORT.fullmatch(step.match):
+        return "the port with the destination MAC address is disabled"
+    if step.stage == "lr_out_delivery":
+        return f"the router port {step.outport} is disabled"
     words = next((text for piece, text in _DROP_REASONS if piece in step.stage), "a flow of this table")
     return words if step.flow else f"{words}; no flow matches, so the packet is dropped"
 
