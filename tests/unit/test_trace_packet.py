@@ -12,7 +12,8 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Address, addresses, is_address, is_mac, link_local
 from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import Check
 from ansible_collections.northbound.ovn.plugins.module_utils._questions._junit import junit
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._reachability import passes
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._outcomes import Outcome
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._reachability import meets
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._packet import Packet, group_mac
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._parse import Output
@@ -102,15 +103,15 @@ def _check(expect: str, target: str | None) -> Check:
     ],
 )
 def test_evaluation_of_expectations(verdict: str, ports: list[str], allow_port: bool, allow_address: bool, deny: bool) -> None:
-    found = Verdict(verdict, [Output(port, "", (), False) for port in ports])
-    assert passes(_check("allow", "b"), found) is allow_port
-    assert passes(_check("allow", None), found) is allow_address
-    assert passes(_check("deny", "b"), found) is passes(_check("deny", None), found) is deny
+    found = Outcome(Verdict(verdict, [Output(port, "", (), False) for port in ports]))
+    assert meets(_check("allow", "b"), found) is allow_port
+    assert meets(_check("allow", None), found) is allow_address
+    assert meets(_check("deny", "b"), found) is meets(_check("deny", None), found) is deny
 
 
 def test_junit_escapes() -> None:
     told = {"expectation": 0, "name": 'a & "b" <c>', "title": "t", "expect": "deny", "verdict": "delivered", "summary": "x < y"}
-    check: dict[str, Any] = {**told, "passed": False, "rows": []}
+    check: dict[str, Any] = {**told, "passed": False, "rows": [], "answered_by": "packets", "simulated_because": None}
     assert b"a &amp; &quot;b&quot; &lt;c&gt;" in junit([check])
     assert b"x &lt; y" in junit([check])
     ElementTree.fromstring(junit([{**check, "title": "port \x1b"}]))
