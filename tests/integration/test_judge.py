@@ -4,12 +4,15 @@
 """What the collection accepts works, and what it says about packets is true.
 
 ovn-northd and ovn-controller process random documents without a complaint that the task did not tell. In random networks, ovn-trace and the proofs for all
-packets say what real packets do. `make judge` runs for longer. RELEASE selects the release, MINUTES the time of each test, and SEED the first seed.
+packets say what real packets do. In networks from OVN's own tests, the packets arrive that these tests expect.
+
+`make judge` runs for longer. RELEASE selects the release, MINUTES the time of each test, and SEED the first seed.
 """
 
 from __future__ import annotations
 
 import os
+import random
 import time
 from collections.abc import Iterator
 from itertools import count
@@ -18,13 +21,18 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
+from ansible_collections.northbound.ovn.plugins.module_utils._trace._packet import PORTED
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED
 from ansible_collections.northbound.ovn.tests.support.daemon_complaints import kind_of
 from ansible_collections.northbound.ovn.tests.support.judge import Judge
-from ansible_collections.northbound.ovn.tests.support.judge_answers import Report, judge
+from ansible_collections.northbound.ovn.tests.support.judge_answers import Report, Trial
+from ansible_collections.northbound.ovn.tests.support.judge_faults import DAEMONS, Disturbance
 from ansible_collections.northbound.ovn.tests.support.judge_networks import OUTSIDE, Generator, outside
+from ansible_collections.northbound.ovn.tests.support.judge_site import running_site
+from ansible_collections.northbound.ovn.tests.support.ovn_tests import FILES, differences, networks
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.reach import reachable
+from ansible_collections.northbound.ovn.tests.support.twin import install
 from ansible_collections.northbound.ovn.tests.support.unusual_documents import later_version, unusual
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from hypothesis import strategies as st
@@ -34,7 +42,8 @@ MINUTES = float(os.environ.get("MINUTES") or 0)
 SEED = int(os.environ.get("SEED") or 1)
 CASES = 20  # by seed
 SEEDS = 1  # without MINUTES
-NETWORKS = 2  # without MINUTES
+NETWORKS = 1  # without MINUTES
+PACKETS = 400 if MINUTES else 50  # by network
 RELEASES = [os.environ["RELEASE"]] if os.environ.get("RELEASE") else list(suites())
 
 
@@ -106,9 +115,9 @@ logical_switches:
       - {name: t-r, type: router, addresses: [router], options: {router-port: r-t}}
       - {name: diverted, addresses: ["02:00:00:00:02:11 10.2.0.11"]}
       - {name: other, addresses: ["02:00:00:00:02:12 10.2.0.12"]}
-  - name: p
+  - name: public
     ports:
-      - {name: p-g, type: router, addresses: [router], options: {router-port: g-p}}
+      - {name: public-g, type: router, addresses: [router], options: {router-port: g-public}}
       - {name: outside, type: localnet, addresses: [unknown], options: {network_name: physical}}
   - name: u
     ports:
@@ -117,7 +126,7 @@ logical_switches:
 logical_routers:
   - name: g
     ports:
-      - {name: g-p, mac: "02:00:00:00:03:01", networks: [192.0.2.1/24, "2001:db8::1/64"], gateway_chassis: [{chassis_name: gateway, priority: 1}]}
+      - {name: g-public, mac: "02:00:00:00:03:01", networks: [192.0.2.1/24, "2001:db8::1/64"], gateway_chassis: [{chassis_name: gateway, priority: 1}]}
       - {name: g-u, mac: "02:00:00:00:04:01", networks: [10.4.0.1/24]}
   - name: r
     ports:
@@ -148,31 +157,55 @@ CORRECTED = {
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_corrected_answers(release: str) -> None:
+def test_corrected_answers(release: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    install(release, monkeypatch)
     requests = [
-        Request(sender, to, protocol, destination_port=80 if protocol in ("tcp", "udp", "sctp") else None, **(outside(to) if sender == OUTSIDE else {}))
+        Request(sender, to, protocol, destination_port=80 if protocol in PORTED else None, **(outside(6 if ":" in to else 4) if sender == OUTSIDE else {}))
         for sender, to, protocol in CORRECTED
     ]
     report = Report()
-    cases = judge(report, release, NETWORK, requests, [("open", "closed"), ("closed", "open")])
+    with running_site(directory, release, NETWORK) as site:
+        cases = Trial(report, site, requests).compare(NETWORK, [("open", "closed"), ("closed", "open")])
     said = [[(one.verdict, [output.port for output in one.outputs]) for one in case.verdicts] for case in cases]
     assert dict(zip(CORRECTED, said)) == {question: [answer] for question, answer in CORRECTED.items()}
     assert report.faults == []
+    assert report.answers["unknown"] == 0
     assert report.proofs == {"proven": 1, "failed": 1}
 
 
 @pytest.mark.generated
 @pytest.mark.parametrize("release", RELEASES)
-def test_answers_agree(release: str) -> None:
-    """In random networks, ovn-trace, the proofs and real packets give the same answers."""
+def test_answers_agree(release: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """In random networks, ovn-trace, the proofs and real packets give the same answers, and a killed or stalled daemon changes none of them."""
+    install(release, monkeypatch)
+    copies = directory / "copies"
+    copies.mkdir()
+    monkeypatch.setenv("TMPDIR", str(copies))
     report, begin = Report(), time.monotonic()
     for number in count(SEED):
         if time.monotonic() - begin > MINUTES * 60 if MINUTES else number >= SEED + NETWORKS:
             break
-        network, before = Generator(number, release), len(report.faults)
-        judge(report, release, network.document, network.requests(), network.pairs(2))
+        network, dice, before = Generator(number, release), random.Random(number), len(report.faults)
+        with running_site(directory, release, network.document, network.learned) as site:
+            trial = Trial(report, site, network.requests(PACKETS))
+            trial.compare(network.document, network.pairs(2 if MINUTES else 1))
+            for stall in (0, dice.uniform(0.5, 3 if MINUTES else 1.5)):
+                trial.disturb(Disturbance(dice.choice(DAEMONS), dice.uniform(0, trial.seconds * (0.9 if MINUTES else 0.5)), stall), copies, dice)
         for fault in report.faults[before:]:
             print(f"seed {number}, OVN {release}: {fault}", flush=True)
     print(f"OVN {release}: {report}", flush=True)
     assert not report.faults, "\n".join(report.faults)
-    assert report.packets >= 100 * NETWORKS
+    assert report.answers["packets"] >= 0.8 * report.answers.total() > 0
+    assert report.disturbances["too late"] < report.disturbances.total()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
+def test_packets_arrive_as_in_the_tests_of_ovn(path: Path, release: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """`reachability` agrees with the tests of OVN about which packets arrive, and the opposite expectations fail."""
+    install(release, monkeypatch)
+    every, found = networks(path, release), []
+    for drops in {network.get("default_acl_drop") for network in every}:  # an option of the whole copy
+        found += differences([network for network in every if network.get("default_acl_drop") == drops], directory)
+    assert not found, "\n".join(found)

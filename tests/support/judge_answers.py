@@ -5,84 +5,85 @@
 
 from __future__ import annotations
 
+import random
 import subprocess
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, closing, contextmanager
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, closing
 from dataclasses import dataclass, field
-from threading import Event
+from pathlib import Path
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._isolation._source import Source
-from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network, is_address
+from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import OvsdbError
 from ansible_collections.northbound.ovn.plugins.module_utils._preview._packets import probe
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._every_packet import PROVEN, prove
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import Check
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._in_copy import ask
+from ansible_collections.northbound.ovn.plugins.module_utils._questions._every_packet import PROVEN, Proof, prove
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request, resolve
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._limits import limits
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import Program, Server
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._tracer import Tracer
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNRESOLVED, Verdict
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Answer, attend
+from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._delivery import deliver
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._hosts import Population
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._ip_stack import Host
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
-from ansible_collections.northbound.ovn.tests.support.judge_networks import OUTSIDE
+from ansible_collections.northbound.ovn.tests.support.judge_faults import Disturbance, disturbed
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.twin import twin
 
 Row = dict[str, Any]
 Pair = tuple[str, str]  # a sender and a receiver
-QUIET = 0.1  # seconds
+_PATIENCE = 300  # seconds
 
 
 @dataclass(frozen=True)
 class Case:
-    """A packet, what really happens to it, and what ovn-trace says.
+    """A packet, what `reachability` says about it after real packets, and what ovn-trace says in the site.
 
     :param port: the port through which the packet is sent, such as the parent of a virtual port.
-    :param verdicts: one for each backend that a load balancer can choose.
+    :param allowed: the check that expects `allow`.
+    :param denied: the check that expects `deny`.
+    :param verdicts: one for each backend and ECMP route.
     :param limits: what ovn-trace does not simulate.
     :param error: why ovn-trace cannot trace the packet.
     """
 
     request: Request
     port: str
-    answer: Answer
+    allowed: Row
+    denied: Row
     verdicts: list[Verdict]
     limits: list[str]
     error: str
 
+    @property
+    def arrived(self) -> list[str]:
+        """The ports at which the packet has arrived."""
+        return sorted(self.denied["delivered_to"])
+
     def __str__(self) -> str:
-        request, answer = self.request, self.answer
-        port = f"/{request.destination_port}" if request.destination_port else ""
         said = [f"{one.verdict} {[output.port for output in one.outputs]} {one.reason}" for one in self.verdicts] or [self.error]
-        return f"{request.sender} to {request.to} {request.protocol}{port}: {answer.reason} {answer.arrived}, and ovn-trace says {'; '.join(said)}"
+        seen = f"allow {self.allowed['passed']}, deny {self.denied['passed']}, {self.denied['verdict']} {self.arrived} ({self.denied['summary']})"
+        return f"{self.denied['title']} IPv{self.request.ip_version} {self.request.source or ''}: {seen}, and ovn-trace says {'; '.join(said)}"
 
 
 # Where OVN and its tools differ from each other, with the reason.
 DIFFERENCES: dict[str, Callable[[Case], bool]] = {
-    "the userspace datapath drops a packet after eight recirculations, and the datapath of the kernel does not": lambda case: bool(case.answer.doubt),
     "ovn-trace does not know the connection of a host that reaches itself through NAT": lambda case: (
-        case.answer.arrived in ([], [case.port]) and any("reaches itself" in limit for limit in case.limits)
+        case.arrived in ([], [case.port]) and any("reaches itself" in limit for limit in case.limits)
     ),
     "connection tracking takes the answer to a packet that it does not know for invalid, and ovn-trace does not": lambda case: (
-        not case.answer.connects and any("does not know the packet" in limit for limit in case.limits)
-    ),
-    "since 26.03, workloads on other chassis than the gateway get no ARP requests from a physical network": lambda case: (
-        case.answer.reason == f"{OUTSIDE}: no reply to the request for the MAC address of 192.0.2.11" and case.request.to == "p-1"
+        not case.allowed["passed"] and any("does not know the packet" in limit for limit in case.limits)
     ),
     "ovn-trace does not exchange the ports of a reset, and changes its protocol for SCTP over IPv6, so other rules match on its way back": lambda case: (
-        not case.answer.arrived and not case.answer.connects and any({"tcp_reset", "sctp_abort"}.intersection(_forks(one)) for one in case.verdicts)
+        case.denied["passed"] and any({"tcp_reset", "sctp_abort"}.intersection(_forks(one)) for one in case.verdicts)
     ),
     "ovn-trace crashes at some packets to load balancers": lambda case: case.error.startswith("ovn-trace crashed"),
     "connection tracking takes a packet without ports to its own translated address for a reply": lambda case: (
-        case.request.protocol == "ip" and case.answer.arrived == [case.port]
+        case.request.protocol == "ip" and case.arrived == [case.port]
     ),
 }
 
@@ -93,18 +94,27 @@ def _forks(verdict: Verdict) -> list[str]:
 
 @dataclass
 class Report:
-    """The results of all networks."""
+    """The results of all networks.
+
+    :param answers: how many packets have been answered by packets, by the simulation, or not at all.
+    :param disturbances: how many tasks with a disturbed daemon have failed, and how many have given the same answers.
+    """
 
     networks: int = 0
-    packets: int = 0
+    answers: Counter[str] = field(default_factory=Counter)
     proofs: Counter[str] = field(default_factory=Counter)
+    disturbances: Counter[str] = field(default_factory=Counter)
     known: Counter[str] = field(default_factory=Counter)
-    faults: list[str] = field(default_factory=list)
+    faults: list[str] = field(default_factory=list, repr=False)
 
     def compare(self, case: Case) -> None:
         """Count a packet, and note if its answers differ."""
-        self.packets += 1
-        if not any(_agrees(verdict, case.answer) for verdict in case.verdicts or [Verdict(DROPPED)]):
+        allowed, denied = case.allowed, case.denied
+        is_open = denied["verdict"] in (UNKNOWN, UNRESOLVED)
+        self.answers[UNKNOWN if is_open else denied["answered_by"]] += 1
+        if denied["passed"] and (allowed["passed"] or is_open or not denied["decided_by"]):
+            self.faults.append(f"deny passes without evidence: {case}")
+        elif (allowed["passed"] or not is_open) and not _agrees(case):
             reason = next((reason for reason, applies in DIFFERENCES.items() if applies(case)), None)
             if reason:
                 self.known[reason] += 1
@@ -112,65 +122,107 @@ class Report:
                 self.faults.append(str(case))
 
 
-def _agrees(verdict: Verdict, answer: Answer) -> bool:
-    """Return whether packets behave as ovn-trace says. In a twin, every host that exists has replied to the requests of routers."""
-    if verdict.verdict == REJECTED:
-        return not answer.arrived and "rejected" in answer.reason
-    if verdict.verdict in (DROPPED, UNRESOLVED):
-        return not answer.arrived and not answer.connects and "rejected" not in answer.reason
-    if verdict.verdict == ANSWERED and not verdict.outputs:
-        return answer.connects and not answer.arrived
-    return verdict.verdict in (ANSWERED, DELIVERED) and sorted(answer.arrived) == sorted(output.port for output in verdict.outputs)
+def _agrees(case: Case) -> bool:
+    """Return whether the checks are those that follow from ovn-trace. The site knows the MAC address of each host that exists."""
+    verdicts = case.verdicts or [Verdict(DROPPED)]
+    stopped = [one.verdict in (DROPPED, REJECTED, UNRESOLVED) for one in verdicts]
+    if case.denied["passed"] != all(stopped) or (case.allowed["passed"] and any(stopped)):
+        return False
+    return any(_is_seen(one, case) for one in verdicts)
 
 
-def judge(report: Report, release: str, document: Row, requests: Sequence[Request], pairs: Sequence[Pair]) -> list[Case]:
-    """Compare the answers for some packets of a network, and for all packets of some pairs of ports."""
-    report.networks += 1
-    ports = [row["name"] for switch in document["logical_switches"] for row in switch["ports"] if row.get("type") != "router"]
-    with ExitStack() as stack:
-        running, databases, places = stack.enter_context(twin(release, document, ports))
-        northbound, southbound = (stack.enter_context(closing(databases.client(name))) for name in ("OVN_Northbound", "OVN_Southbound"))
-        checks = [Check(0, "", request, "allow", None) for request in requests]
-        answers = [ways[0] for ways in ask(running, northbound, southbound, places, checks)]
-        network = Network(southbound, northbound)
-        hosts = Population(northbound, network, places, []).hosts()
-        program = Program(run, ovn_trace(release), Server((databases.remote,)), southbound)
-        senders = [places.others.get(request.sender, request.sender) for request in requests]
-        expectations = [{"packets": "any", "expect": "deny", "from": {"ports": [sender]}, "to": {"ports": [receiver]}} for sender, receiver in pairs]
-        with _alive(running, hosts), closing(program.daemon(["new"])) as daemon:
+def _is_seen(verdict: Verdict, case: Case) -> bool:
+    seen, ports = case.denied["verdict"], sorted(output.port for output in verdict.outputs)
+    if verdict.verdict == UNRESOLVED:
+        return bool(seen == DROPPED)
+    return ports == case.arrived and (seen == verdict.verdict or {seen, verdict.verdict} == {ANSWERED, DELIVERED})
+
+
+def _expectations(requests: Sequence[Request]) -> Iterator[Row]:
+    for request in requests:
+        ends = {"from": {"ports": [request.sender]}, "to": {"addresses" if is_address(request.to or "") else "ports": [request.to]}}
+        options = {name: value for name in ("protocol", "ip_version", "source", "source_mac") if (value := getattr(request, name))}
+        ports = [request.destination_port] if request.destination_port else []
+        yield from ({**ends, **options, "destination_ports": ports, "expect": expect} for expect in ("allow", "deny"))
+
+
+class Trial:
+    """Some packets in a site. The programs of its release must be in PATH.
+
+    :ivar seconds: the time that `reachability` has needed.
+    """
+
+    def __init__(self, report: Report, site: Site, requests: Sequence[Request]) -> None:
+        self._report, self._site, self._requests = report, site, requests
+        begin = time.monotonic()
+        result = self._ask(_PATIENCE)
+        self.seconds = time.monotonic() - begin
+        assert result.get("answered_by") == "packets", result.get("simulated_because") or result["msg"]
+        self._checks = result["checks"]
+
+    def _ask(self, timeout: int) -> Result:
+        args = {"remotes": self._site.sb.remotes, "nb_remotes": self._site.nb.remotes, "timeout": timeout, "expectations": [*_expectations(self._requests)]}
+        return run_module("reachability", args, fails=True, warnings=True)
+
+    def compare(self, document: Row, pairs: Sequence[Pair]) -> list[Case]:
+        """Compare the answers with those of ovn-trace, and with the proofs for all packets of some pairs of ports."""
+        report, site = self._report, self._site
+        report.networks += 1
+        with ExitStack() as stack:
+            northbound, southbound = (stack.enter_context(closing(Client(one.database, one.remotes, timeout=_PATIENCE))) for one in (site.nb, site.sb))
+            network, program = Network(southbound, northbound), Program(run, ovn_trace(site.release), Server((site.sb.unix,)), southbound)
+            daemon = stack.enter_context(closing(program.daemon(["new"])))
             tracer = stack.enter_context(closing(Tracer(southbound, network, program, ["new"], 1, daemon.trace)))
-            cases = [Case(request, port, answer, *_trace(network, tracer, request)) for request, port, answer in zip(requests, senders, answers)]
+            cases = [
+                Case(request, network.port(request.sender, "from")["virtual_parent"] or request.sender, allowed, denied, *_trace(network, tracer, request))
+                for request, allowed, denied in zip(self._requests, self._checks[::2], self._checks[1::2], strict=True)
+            ]
+            expectations = [{"packets": "any", "expect": "deny", "from": {"ports": [sender]}, "to": {"ports": [receiver]}} for sender, receiver in pairs]
             proofs = prove(Source(southbound), network, tracer, enumerate(expectations), program.deadline)
         for case in cases:
             report.compare(case)
         for (sender, receiver), proof in zip(pairs, proofs):
             report.proofs[proof.result] += 1
             if proof.result == PROVEN:
-                report.faults += [f"{case}, although no packet can arrive" for case in cases if case.port == sender and receiver in case.answer.arrived]
-            elif proof.example:
-                (answer,) = deliver(running.wire, hosts, [probe(proof.example, places, proof.number)])
-                if receiver not in answer.arrived:
-                    report.faults.append(f"{sender} to {receiver}: {proof.example.match} does not arrive")
-    return cases
+                report.faults += [f"{case}, although no packet can arrive" for case in cases if case.port == sender and receiver in case.arrived]
+        if examples := [(pair, proof) for pair, proof in zip(pairs, proofs) if proof.example]:
+            report.faults += _lost(site.release, document, examples)
+        return cases
+
+    def disturb(self, disturbance: Disturbance, directory: Path, dice: random.Random) -> None:
+        """Ask again while a daemon of the copy is disturbed. The task must fail with an error, or give the same answers.
+
+        :param directory: the value of TMPDIR.
+        """
+        with disturbed(disturbance, directory, dice):
+            result = self._ask(int(6 * self.seconds + 2 * disturbance.stall) + 10)
+        self._report.disturbances["too late" if not disturbance.has_happened else "same answers" if "checks" in result else "error"] += 1
+        if "checks" not in result and not result.get("failure"):
+            self._report.faults.append(f"{disturbance}: the error has no code: {result['msg']}")
+        if result.get("answered_by") == "simulation":
+            self._report.faults.append(f"{disturbance}: the simulation answers instead: {result['simulated_because']}")
+        changed = [(old, new) for old, new in zip(self._checks, result.get("checks", ())) if _answer(old) != _answer(new)]
+        for old, new in changed[:1]:
+            self._report.faults.append(f"{disturbance}: {len(changed)} answers change, such as {_answer(old)} to {_answer(new)}: {new['summary']}")
 
 
-@contextmanager
-def _alive(running: Twin, hosts: Mapping[str, Sequence[Host]]) -> Iterator[None]:
-    """Let the hosts answer health checks in the meantime."""
-    done = Event()
+def _answer(check: Row) -> tuple[Any, ...]:
+    return check["title"], check["expect"], check["passed"], check["verdict"] == UNKNOWN
 
-    def answer() -> None:
-        while not done.is_set():
-            for dummy in attend(running.wire, hosts, time.monotonic() + QUIET):
-                pass
 
-    with ThreadPoolExecutor(1) as pool:
-        answering = pool.submit(answer)
-        try:
-            yield
-        finally:
-            done.set()
-    answering.result()
+def _lost(release: str, document: Row, examples: Sequence[tuple[Pair, Proof]]) -> Iterator[str]:
+    """Send the packets that disprove isolation, and return those that do not arrive. No option of a module describes such a packet."""
+    ports = [row["name"] for switch in document["logical_switches"] for row in switch["ports"] if "type" not in row]
+    with ExitStack() as stack:
+        running, databases, places = stack.enter_context(twin(release, document, ports))
+        northbound, southbound = (stack.enter_context(closing(databases.client(name))) for name in ("OVN_Northbound", "OVN_Southbound"))
+        hosts = Population(northbound, Network(southbound, northbound), places, []).hosts()
+        running.ask(hosts, [])  # waits for the health checks
+        for (sender, receiver), proof in examples:
+            assert proof.example
+            (answer,) = deliver(running.wire, hosts, [probe(proof.example, places, proof.number)])
+            if receiver not in answer.arrived:
+                yield f"{sender} to {receiver}: {proof.example.match} does not arrive"
 
 
 def run(command: list[str], **options: Any) -> tuple[int, str, str]:
@@ -183,8 +235,7 @@ def _trace(network: Network, tracer: Tracer, request: Request) -> tuple[list[Ver
     """Return the verdicts of ovn-trace with their limits, or why it cannot trace the packet."""
     try:
         packet = resolve(network, request, tracer.neighbor)
-        traced = tracer.trace(packet)
-        every = [tracer.trace(packet, backend) for backend in traced.backends] if traced.any_backend else [traced]
+        every = tracer.ways(packet)
     except OvsdbError as e:
         return [], [], str(e)
     return [one.verdict for one in every], [limit for one in every for limit in limits(packet, one.path, one.verdict, tracer.places)], ""
