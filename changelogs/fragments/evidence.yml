@@ -16,3 +16,5 @@ bugfixes:
   - failure_test - ``fail_on`` fails if it is unknown why a service does not answer in the copy.
   - path_info - name disabled router ports and discard routes.
   - reachability - the sink of a mirror is not isolated from the mirrored port, and the simulation gives no effect to a match on ``ip.dscp`` that OVN rejects.
+  - failure_test - try the ports that the ACLs of each workload allow, also those of ranges.
+  - reachability, trace_info, path_info - an ACL with the action ``pass`` is not named as the cause of a drop.

@@ -77,7 +77,7 @@ options:
 notes:
   - Workloads on chassis that are no gateways share one chassis in the copy. Their own chassis do not fail.
   - With O(src) and without O(placement), all chassis are connected to all physical networks, and workloads without C(requested-chassis) are on no gateway.
-  - Services are asked with ICMP. If they do not answer, the module tries TCP port 80 and the ports that ACLs name.
+  - Services are asked with ICMP. If they do not answer, the module tries TCP port 80 and up to 20 ports that the ACLs of their workloads allow.
 seealso:
   - module: northbound.ovn.reachability
     description: Tests any connection, also after the failure of several chassis.

@@ -262,6 +262,23 @@ def test_southbound_that_is_behind(site: Site) -> None:
     assert ["check ovn-northd" in text for text in warning_texts(found)] == [True]
 
 
+def test_acl_beyond_the_end_of_the_simulation(site: Site) -> None:
+    """The simulation waits for the MAC address of the next hop. That is no sign of a Southbound that is behind."""
+    net = outbound()
+    net["logical_switches"][1]["acls"] = [acl('inport == "2-r" && ip4', "drop", 1, "from-lport")]
+    found = run_module("path_info", {**deploy(site, net), "from": "vm", "to": "192.0.2.99"})
+    assert (found["cause"]["code"], found["answered_by"]) == ("acl", "packets")
+    assert not [text for text in found["fine"] if "ACL" in text]
+
+
+def test_default_action_after_pass(site: Site) -> None:
+    net = outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")])
+    net["logical_switches"][0]["acls"] = [acl("ip4", "pass", 1, "from-lport")]
+    where = deploy(site, net)
+    site.nb.ctl("--wait=sb", "set", "NB_Global", ".", "options:default_acl_drop=true")
+    assert "default_acl_drop" in run_module("trace_info", {**where, "from": "vm", "to": "10.1.0.1"})["reason"]
+
+
 def test_missing_bridge_mapping(site: Site) -> None:
     where = deploy(site, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]), mappings="other:br-ex")
     found = run_module("trace_info", {**where, "from": "public", "to": "192.0.2.1", **INTERNET})

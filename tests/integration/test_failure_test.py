@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.plugins.module_utils._failures._open_ports import _allowed
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
@@ -407,3 +408,16 @@ def test_playbook(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         assert "gw2 is now the gateway, and has no bridge for public" in output
     assert "northbound.ovn.explain -e from=internet -e to=ADDRESS" in passed[1]
     assert not list(temporary.iterdir())
+
+
+@pytest.mark.parametrize(
+    ("match", "requests"),
+    [
+        ("5000 <= udp.dst <= 5010", [("udp", 5000), ("udp", 5010)]),
+        ("tcp.dst > 1023 && 2000 > tcp.dst", [("tcp", 1024), ("tcp", 1999)]),
+        ("sctp.dst == {1, 2} || udp", [("udp", 53), ("sctp", 1), ("sctp", 2)]),
+        ("tcp.dst ==", []),
+    ],
+)
+def test_ports_that_an_acl_allows(match: str, requests: list[tuple[str, int]]) -> None:
+    assert sorted(_allowed(match)) == sorted(requests)

@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -19,20 +18,17 @@ from .._network._ports import GROUPS, Network, Row
 from .._network._routers import Router, Routers, Uplink, is_distributed
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
+from ._open_ports import OpenPorts, Request
 from ._ways_out import WayOut, WaysOut
 
 FLOATING_IP, LOAD_BALANCER, OUTBOUND = "floating_ip", "load_balancer", "outbound"
 _ROWS = (
     Select("Load_Balancer", (), ("vips",)),
     Select("Logical_Switch_Port", (("type", "==", ""), ("external_ids", "!=", ["map", []])), ("name", "external_ids")),
-    Select("ACL", (("action", "!=", "drop"),), ("match",)),
 )
-_OPEN = re.compile(r"\b(tcp|udp|sctp)\.dst *[=>]= *\{?([\d, ]+)")
-_TRIED = 10  # of the destination ports that rules allow
 _FAR = ("203.0.113.254", "198.51.100.254", "192.0.2.254", "198.19.255.254", "2001:db8:ffff:ffff::fffe")  # reserved for examples and tests
 _SPREAD = 12  # destinations for each route of ECMP: all of them miss a route with a probability below 1 in 100,000
 _SUBSTITUTES = 3
-Request = tuple[str, Optional[int]]  # the protocol and the destination port
 
 
 @dataclass(frozen=True)
@@ -96,7 +92,7 @@ class Services:
         for row in network.load():
             for ip in [row["options"]["virtual-ip"]] if row["type"] == "virtual" else [address.ip for address in network.addresses(row) if address.ip]:
                 self._owners[ip].append(row)
-        balancers, ports, acls = native_rows(northbound, *_ROWS)
+        balancers, ports = native_rows(northbound, *_ROWS)
         self._backends = defaultdict[str, list[str]](list)
         for vip, backends in chain.from_iterable(row["vips"].items() for row in balancers):
             self._backends[host(vip)] += map(host, backends.split(","))
@@ -107,8 +103,7 @@ class Services:
         # OpenStack has names of its own.
         self._titles = {row["name"]: row["external_ids"].get("neutron:port_name") for row in ports}
         self._titles |= {router.name: router.external_ids.get("neutron:router_name") for router in self._routers}
-        tried = Counter((protocol, int(port)) for row in acls for protocol, some in _OPEN.findall(row["match"]) for port in re.findall(r"\d+", some))
-        self._requests: tuple[Request, ...] = (("icmp", None), ("tcp", 80), *(request for request, dummy in tried.most_common(_TRIED)))
+        self._open = OpenPorts(northbound)
         self.addresses = {*self._owners, *(row["external_ip"] for router in self._routers for row in router.nat), *self._backends}  # those of OVN
         self.far: dict[int, str] = {ip_address(ip).version: ip for ip in reversed(_FAR) if self._is_free(ip)}  # in no network of OVN, by IP version
 
@@ -127,7 +122,7 @@ class Services:
     def _service(self, kind: str, what: str, uplink: Uplink, workloads: Sequence[str], **more: Any) -> Service:
         router, titles = self._routers[uplink.router], [*map(self._title, workloads)]
         names = frozenset({router.name, self._title(router.name), *workloads, *titles, more.get("address") or router.name})
-        own = {"gateways": (router.gateways.get(uplink.port, uplink.port),), "exits": (_exit(uplink),), "requests": self._requests}
+        own = {"gateways": (router.gateways.get(uplink.port, uplink.port),), "exits": (_exit(uplink),), "requests": self._open.requests(workloads)}
         return Service(kind, f"{what} ({', '.join(titles) or 'no workload'})", names, router.name, uplink, tuple(workloads), **{**own, **more})
 
     def _title(self, name: str) -> str:
@@ -158,7 +153,7 @@ class Services:
                 if is_address(address) and not any(address in subnet for subnet in inside):
                     what = f"load balancer {vip}{'' if protocol == 'tcp' else f'/{protocol}'}"
                     workloads = self._workloads(behind, *map(host, backends.split(",")))
-                    more = {"address": address, "version": ip_address(address).version, "requests": ((protocol, int(port)),) if port else self._requests}
+                    more = {"address": address, "version": ip_address(address).version, **({"requests": ((protocol, int(port)),)} if port else {})}
                     yield self._service(LOAD_BALANCER, what, _uplink(router, router.port_to(address), address), workloads, **more)
 
     def _workloads(self, behind: Collection[str], *addresses: str) -> list[str]:

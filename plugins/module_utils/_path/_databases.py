@@ -185,7 +185,8 @@ def fine(way: Way, cause: Optional[Cause]) -> list[str]:
         f"{name} is up on {port['chassis']}" for name, port in way.ports.items() if port["chassis"] and port["up"] is not False and port not in way.gateways
     ]
     for row in way.traced["rows"]:
-        if row["uuid"] not in blamed and row["table"] in _WORDS and (row["table"] != "Load_Balancer" or way.traced["load_balancing"]):
+        works = {"ACL": row["row"].get("action", "").startswith("allow"), "Load_Balancer": bool(way.traced["load_balancing"])}.get(row["table"], True)
+        if row["uuid"] not in blamed and row["table"] in _WORDS and works:
             of = row["of"]["name"] if row["of"] else ""
             found.append(_WORDS[row["table"]].format(name=row["name"], of=of))
     found += [f"{change['type'].upper()} to {change['address']}" for change in way.traced["nat"]]

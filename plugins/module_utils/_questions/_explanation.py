@@ -82,7 +82,7 @@ class Explainer:
         by = report.shown(last, self.names, self.rows) if last else None
         stopped = Verdict(DROPPED, reason=drop_reason(last)) if last and verdict.verdict == DELIVERED else verdict  # then a later packet has ended
         if any("ct.inv" in step.match for step in outcome.end):
-            stopped.reason = "connection tracking finds the packet invalid, as it does after a stateless request"
+            stopped.reason = "connection tracking finds the packet invalid, for instance since it has not tracked the request"
         else:
             report.explain_acl(stopped, by, self._northbound is not None)
         if stopped is not verdict:

@@ -147,11 +147,18 @@ def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulat
 
 def _disagree(seen: Sequence[Observation], simulation: Simulation) -> bool:
     """Return whether a rule stops all real packets and no simulated one, or the reverse."""
-    verdicts = [] if simulation.error else [outcome.verdict for outcome in simulation.outcomes]
-    if all(one.stop and one.stop.is_rule and not one.passes and not one.doubt for one in seen):
-        return any(verdict.verdict in (DELIVERED, ANSWERED, UNRESOLVED) for verdict in verdicts)
+    outcomes = [] if simulation.error else simulation.outcomes
+    verdicts, stops = [outcome.verdict for outcome in outcomes], [one.stop for one in seen if one.stop and one.stop.is_rule and not (one.passes or one.doubt)]
+    if len(stops) == len(seen):
+        return any(_gets_past(outcome, stop.steps[0]) for outcome in outcomes for stop in stops)
     by_rule = [verdict.verdict in STOPPED and verdict.step and is_rule(verdict.step.stage) for verdict in verdicts]
     return all(one.passes for one in seen) and bool(by_rule) and all(by_rule)
+
+
+def _gets_past(outcome: Outcome, flow: Step) -> bool:
+    """Return whether a simulated packet passes the pipeline of a flow without meeting this flow."""
+    met = [step for step in outcome.path if not step.generated and (step.datapath, step.pipeline, step.inport) == (flow.datapath, flow.pipeline, flow.inport)]
+    return bool(met) and outcome.verdict.verdict not in STOPPED and not any((step.priority, step.match) == (flow.priority, flow.match) for step in met)
 
 
 def combine(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:

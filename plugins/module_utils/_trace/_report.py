@@ -50,7 +50,8 @@ def deciding_step(steps: list[Step], last: Optional[Step], rows: dict[str, Row])
     stage = last.stage[: -len("_action")]
     before = steps[: steps.index(last)]
     found = [step for step in before if step.datapath == last.datapath and step.pipeline == last.pipeline and step.stage in (f"{stage}_eval", stage)]
-    return found[-1] if found and found[-1].flow in rows else last
+    row = rows.get(found[-1].flow or "") if found else None
+    return found[-1] if row and row["row"].get("action") != "pass" else last  # after "pass", the default action decides
 
 
 def explain_acl(verdict: Verdict, by: Optional[Row], northbound_read: bool) -> None:

@@ -258,7 +258,8 @@ class _Conversation:
         if not own.source:
             return f"{self.question.sender}: no address from which it can reach {own.destination}"
         if answer.unresolved:
-            return f"{self.question.sender}: {self._client.obstacle(own.destination)}"
+            anyway = f", but a packet that it sent anyway arrived at {answer.arrived[0]}" if answer.arrived else ""
+            return f"{self.question.sender}: {self._client.obstacle(own.destination)}{anyway}"
         if self._stranger:
             return f"the reply came from {self._stranger} instead of {_end(own.destination, own.ports[1])}"
         if own.protocol in _HANDSHAKES and own.said.step == Step.REQUEST:
