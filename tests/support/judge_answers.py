@@ -186,7 +186,9 @@ class Trial:
             if proof.result == PROVEN:
                 report.faults += [f"{case}, although no packet can arrive" for case in cases if case.port == sender and receiver in case.arrived]
         if examples := [(pair, proof) for pair, proof in zip(pairs, proofs) if proof.example]:
-            report.faults += _lost(site.release, document, examples)
+            # ovn-northd draws this MAC address, and its packets bypass the ACLs.
+            options = {key: value for key, value in site.nb.row("NB_Global")["options"][1] if key == "svc_monitor_mac"}
+            report.faults += _lost(site.release, {**document, "nb_global": {"options": options}}, examples)
         return cases
 
     def disturb(self, disturbance: Disturbance, directory: Path, dice: random.Random) -> None:

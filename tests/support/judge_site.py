@@ -71,19 +71,24 @@ def running_site(directory: Path, release: str, document: Row, learned: Sequence
                 binding = site.sb.row("Port_Binding", ["logical_port", "==", port])
                 row = {"datapath": binding["datapath"], "logical_port": binding["_uuid"], "ip_prefix": prefix, "nexthop": hop}
                 changes.append({"op": "insert", "table": "Learned_Route", "row": row})
-            site.sb.transact(*changes, *_monitors(site, document), *_neighbors(site))
+            site.sb.transact(*changes, *_monitors(site, document), *_neighbors(site, document))
             site.settle()
             yield site
         finally:
             site.stop()
 
 
-def _neighbors(site: Site) -> Iterator[Row]:
-    """Return the MAC addresses that routers learn from the hosts of physical networks."""
+def _neighbors(site: Site, document: Row) -> Iterator[Row]:
+    """Return the MAC addresses that routers learn from the hosts of physical networks, and from the parents of virtual ports."""
+    known = {switch: dict.fromkeys(addresses, UPSTREAM) for switch, addresses in NEIGHBORS.items()}
+    for row in document["logical_switches"]:
+        macs = {port["name"]: port["addresses"][0].split()[0] for port in row["ports"] if "type" not in port}
+        for options in (port["options"] for port in row["ports"] if port.get("type") == "virtual"):
+            known.setdefault(row["name"], {})[options["virtual-ip"]] = macs[options["virtual-parents"]]
     for binding in site.sb.rows("Port_Binding"):
         router, _dash, switch = binding["logical_port"].partition("-")
-        for address in NEIGHBORS.get(switch, ()) if router in ("r", "g") else ():
-            row = {"logical_port": binding["logical_port"], "datapath": binding["datapath"], "ip": address, "mac": UPSTREAM}
+        for address, mac in known.get(switch, {}).items() if router in ("r", "g") else ():
+            row = {"logical_port": binding["logical_port"], "datapath": binding["datapath"], "ip": address, "mac": mac}
             yield {"op": "insert", "table": "MAC_Binding", "row": row}
 
 
