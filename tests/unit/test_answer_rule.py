@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing 
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._parse import Step
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import Verdict
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Answer
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._evidence import Event, Sighting, end_of
 from ansible_collections.northbound.ovn.plugins.module_utils._twin._ways import MOST, Choices, explore
 
 P, S = PACKETS, SIMULATION
@@ -50,6 +51,17 @@ def test_who_is_right(seen: Observation, right: list[Optional[str]]) -> None:
 @pytest.mark.parametrize("expect", ["allow", "deny"])
 def test_outcomes_that_meet_no_expectation(outcome: Outcome, expect: str) -> None:
     assert not meets(Check(0, "", Request("web", "10.0.0.2"), expect, None), outcome)
+
+
+def _sighting(event: Event, stage: str, datapath: str) -> Sighting:
+    return Sighting(event, bytes(14), {"pipeline": "egress" if "_out_" in stage else "ingress", "external_ids": {"stage-name": stage}}, datapath, "vm", "other")
+
+
+def test_one_copy_of_a_flood_decides_nothing() -> None:
+    flood, copy = _sighting(Event.FLOODS, "ls_in_l2_unknown", "vlan"), _sighting(Event.DROPS, "ls_out_apply_port_sec", "vlan")
+    assert [end_of(seen)[-1].is_decisive for seen in ([copy], [flood, copy])] == [True, False]
+    for later in (_sighting(Event.DROPS, "ls_out_acl", "db"), _sighting(Event.DROPS, "lr_in_ip_routing", "router")):
+        assert end_of([flood, copy, later]) == [later]
 
 
 def test_each_path_is_tried_once() -> None:

@@ -178,6 +178,12 @@ def test_a_network_has_many_hosts() -> None:
     assert answers[2].reason == "outside: no reply to the request for the MAC address of 10.0.0.1"
 
 
+def test_far_client_gets_its_reply_through_any_router() -> None:
+    hosts = {"web": _hosts()["web"], "outside": [Router("02:00:00:00:00:08", ["10.0.0.8/24"]), Router(_MACS["gateway"], ["10.0.0.9/24"])]}
+    (answer,) = ask(Switch(hosts, lambda frame, message: frame), hosts, [Question("outside", "198.51.100.7", "10.0.0.1", "tcp", 80)])
+    assert answer.connects
+
+
 def test_routers_of_a_physical_network_know_what_is_behind_others() -> None:
     routes = {"10.1.0.0/16": "10.0.0.1", "10.2.0.0/16": "10.0.0.2"}
     hosts = {

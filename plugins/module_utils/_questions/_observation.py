@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from .._isolation._actions import actions_of, is_rule
+from .._isolation._actions import actions_of
 from .._network._ports import Network
 from .._trace._parse import Step
 from .._twin._conversation import Answer
@@ -22,7 +22,7 @@ def observation(network: Network, answer: Answer, is_unused: bool = False) -> Ob
     :param is_unused: whether no host of the real network can have the address whose MAC address the packet waits for.
     """
     last, reason = next(reversed(answer.end), None), answer.reason
-    if answer.left and not answer.arrived and not (last and is_rule(last.stage)):
+    if answer.left and not answer.arrived and not (last and last.is_decisive):
         last, reason = None, f"the request left OVN through {answer.left[0]}, where no host of the copy has its destination"
     elif last and last.event is Event.WAITS and not is_unused:
         reason, last = f"{reason}: the router got no reply to its request for the MAC address of {last.next_hop}", None
@@ -45,7 +45,7 @@ def observation(network: Network, answer: Answer, is_unused: bool = False) -> Ob
 def _stop(network: Network, end: Sequence[Sighting]) -> Stop:
     hints = {one.flow["_uuid"][:8]: one.flow["external_ids"]["stage-hint"] for one in end if "stage-hint" in one.flow["external_ids"]}
     is_invalid = "ct.inv" in end[0].flow["match"]  # connection tracking of the kernel can have another opinion
-    return Stop([_step(network, one) for one in end], hints, is_rule(end[-1].stage) and not is_invalid)
+    return Stop([_step(network, one) for one in end], hints, end[-1].is_decisive and not is_invalid)
 
 
 def _step(network: Network, sighting: Sighting) -> Step:

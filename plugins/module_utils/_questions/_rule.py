@@ -27,7 +27,7 @@ class Stop(NamedTuple):
 
     :param steps: the flow that ended it, after that of the ACL which caused this.
     :param hints: the beginning of the uuid of each flow's Northbound row.
-    :param is_rule: whether ACLs, port security or a policy stopped it. Otherwise something is missing, which can be a gap of the copy.
+    :param is_rule: whether ACLs, port security or a policy stopped it. Otherwise it was one copy of a flood, or something is missing, perhaps only in the copy.
     """
 
     steps: list[Step]

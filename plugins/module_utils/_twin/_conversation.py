@@ -92,7 +92,8 @@ class Answer:
     @property
     def is_certain(self) -> bool:
         """Whether no daemon that was late can have caused the result."""
-        return self.connects or self.is_rejected or (bool(self.end) and self.end[-1].event is Event.DROPS and not self.unresolved)
+        is_dropped = any(last.event is Event.DROPS and not last.is_flooded for last in self.end[-1:])
+        return self.connects or self.is_rejected or (is_dropped and not self.unresolved)
 
 
 def attend(wire: Wire, hosts: Mapping[str, Sequence[Host]], deadline: float) -> Iterator[tuple[str, bytes]]:
@@ -222,8 +223,8 @@ class _Conversation:
                 if receiver.has(message.destination):
                     self.answer.answered_by, self._server = port, receiver
                     self._is_closed = not receiver.is_open(message.destination, message.ports[1])
-        elif self._client not in receivers:
-            return
+        elif not any(receiver is self._client or (own.source not in self._client.own and receiver.has(own.source)) for receiver in receivers):
+            return  # only a client behind routers gets its replies through any of them
         elif step == Step.REJECTED:
             self.answer.is_rejected = self.is_over = True
         elif own.protocol not in _DHCP and message.destination != own.source:

@@ -46,6 +46,7 @@ class Sighting(NamedTuple):
     :param datapath: the uuid of its Datapath_Binding.
     :param next_hop: the address for whose MAC address the frame waits.
     :param choice: the group that chooses, and the number of its options.
+    :param is_flooded: whether it is only one of the copies that a switch sends to several ports.
     """
 
     event: Event
@@ -56,11 +57,17 @@ class Sighting(NamedTuple):
     outport: str
     next_hop: str = ""
     choice: Optional[tuple[Group, int]] = None
+    is_flooded: bool = False
 
     @property
     def stage(self) -> str:
         """The name of the table."""
         return str(self.flow["external_ids"].get("stage-name", ""))
+
+    @property
+    def is_decisive(self) -> bool:
+        """Whether a rule stops the packet itself here, and not only one of its copies."""
+        return is_rule(self.stage) and not self.is_flooded
 
 
 def _event(flow: Row) -> Optional[Event]:
@@ -129,7 +136,7 @@ def _next_hop(flow: Row, report: Report) -> str:
 def _weight(end: Sighting) -> tuple[bool, ...]:
     """Return how much the end of one copy of a packet tells. A copy that waits counts most, since it can still arrive."""
     is_routed = end.stage.startswith("lr_") and "admission" not in end.stage
-    return end.event is Event.WAITS, is_rule(end.stage), is_routed, end.event is Event.DROPS
+    return end.event is Event.WAITS, end.is_decisive, is_routed, is_rule(end.stage), end.event is Event.DROPS
 
 
 def end_of(sightings: Sequence[Sighting]) -> list[Sighting]:
@@ -137,7 +144,12 @@ def end_of(sightings: Sequence[Sighting]) -> list[Sighting]:
 
     Several chassis and ports can get copies of one packet.
     """
-    ends = [one for one in sightings if one.event in (Event.WAITS, Event.DROPS, Event.FLOODS)]
+    flooding = {one.datapath for one in sightings if one.event is Event.FLOODS or one.frame[0] & 1}
+    ends = [
+        one._replace(is_flooded=one.datapath in flooding and one.flow["pipeline"] == "egress")
+        for one in sightings
+        if one.event in (Event.WAITS, Event.DROPS, Event.FLOODS)
+    ]
     if not ends:
         return []
     last = max(ends, key=_weight)

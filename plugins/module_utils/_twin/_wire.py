@@ -112,15 +112,19 @@ class _Segment:
         self.cables: list[_Cable] = []
         self.ports: dict[Vlan, list[str]] = defaultdict(list)
         self._learned: dict[tuple[Vlan, bytes], End] = {}
+        self._shared: set[tuple[Vlan, bytes]] = set()  # addresses of routers that send from several chassis; the last sender is a matter of chance
 
     def ends(self, frame: bytes, source: End) -> list[End]:
         """Return the cables and ports that a frame from one of them reaches. Like a switch, a segment learns where addresses are."""
         vlan = vlan_of(frame)
         if not self.switched and isinstance(source, _Cable):
             return [*self.ports[vlan]]
-        self._learned[vlan, frame[6:12]] = source
-        known = self._learned.get((vlan, frame[:6]))
-        ends: list[End] = [known] if known else [*self.cables, *self.ports[vlan]]
+        sender, receiver = (vlan, frame[6:12]), (vlan, frame[:6])
+        if isinstance(source, _Cable) and isinstance(self._learned.get(sender), _Cable) and self._learned[sender] is not source:
+            self._shared.add(sender)
+        self._learned[sender] = source
+        known = self._learned.get(receiver)
+        ends: list[End] = [*self.cables] if receiver in self._shared else [known] if known else [*self.cables, *self.ports[vlan]]
         return [end for end in ends if end != source]
 
     def remove(self, cable: _Cable) -> None:
