@@ -80,6 +80,8 @@ def untidy() -> Document:
     net.switch(2, wire("world"))
     routes = [route("0.0.0.0/0", "192.0.2.254"), route("::/0", "fe80::1", output_port="a-2"), route("100.64.0.0/10", "172.31.1.1", output_port="a-2")]
     nat = [{"type": "dnat_and_snat", "external_ip": "192.0.2.11", "logical_ip": "10.1.0.11"}]
+    nat += [{"type": "dnat_and_snat", "external_ip": "192.0.2.13", "logical_ip": "10.1.0.13", "allowed_ext_ips": "friends"}]
+    net["address_sets"] = [{"name": "friends", "addresses": ["192.0.2.100"]}]
     uplink = gateway("2001:db8:f::1/64", "192.0.2.1/24", "198.51.100.1/24")
     net.router("a", (1, {"networks": ["10.1.0.1/24", "fd00:1::1/64"]}), (2, uplink), static_routes=routes, nat=nat)
     # Ports of OVN-Kubernetes, addresses that only port security has, floods, the ports of clients, and ARP that an ACL drops.
@@ -161,6 +163,8 @@ CASES: list[tuple[str, str, int, Row, bool, str]] = [
     ("tagged", FAR, 443, {}, True, PASSES),
     ("torn", "behind", 80, {}, False, PASSES),
     ("island", "pod-11", 80, {}, False, "l2_unknown"),
+    ("off", "island", 80, {}, False, "off is disabled"),
+    ("world", "192.0.2.13", 22, INTERNET, False, "does not translate"),
     ("island", "off", 80, {}, False, "is disabled"),
 ]
 
@@ -193,18 +197,20 @@ def test_untidy_networks(release: str, tmp_path: Path, monkeypatch: pytest.Monke
 
 
 def test_unknown_meets_no_expectation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """One packet leaves into a physical network without its receiver, and the other lacks a route that BGP can provide."""
+    """One packet leaves into a physical network without its receiver, one lacks a route that BGP can provide, and one a member of its group."""
     net = Document()
     net.switch(1, vm("left", 1, 11), wire("one"))
     net.switch(2, vm("right", 2, 11))
     net.router("a", (2, {}), options={"dynamic-routing": "true"})
+    net.switch(3, vm("talker", 3, 11), vm("listener", 3, 12), other_config={"mcast_snoop": "true"})
     wanted = [expect(what, {"ports": [sender]}, to, 22) for sender, to in (("left", "right"), ("right", FAR)) for what in ("allow", "deny")]
+    wanted += [expect("deny", {"ports": ["talker"]}, "239.1.1.1", 5000, protocol="udp")]
     report = tmp_path / "report.xml"
     found = run_module("reachability", {**options(NEWEST, tmp_path, net, monkeypatch), "expectations": wanted, "junit": str(report)}, fails=True)
-    assert [check["verdict"] for check in found["failures"]] == [UNKNOWN] * 4
+    assert [check["verdict"] for check in found["failures"]] == [UNKNOWN] * 5
     assert "left OVN through one" in found["checks"][1]["summary"]
     assert "placement" in found["checks"][3]["summary"]
-    assert report.read_text().count('type="unknown"') == 4
+    assert report.read_text().count('type="unknown"') == 5
 
 
 def outbound(**columns: Any) -> Document:

@@ -93,7 +93,7 @@ def test_ovn_trace_fails(site: Site, directory: Path, script: str, timeout: int,
 def test_server_disconnects_clients(site: Site, directory: Path) -> None:
     """As it does if they do not answer its probes while ovn-trace starts. With a backend, ovn-trace reads corrected flows from the module."""
     script = _script(directory, f'{program("ovs-appctl")} -t {site.sb.control} ovsdb-server/reconnect\nexec {ovn_trace(site.release)} "$@"')
-    where = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": script}
+    where = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": script, "answer_by": "simulation"}
     assert run_module("trace_info", {**where, **PACKET})["verdict"] == "delivered"
     balanced = {"from": "web-1", "to": "10.3.0.100", "protocol": "tcp", "destination_port": 80, "backend": "10.2.0.12"}
     assert run_module("trace_info", {**where, **balanced})["delivered_to"][0]["port"] == "db-2"

@@ -11,6 +11,7 @@ from typing import Any, Optional
 
 from .._network._ports import Network
 from .._ovsdb._client import Client
+from .._trace._verdict import NOT_TRANSLATED
 from ._balancers import bypassed, without_backend
 from ._cause import Cause, capitalized
 from ._hops import Row, Way
@@ -143,6 +144,12 @@ def _balancer(way: Way, last: Row) -> Cause:
 
 
 def _unknown(way: Way, last: Row) -> Cause:
+    reason = way.traced["reason"] or ""
+    if NOT_TRANSLATED in reason:
+        remedy = "Check its type, allowed_ext_ips, exempted_ext_ips and match: northbound.ovn.nat."
+        return Cause("dropped", f"The NAT rule {_name(last)} does not translate the packet.", way.traced["summary"], remedy)
+    if "MAC address" not in reason:
+        return _other(way, last)
     text = f"Nothing behind the {last['datapath_type']} {last['datapath']} has the MAC address of the next hop."
     remedy = "Add the port of this host. If the host is outside OVN, the switch needs a port of type localnet, which connects it to a physical network."
     return Cause("no_neighbor", text, way.traced["summary"], remedy)

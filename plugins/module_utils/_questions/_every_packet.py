@@ -31,7 +31,7 @@ _ONE_PACKET = {"protocol": "icmp", "destination_ports": None, "gateway": None, "
 
 # Why it is not certain whether a flow lets a packet pass, by a part of its match and actions. The first one counts.
 _REASONS = (
-    (re.compile(r"get_(?:arp|nd)\("), "a router learns MAC addresses from hosts, and a host without port security can announce any address"),
+    (re.compile(r"get_(?:arp|nd)\("), "a router learns MAC addresses from hosts, so the proof must assume any MAC address for the next hop"),
     (re.compile(r"\^[A-Za-z_]"), "template variables have different values on each chassis"),
     (re.compile(r"get_fdb\("), "a switch learns MAC addresses from hosts"),
     (re.compile("is_chassis_resident"), "it depends on the chassis on which a gateway is"),

@@ -22,6 +22,7 @@ from ._outcomes import Outcome
 from ._rule import STOPPED
 
 Row = dict[str, Any]
+_DISABLED = Select("Logical_Switch_Port", (("enabled", "==", False),), ("name",))
 _LEARNING = Select("Logical_Router", (), ("_uuid", "options")), Select("Logical_Switch", (), ("_uuid", "other_config"))
 
 
@@ -57,7 +58,7 @@ class Explainer:
             self.rows = rows_of(self._northbound, steps, {**hints(self._southbound, steps), **known})
 
     def checked(self, outcome: Outcome) -> Outcome:
-        """Return an outcome, or `unknown` if the packet lacks a route or neighbor that the real network can learn."""
+        """Return an outcome, or `unknown` if the packet lacks a route or receiver that the real network can learn."""
         last = outcome.verdict.step
         why = self._unknown_to_databases(last) if last and outcome.verdict.verdict in STOPPED else ""
         return replace(outcome, verdict=Verdict(UNKNOWN, [], last, why), seen=None) if why else outcome
@@ -65,6 +66,8 @@ class Explainer:
     def _unknown_to_databases(self, last: Step) -> str:
         if last.stage == "lr_in_ip_routing" and not last.priority and not self._knows_learned and last.datapath in self._learning:
             return "the router has no static route to the destination, but can learn one; set placement to a backup of the Southbound, or add a discard route"
+        if last.stage == "ls_in_l2_lkup" and "mcast" in last.match:
+            return "the switch uses multicast snooping, and forwards the packet as soon as a host joins the group"
         if last.stage.startswith("ls_in_l2_") and last.datapath in self._learning:
             return "no port has the destination, but the switch learns hosts by EVPN, which only its chassis know"
         return ""
@@ -74,6 +77,11 @@ class Explainer:
         """The routers and switches that learn from a routing protocol."""
         routers, switches = native_rows(self._northbound, *_LEARNING) if self._northbound else ([], [])
         return {row["_uuid"] for row in (*filter(can_learn, routers), *(row for row in switches if "dynamic-routing-vni" in row["other_config"]))}
+
+    @cached_property
+    def _disabled(self) -> set[str]:
+        """The ports that are disabled. The tables of port security drop their packets."""
+        return {row["name"] for row in native_rows(self._northbound, _DISABLED)[0]} if self._northbound else set()
 
     def explain(self, outcome: Outcome, sender: str, to: str) -> Explanation:
         """Explain an outcome whose rows have been read."""
@@ -85,6 +93,8 @@ class Explainer:
             stopped.reason = "connection tracking finds the packet invalid, for instance since it has not tracked the request"
         else:
             report.explain_acl(stopped, by, self._northbound is not None)
+        if last and "port_sec" in last.stage and (port := last.outport if last.pipeline == "egress" else last.inport) in self._disabled:
+            stopped.reason = f"the port {port} is disabled"
         if stopped is not verdict:
             verdict.reason += report.sentence("", "", stopped, [], by).removeprefix(" to ")
         outputs = report.delivered(self._network, verdict)

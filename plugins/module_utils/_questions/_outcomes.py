@@ -102,12 +102,15 @@ def simulated(tracer: Tracer, packet: Packet, traced: Traced) -> Outcome:
     return Outcome(traced.verdict, traced.path, traced.backend, limits(packet, traced.path, traced.verdict, tracer.places))
 
 
-def simulate(network: Network, tracer: Tracer, request: Request) -> Simulation:
-    """Trace a packet on each of its paths."""
+def simulate(network: Network, tracer: Tracer, request: Request, is_sent: bool = True) -> Simulation:
+    """Trace a packet on each of its paths.
+
+    :param is_sent: whether a host of the copy sends it as well. This host knows its neighbors in a physical network.
+    """
     try:
         packet = resolve(network, request, tracer.neighbor)
         ways = tracer.ways(packet)
-        if not request.destination_mac and _stays_outside(network, packet, ways):
+        if is_sent and not request.destination_mac and _stays_outside(network, packet, ways):
             return simulate(network, tracer, replace(request, destination_mac=STRANGER))
         return Simulation(packet, [simulated(tracer, packet, traced) for traced in ways])
     except NotFound as e:

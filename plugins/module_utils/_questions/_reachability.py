@@ -29,7 +29,7 @@ def check(tools: Tools, expectations: list[Row], state: str, member: int = 1) ->
         check_options(entry, f"expectations[{number}]", state)
     with tools.tracer(state, member) as (network, tracer, complaints):
         checks, skipped = expand(network, expectations)
-        simulations = [simulate(network, tracer, entry.request) for entry in checks]
+        simulations = [simulate(network, tracer, entry.request, bool(tools.observe)) for entry in checks]
         proofs = prove(Source(tools.southbound), network, tracer, every, tools.program.deadline) if every else []
         complaints = tracer.complaints(complaints)
     observed = _observe(tools, checks, simulations)

@@ -60,7 +60,8 @@ def explain_acl(verdict: Verdict, by: Optional[Row], northbound_read: bool) -> N
         return
     row = by["row"]
     if row and row["table"] == "ACL":
-        verdict.reason = f"the action of the ACL is {row['row']['action']}"
+        is_silent = row["row"]["action"] == "reject" and verdict.verdict == DROPPED
+        verdict.reason = f"the action of the ACL is {row['row']['action']}" + ("; OVN's notification does not reach the sender" if is_silent else "")
     else:
         verdict.reason = "no ACL matches, and options:default_acl_drop is set"
 

@@ -31,10 +31,20 @@ _FOLLOWED = frozenset(
 )
 _GOING_ON = (*TRACKED, "select")  # actions after which a packet always meets another table
 _PORTS = re.compile(r"(?:tcp|sctp)\.(?:src|dst)")
-_OWN_ADDRESS = re.compile(r"ip[46]\.dst == \{[^}]*\}")
-_ONE_PORT = re.compile(r'eth\.dst == [0-9a-f:]{17}|outport == "(?!none").*"')
 _LOOPBACK = "omitting output because inport == outport"
 
+NOT_TRANSLATED = "a NAT rule has the destination address, but does not translate this packet: it is of the type snat, or limited to other packets"
+# Flows that drop a packet for another reason than the rest of their table: a part of the table's name, the match, and the reason.
+_SPECIAL_DROPS = (
+    ("lr_in_ip_input", r"ip[46]\.dst == \{[^}]*\}", "the destination is an address of the router itself, and no rule of the type snat uses it"),
+    ("lr_in_arp_resolve", r"ip[46]\.dst == \{[^}]*\}", "the destination is an address of the router itself, and no NAT rule or load balancer translates it"),
+    ("lr_in_arp_resolve", r"inport == .* && outport == .* && ip[46]\.dst == .*", NOT_TRANSLATED),
+    ("lr_in_gw_redirect", r".+ == .+", "a NAT rule for the sender does not work on this chassis, or its virtual port is not bound"),
+    ("lr_in_ip_", r".*\bip[46]\.mcast.*", "the router does not forward this multicast packet"),
+    ("ls_in_l2_", r'eth\.dst == [0-9a-f:]{17}|outport == "(?!none").*"', "the port with the destination MAC address is disabled"),
+    ("ls_in_check_port_sec", r"vlan\.present", "the switch accepts no VLAN tags"),
+    ("_nf", r".*", "no network function of the ACL's group is available"),
+)
 # The reason why a packet ends in a logical flow table, by a part of the table's name.
 _DROP_REASONS: tuple[tuple[str, str], ...] = (
     ("apply_port_sec", "port security does not allow the addresses of the packet on this port"),
@@ -196,10 +206,9 @@ def drop_reason(step: Step) -> str:
     for note in step.notes:
         if note.startswith("*** "):
             return note[4:]
-    if "lr_in_ip_input" in step.stage and _OWN_ADDRESS.fullmatch(step.match):
-        return "the destination is an address of the router itself, and no rule of the type snat uses it"
-    if "drop;" in step.actions and step.stage.startswith("ls_in_l2_") and _ONE_PORT.fullmatch(step.match):
-        return "the port with the destination MAC address is disabled"
+    for stage, match, words in _SPECIAL_DROPS if "drop;" in step.actions else ():
+        if stage in step.stage and re.fullmatch(match, step.match):
+            return words
     if step.stage == "lr_out_delivery":
         return f"the router port {step.outport} is disabled"
     words = next((text for piece, text in _DROP_REASONS if piece in step.stage), "a flow of this table")
