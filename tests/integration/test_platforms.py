@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
+from ansible_collections.northbound.ovn.tests.support.twin import install
 
 # Ports of Neutron. Another port with the name web-1 is reserved, and no server uses it.
 WEB_1, WEB_2, RESERVED = "fb47dcc5-cc0c-48aa-aa6c-c3baab4a5855", "517eb7a9-334d-4176-a770-f1b3ef098ded", "89ad61ed-1695-4a28-a1e5-770ed663ad08"
@@ -69,7 +70,7 @@ def _expect(what: str, sender: str, to: str, *ports: int, **more: Any) -> Result
     return {"expect": what, "from": {"ports": [sender]}, "to": {"addresses" if "." in to else "ports": [to]}, **more}
 
 
-def test_reachability(site: Site) -> None:
+def test_reachability(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """Security groups, remote groups, SNAT, floating IPs and forwarded ports."""
     expectations = [
         _expect("allow", WEB_1, DB_1, 5432),
@@ -84,6 +85,7 @@ def test_reachability(site: Site) -> None:
         _expect("deny", PROVIDER, "172.24.4.147", 15432, **OUTSIDE),  # forwarded to port 5432 of db-1, which only admits the group of web-1
         {"expect": "deny", "from": {"ports": [DNS_1]}, "to": {"ports": [DB_1]}, "packets": "any"},
     ]
+    install(site.release, monkeypatch)
     given = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release), "expectations": expectations, "timeout": 120}
     result = run_module("reachability", given, fails=None)
     assert [failure["summary"] for failure in result["failures"]] == []

@@ -40,7 +40,7 @@ def _tls(directory: Path, ca: CertificateAuthority) -> Iterator[dict[str, Any]]:
     nb, sb = (Ovsdb(directory, schema, port=free_port(), identity=identity, suite=suite) for schema in schemas)
     daemon = northd(directory, nb, sb, suite)
     build(SimpleNamespace(nb=nb, settle=lambda: nb.ctl("--wait=sb", "sync")))  # type: ignore[arg-type]
-    yield {"remotes": sb.remotes, "nb_remotes": nb.remotes, "executable": ovn_trace(NEWEST), "timeout": 20}
+    yield {"remotes": sb.remotes, "nb_remotes": nb.remotes, "executable": ovn_trace(NEWEST), "timeout": 20, "answer_by": "simulation"}
     for server in (daemon, nb, sb):
         server.stop()
 
@@ -115,7 +115,15 @@ def test_chassis_of_the_gateway(site: Site) -> None:
     site.add("gw1")
     site.until("cr-edge-public", "up", True)
     result = run_module(
-        "trace_info", {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release), "from": "web-1", "to": "198.51.100.9"}
+        "trace_info",
+        {
+            "remotes": site.sb.remotes,
+            "nb_remotes": site.nb.remotes,
+            "executable": ovn_trace(site.release),
+            "from": "web-1",
+            "to": "198.51.100.9",
+            "answer_by": "simulation",
+        },
     )
     assert result["gateways"] == [{"port": "cr-edge-public", "type": "chassisredirect", "datapath": "edge", "chassis": "gw1"}]
 
