@@ -90,12 +90,13 @@ def untidy() -> Document:
     rules = [
         acl('outport == "pod-12" && tcp.dst == 22 && tcp.src < 32768', "drop"),
         acl('outport == "pair-21" && tcp.dst == {22, 23}', "drop"),
-        acl('outport == "pair-20" && tcp.dst == 23', "drop"),
+        acl('outport == "pair-20" && tcp.dst == {23, 24}', "drop"),
         acl('inport == "mute" && arp', "drop", 1, "from-lport"),
         acl("udp.dst == 138", "drop"),
     ]
     net.switch(3, *pods, *pairs, vm("mute", 3, 13), vm("secured", 3, 14, port_security=["02:00:00:03:00:0e 10.3.0.14"]), acls=rules)
-    net.router("b", (3, {}))
+    net.switch(15, vm("routed", 15, 11))
+    net.router("b", (3, {}), (15, {}))
     # Two ECMP routes, of which an ACL closes one; backends of which one cannot reply; affinity.
     rules = [acl('outport == "fw-2" && tcp.dst == {22, 23}', "drop"), acl('outport == "fw-1" && tcp.dst == 23', "drop")]
     rules += [acl('inport == "fw-2" && tcp.src == 81', "drop", 1, "from-lport")]
@@ -139,6 +140,10 @@ CASES: list[tuple[str, str, int, Row, bool, str]] = [
     ("pod-11", "10.3.0.50", 80, {}, True, PASSES),
     ("pod-11", "10.3.0.50", 22, {}, False, PASSES),
     ("pod-11", "10.3.0.50", 23, {}, False, "23"),
+    ("routed", "10.3.0.50", 80, {}, True, PASSES),
+    ("routed", "10.3.0.50", 22, {}, False, PASSES),
+    ("routed", "10.3.0.50", 24, {}, False, PASSES),
+    ("pair-20", "10.3.0.50", 80, {}, True, PASSES),
     ("pod-11", "10.3.0.121", 80, {}, True, PASSES),
     ("pod-11", "224.0.0.251", 5353, {"protocol": "udp"}, True, PASSES),
     ("pod-11", "10.3.0.255", 137, {"protocol": "udp"}, True, PASSES),

@@ -107,14 +107,11 @@ def _gateways(network: Network, check: Check) -> list[str]:
     return [*dict.fromkeys(row["logical_port"] for row in rows if row and row["type"] in _GATEWAYS)]
 
 
-def ask(
-    twin: Twin, northbound: Client, southbound: Client, places: Layout, checks: Sequence[Check], needed: Optional[NeededHosts] = None
-) -> list[list[Answer]]:
+def ask(twin: Twin, northbound: Client, southbound: Client, places: Layout, checks: Sequence[Check], needed: NeededHosts) -> list[list[Answer]]:
     """Return what happens to the packets of each expectation, on each of its paths."""
     network = Network(southbound, northbound)
     if claim(twin, network, places):
         network = Network(southbound, northbound)
-    needed = needed or NeededHosts(northbound, network, checks)
     answers: dict[Check, list[Answer]] = {check: [] for check in checks}
     questions, groups = dict[Check, Question](), dict[Optional[str], list[Check]]()
     for check, found in answers.items():
@@ -126,9 +123,13 @@ def ask(
             groups.setdefault(gateway, []).append(check)
     for gateway, some in groups.items():  # hosts have one router at a time, and an address is at one port at a time
         for turn in range(max(map(len, needed.guesses), default=1)):
-            external = [*needed.external(some), *(guesses[turn % len(guesses)] for guesses in needed.guesses)]
-            hosts = Population(northbound, network, places, external, gateway).hosts()
-            for check, found in zip(some, twin.examine(hosts, [questions[check] for check in some])):
+            guessed = [guesses[turn % len(guesses)] for guesses in needed.guesses]
+            if turn:
+                twin.forget_neighbors()
+            own = {(guess.port, guess.address) for guess, guesses in zip(guessed, needed.guesses) if guesses[1:]}  # a sender does not ask itself
+            asked = [check for check in some if (check.request.sender, questions[check].destination) not in own]
+            hosts = Population(northbound, network, places, [*needed.external(asked), *guessed], gateway).hosts()
+            for check, found in zip(asked, twin.examine(hosts, [questions[check] for check in asked])):
                 answers[check] += found
     for check, found in answers.items():
         for answer in (answer for answer in found if answer.unresolved and check.request.to):

@@ -149,7 +149,7 @@ def layout(
                 raise InvalidValue(f"port {name} is external, and its switch has no port of type localnet; add one", table="Port_Binding", object=name)
             found.networks[name] = _physical(outside[0])
         elif row["type"] not in _WORKLOADS:
-            raise InvalidValue(f"port {name} of type {row['type']} has no hosts in a twin; ask about another port", table="Port_Binding", object=name)
+            raise InvalidValue(f"port {name} of type {row['type']} has no hosts in the copy; ask about another port", table="Port_Binding", object=name)
         elif row["parent_port"]:
             found.parents[row["logical_port"]] = (row["parent_port"], row["tag"])
             plugged[row["parent_port"]] = ports[row["parent_port"]]

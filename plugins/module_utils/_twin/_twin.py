@@ -156,6 +156,14 @@ class Twin:
     def _dropped(self) -> int:
         return sum(chassis.dropped() for chassis in self._chassis.values())
 
+    def forget_neighbors(self) -> None:
+        """Remove the MAC addresses that routers and switches have learned."""
+        with closing(self._site.client("OVN_Southbound")) as southbound:
+            southbound.transact([{"op": "delete", "table": table, "where": []} for table in ("MAC_Binding", "FDB")])
+        self.settle()
+        for chassis in self._chassis.values():
+            chassis.clear_datapath()
+
     def stop_chassis(self, name: str) -> None:
         """Let a chassis fail."""
         chassis = self._failed[name] = self._chassis.pop(name)
