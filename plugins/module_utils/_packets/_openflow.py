@@ -11,7 +11,7 @@ from typing import NamedTuple, Optional
 
 HEADER = struct.Struct("!BBHI")  # version, type, length and transaction
 ERROR, ECHO, EXTENSION, LIST, BARRIER = 1, 2, 4, 19, 21  # types of messages from a bridge
-_NICIRA, _ANY = 0x2320, 0xFFFFFFFF
+_NICIRA, _ONF, _ANY = 0x2320, 0x4F4E4600, 0xFFFFFFFF
 _READER = 0x4E42  # the number of a controller; reports for it do not reach ovn-controller, which has 0
 _GROUP, _CONJUNCTION = b"\x00\x16", struct.pack("!HHIH", 0xFFFF, 16, _NICIRA, 34)  # how these actions begin
 _FLOW = struct.Struct("!HB9xH10xQ16x")
@@ -40,6 +40,17 @@ LIST_FLOWS = message(18, struct.pack("!H6xB3xII20xHH4x", 1, 0xFF, _ANY, _ANY, 1,
 LIST_GROUPS = message(18, struct.pack("!H6x", 7))
 FINISH = message(20)  # the bridge replies with `BARRIER` after it has handled all earlier messages
 _REPORT = struct.pack("!HHIH6xHHH2xHH", 0xFFFF, 32, _NICIRA, 37, 1, 6, _READER, 3, 8)  # an action, without its four bytes of user data
+
+
+def bundle(messages: Sequence[bytes]) -> bytes:
+    """Return the messages that make many changes at once. Open vSwitch would check its cached flows after each single one."""
+    added = (message(EXTENSION, struct.pack("!III2xH", _ONF, 2301, 1, 1) + one) for one in messages)
+    return b"".join([*added, message(EXTENSION, struct.pack("!IIIHH", _ONF, 2300, 1, 4, 1))])
+
+
+def is_report(body: bytes) -> bool:
+    """Return whether a message of the type `EXTENSION` reports a packet."""
+    return body.startswith(struct.pack("!II", _NICIRA, 30))
 
 
 def _parts(data: bytes, length_at: int) -> Iterator[bytes]:
@@ -116,7 +127,7 @@ class Report(NamedTuple):
 
     @classmethod
     def parse(cls, body: bytes) -> Report:
-        """Read a message of the type `EXTENSION`."""
+        """Read a message for which `is_report` is true."""
         found = {int.from_bytes(part[:2], "big"): part[4:] for part in _parts(body[8:], 2)}
         fields, data = {}, found.get(6, b"")
         while data:

@@ -59,7 +59,7 @@ class Bridge:
 
     def _change(self, messages: list[bytes]) -> None:
         if messages:
-            self._exchange(b"".join(messages))
+            self._exchange(openflow.bundle(messages))
             self._chassis.clear_datapath()
 
     def _exchange(self, messages: bytes) -> list[bytes]:
@@ -80,7 +80,7 @@ class Bridge:
                     raise DaemonFailed(f"ovs-vswitchd rejects an OpenFlow message ({body[:64].hex()}); report this, and set answer_by to simulation")
                 if kind == openflow.LIST:
                     found.append(body)
-                elif kind == openflow.EXTENSION:
+                elif kind == openflow.EXTENSION and openflow.is_report(body):
                     self._reports.append(openflow.Report.parse(body))
                 elif kind == openflow.ECHO:
                     self._socket.sendall(openflow.message(openflow.ECHO + 1, body))

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from enum import Enum
+from functools import cache
 from ipaddress import ip_address
 from typing import Any, NamedTuple, Optional
 
@@ -70,9 +71,9 @@ class Sighting(NamedTuple):
         return is_rule(self.stage) and not self.is_flooded
 
 
-def _event(flow: Row) -> Optional[Event]:
+@cache
+def _event(stage: str, actions: str) -> Optional[Event]:
     """Return what a logical flow does, if that can be the end of a packet."""
-    stage, actions = flow["external_ids"].get("stage-name", ""), flow["actions"]
     if "_acl" in stage and _REFUSES.search(actions):
         return Event.REFUSES
     if stage == "ls_in_l2_unknown" and "_MC_unknown" in actions:
@@ -94,7 +95,7 @@ class Evidence:
         """Begin to watch, or continue with the flows that ovn-controller has changed since the last call."""
         flows, datapaths, ports = native_rows(southbound, _FLOWS, _DATAPATHS, _PORTS)
         self._flows = {int(row["_uuid"][:8], 16): row for row in flows}
-        self._events = {cookie: event for cookie, row in self._flows.items() if (event := _event(row))}
+        self._events = {cookie: event for cookie, row in self._flows.items() if (event := _event(row["external_ids"].get("stage-name", ""), row["actions"]))}
         self._datapaths = {row["tunnel_key"]: row["_uuid"] for row in datapaths}
         self._ports = {(row["datapath"], row["tunnel_key"]): row["logical_port"] for row in ports}
         for bridge in self._bridges.values():
