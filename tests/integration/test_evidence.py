@@ -101,10 +101,11 @@ def untidy() -> Document:
     rules = [acl('outport == "fw-2" && tcp.dst == {22, 23}', "drop"), acl('outport == "fw-1" && tcp.dst == 23', "drop")]
     rules += [acl('inport == "fw-2" && tcp.src == 81', "drop", 1, "from-lport")]
     net.switch(4, vm("client", 4, 11), vm("fw-1", 4, 21), vm("fw-2", 4, 22), acls=rules)
-    net.switch(5, vm("buyer", 5, 11), load_balancer=["both", "sticky"])
+    net.switch(5, vm("buyer", 5, 11), load_balancer=["both", "hidden", "sticky"])
     net.router("c", (4, {}), (5, {}), static_routes=[route("10.8.0.0/24", "10.4.0.21"), route("10.8.0.0/24", "10.4.0.22")])
     net["load_balancers"] = [
         {"name": "both", "protocol": "tcp", "vips": {f"10.96.0.1:{port}": f"10.4.0.21:{port},10.4.0.22:{port}" for port in (80, 81)}},
+        {"name": "hidden", "protocol": "tcp", "vips": {"10.5.0.100:80": "10.4.0.21:80"}},
         {"name": "sticky", "protocol": "tcp", "vips": {"10.96.0.2:80": "10.4.0.21:80"}, "options": {"affinity_timeout": "60"}},
     ]
     # Another zone behind a transit switch, and a machine behind a hardware switch.
@@ -159,6 +160,7 @@ CASES: list[tuple[str, str, int, Row, bool, str]] = [
     ("buyer", "10.96.0.1", 80, {}, True, PASSES),
     ("buyer", "10.96.0.1", 81, {}, False, PASSES),
     ("buyer", "10.96.0.2", 80, {}, True, PASSES),
+    ("buyer", "10.5.0.100", 80, {}, False, PASSES),
     ("buyer", "10.4.0.99", 80, {}, False, "arp_request"),
     ("near", "10.70.0.5", 22, {}, True, PASSES),
     ("near", "10.6.0.77", 22, {}, True, PASSES),

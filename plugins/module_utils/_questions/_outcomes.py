@@ -82,7 +82,7 @@ class Outcome:
 class Simulation(NamedTuple):
     """What ovn-trace says about a packet.
 
-    :param error: why it has no answer. If no host has the destination, `outcomes` are those of a packet to an unknown MAC address.
+    :param error: why it has no answer. If no host has the destination, `outcomes` are those of a packet that is sent without ARP.
     """
 
     packet: Optional[Packet] = None
@@ -114,10 +114,25 @@ def simulate(network: Network, tracer: Tracer, request: Request, is_sent: bool =
             return simulate(network, tracer, replace(request, destination_mac=STRANGER))
         return Simulation(packet, [simulated(tracer, packet, traced) for traced in ways])
     except NotFound as e:
-        forced = Simulation() if request.destination_mac else simulate(network, tracer, replace(request, destination_mac=STRANGER))
-        return forced._replace(error=e)
+        return (_forced(network, tracer, request) if is_sent and not request.destination_mac else Simulation())._replace(error=e)
     except (Ambiguous, InvalidValue, TraceFailed) as e:
         return Simulation(error=e)
+
+
+def _forced(network: Network, tracer: Tracer, request: Request) -> Simulation:
+    """Trace a packet for whose destination no host answers ARP: to a router or backend if this delivers it, and otherwise to an unknown MAC address."""
+    unknown = simulate(network, tracer, replace(request, destination_mac=STRANGER))
+    if not unknown.packet:
+        return unknown
+    switch = network.port(request.sender, "from")["datapath"]
+    macs = [own[0].mac for dummy, own in network.routers(switch) if own]
+    macs += filter(None, (network.mac(switch, host(outcome.backend)) for outcome in unknown.outcomes if outcome.backend))
+    others = (simulate(network, tracer, replace(request, destination_mac=mac)) for mac in macs)
+    return next((other for other in others if any(map(_reaches_workload, other.outcomes))), unknown)
+
+
+def _reaches_workload(outcome: Outcome) -> bool:
+    return outcome.verdict.verdict == DELIVERED and any(output.type != "localnet" for output in outcome.verdict.outputs)
 
 
 def _stays_outside(network: Network, packet: Packet, ways: Sequence[Traced]) -> bool:
