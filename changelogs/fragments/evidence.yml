@@ -18,3 +18,5 @@ bugfixes:
   - reachability - the sink of a mirror is not isolated from the mirrored port, and the simulation gives no effect to a match on ``ip.dscp`` that OVN rejects.
   - failure_test - try the ports that the ACLs of each workload allow, also those of ranges.
   - reachability, trace_info, path_info - an ACL with the action ``pass`` is not named as the cause of a drop.
+  - reachability, topology_preview - proofs do not rely on an ACL that names a missing set, or whose ports ``acl_ct_translation`` changes.
+  - path_info - the cause ``router_disabled`` names a disabled router.

@@ -125,8 +125,8 @@ cause:
         - Kind of the cause, for programs. The ends have V(not_found), V(ambiguous), V(no_address) and V(host_failed), ports V(port_disabled),
           V(port_unbound) and V(port_down), gateways V(gateway_unbound) and V(no_gateway), physical networks V(no_bridge_mapping), chassis V(chassis_late),
           and C(ovn-northd) V(northd_late).
-        - Rules have V(port_security), V(acl), V(no_route), V(wrong_route), V(bfd_down), V(policy), V(no_backend), V(balancer_bypassed), V(no_neighbor) and
-          V(dropped). V(lost) is any other loss of packets.
+        - Rules have V(router_disabled), V(port_security), V(acl), V(no_route), V(wrong_route), V(bfd_down), V(policy), V(no_backend),
+          V(balancer_bypassed), V(no_neighbor) and V(dropped). V(lost) is any other loss of packets.
       type: str
       sample: acl
     text: {description: The cause in one sentence., type: str}

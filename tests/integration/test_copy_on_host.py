@@ -10,7 +10,7 @@ import os
 import signal
 import subprocess
 import sys
-from contextlib import closing
+from contextlib import ExitStack, closing
 from pathlib import Path
 
 import pytest
@@ -86,7 +86,9 @@ def test_full_directory_is_named(directory: Path, tmp_path: Path, monkeypatch: p
 
 
 def test_daemon_that_ends_stops_the_wait_for_a_database() -> None:
-    with site(NEWEST, {}) as (daemons, created), closing(created.client("OVN_Southbound")) as southbound, daemons.inner() as inner:
+    with ExitStack() as stack:
+        daemons, created = stack.enter_context(site(NEWEST, {}))
+        southbound, inner = stack.enter_context(closing(created.client("OVN_Southbound"))), stack.enter_context(daemons.inner())
         inner.start(inner.folder, ["sh", "-c", "sleep 0.3; echo out of memory"])
         with pytest.raises(DaemonFailed, match=r"^in the copy of the network: sh has ended: out of memory$"):
             wait_until(southbound, Select("Chassis", (), ("name",)), [{"name": "never"}])
@@ -94,7 +96,9 @@ def test_daemon_that_ends_stops_the_wait_for_a_database() -> None:
 
 
 def test_only_errors_of_the_copy_name_it() -> None:
-    with site(NEWEST, {}) as (daemons, created), closing(created.client("OVN_Southbound")) as southbound:
+    with ExitStack() as stack:
+        daemons, created = stack.enter_context(site(NEWEST, {}))
+        southbound = stack.enter_context(closing(created.client("OVN_Southbound")))
         with pytest.raises(OvsdbError, match=r"^in the copy of the network: unix:"):
             southbound.select(Select("Chassis", (), ("color",)))
         with pytest.raises(InvalidValue, match=r"^to: missing$"), daemons.explained():

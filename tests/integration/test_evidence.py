@@ -331,6 +331,8 @@ def test_causes_in_routers(site: Site) -> None:
     discarded, cut = (run_module("path_info", {**where, "to": to})["cause"] for to in ("hidden", "cut"))
     assert (discarded["code"], "discard" in discarded["text"]) == ("no_route", True)
     assert (cut["code"], "r-4" in cut["text"]) == ("port_disabled", True)
+    site.nb.ctl("--wait=sb", "set", "Logical_Router", "r", "enabled=false")
+    assert run_module("path_info", {**where, "to": "hidden", "answer_by": "packets"})["cause"]["code"] == "router_disabled"
 
 
 def test_acl_that_ovn_cannot_parse(site: Site) -> None:
@@ -338,6 +340,33 @@ def test_acl_that_ovn_cannot_parse(site: Site) -> None:
     site.nb.ctl("--wait=sb", "acl-add", "s1", "from-lport", "1", "ip.dscp != 0", "drop")
     found = run_module("reachability", {**where, "answer_by": "simulation", "expectations": [expect("deny", {"ports": ["vm"]}, FAR, 22)]}, fails=True)
     assert [check["passed"] for check in found["checks"]] == [False]
+
+
+def test_proof_without_flows_that_ovn_skips(site: Site) -> None:
+    """One missing address set disables all alternatives of a match."""
+    net = outbound()
+    net["logical_switches"][0]["ports"] = [vm("vm", 1, 11, port_security=vm("vm", 1, 11)["addresses"]), vm("db", 1, 12), net["logical_switches"][0]["ports"][1]]
+    where = deploy(site, net)
+    site.nb.ctl("--wait=sb", "acl-add", "s1", "to-lport", "1", "ip4.src == $missing || ip4", "drop")
+    wanted = [expect("deny", {"ports": ["vm"]}, "db", packets="any", ip_version=4)]
+    assert run_module("reachability", {**where, "expectations": wanted}, fails=True)["checks"][0]["verdict"] == "failed"
+
+
+def test_acl_with_the_ports_of_the_connection(site: Site) -> None:
+    """With the option, the ACL sees the port of the load balancer, and not that of the backend."""
+    net = outbound()
+    late = {**acl("tcp.dst == 8080", "drop", 1, "from-lport"), "apply_after_lb": True}
+    rules = [late, acl('outport == "db" && tcp.dst == 8080', "allow-related", 2), acl('outport == "db" && ip', "drop")]
+    net["logical_switches"][0]["ports"][0]["port_security"] = vm("vm", 1, 11)["addresses"]
+    net["logical_switches"][0]["ports"].append(vm("db", 1, 12))
+    net["logical_switches"][0].update(acls=rules, load_balancer=["db"])
+    net["load_balancers"] = [{"name": "db", "protocol": "tcp", "vips": {"10.96.0.1:80": "10.1.0.12:8080"}}]
+    where = deploy(site, net)
+    question = {**where, "expectations": [expect("deny", {"ports": ["vm"]}, "10.96.0.1", 80), expect("deny", {"ports": ["vm"]}, "db", packets="any")]}
+    run_module("reachability", {**question, "answer_by": "simulation"})
+    site.nb.ctl("--wait=sb", "set", "NB_Global", ".", "options:acl_ct_translation=true")
+    for how, verdict in (("simulation", UNKNOWN), ("packets", "delivered")):
+        assert [check["verdict"] for check in run_module("reachability", {**question, "answer_by": how}, fails=True)["checks"]] == [verdict, UNKNOWN]
 
 
 def test_mirror(site: Site) -> None:

@@ -13,6 +13,7 @@ from typing import NamedTuple, Optional
 _PIECE = re.compile(r'"(?:[^"\\]|\\.)*"|/\*.*?\*/|//[^\n]*|[;{}()]|[^;{}()"/]+|/', re.DOTALL)
 _NAME = re.compile(r'[^"({]* = (\w+)\(.*|(\w+) ?[({;].*', re.DOTALL)
 
+REFUSES = re.compile(r"reg8\[1[78]\] = 1")  # newer releases store that an ACL drops or rejects a packet, and do so in a later table
 # Actions after which a packet continues unchanged in the next action.
 WITHOUT_EFFECT = frozenset(
     (

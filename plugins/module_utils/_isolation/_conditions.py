@@ -71,12 +71,28 @@ class Conditions:
     def __init__(self, sets: Sets, ports: Ports, groups: Mapping[str, Mapping[str, Iterable[str]]], addresses: Mapping[str, Iterable[Number]]) -> None:
         self.datapath = ""  # the datapath whose flows are evaluated
         self._sets, self._ports, self._groups, self._addresses = sets, ports, groups, addresses
+        self._known_widths: dict[str, set[Optional[int]]] = {}  # of the addresses in each set
         self._known: dict[tuple[Bits, tuple[object, ...]], Pair] = {}
 
     def of(self, match: str, header: Header, among: int = ALL) -> Pair:
         """Return the packets among the given ones that match."""
         expression = parsed(match)
-        return self._node(expression.tree, True, header, among) if expression else (among, NOTHING)
+        if not expression:
+            return among, NOTHING
+        possible, certain = self._node(expression.tree, True, header, among)
+        return possible, NOTHING if any(map(self._is_rejected, expression.comparisons)) else certain
+
+    def _is_rejected(self, cmp: Cmp) -> bool:
+        """Return whether a comparison names a set that is missing or has another type. OVN then skips the whole flow, with its other alternatives."""
+        names = [constant.name for constant in cmp.constants if isinstance(constant, Name)]
+        if not cmp.field.width:
+            return any(name not in self._groups.get(self.datapath, {}) for name in names)
+        return any(name not in self._addresses or self._widths(name) - {cmp.field.width} for name in names)
+
+    def _widths(self, name: str) -> set[Optional[int]]:
+        if name not in self._known_widths:
+            self._known_widths[name] = {_WIDTHS.get(address.format) for address in self._addresses[name]}
+        return self._known_widths[name]
 
     def _node(self, node: Node, positive: bool, header: Header, among: int = ALL) -> Pair:
         if isinstance(node, Cmp):
@@ -190,12 +206,9 @@ class Conditions:
         numbers: list[Number] = []
         for constant in cmp.constants:
             if isinstance(constant, Name):
-                if constant.name not in self._addresses:
+                if constant.name not in self._addresses or self._widths(constant.name) - {cmp.field.width}:
                     return MAYBE
-                addresses = list(self._addresses[constant.name])
-                if any(_WIDTHS.get(address.format) != cmp.field.width for address in addresses):
-                    return MAYBE  # OVN skips a flow whose address set has addresses of another type
-                numbers += addresses
+                numbers += self._addresses[constant.name]
             elif isinstance(constant, Number):
                 numbers.append(constant)
         if relation in ("==", "!="):

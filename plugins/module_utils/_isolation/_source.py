@@ -12,13 +12,16 @@ from .._ovsdb._client import Client, Select
 from .._southbound._ports import DATAPATHS, datapath_of
 from .._southbound._read import Row, native_rows, where
 from ._model import Flow, Model, Port, ends, on_the_way
+from ._translated_acls import TAG, is_uncertain
 
 _PORTS = Select("Port_Binding", (), ("_uuid", "logical_port", "type", "datapath", "options", "port_security", "mac"))
 _GROUPS = Select("Port_Group", (), ("name", "ports"))
 _ADDRESSES = Select("Address_Set", (), ("name", "addresses"))
 _MULTICAST = Select("Multicast_Group", (), ("name", "datapath", "ports"))
 _DATAPATH_GROUPS = Select("Logical_DP_Group", (), ("_uuid", "datapaths"))
-_FLOWS = Select("Logical_Flow", (), ("_uuid", "logical_datapath", "logical_dp_group", "pipeline", "table_id", "priority", "match", "actions", "external_ids"))
+_FLOWS = Select(
+    "Logical_Flow", (), ("_uuid", "logical_datapath", "logical_dp_group", "pipeline", "table_id", "priority", "match", "actions", "external_ids", "tags")
+)
 _MANY = 50  # with more datapaths and groups of them, all logical flows are read
 
 
@@ -64,7 +67,8 @@ class Source:
         members = {row["_uuid"]: row["datapaths"] for row in self._sharing}
         for row in self._flows.values():
             of = [row["logical_datapath"]] if row["logical_datapath"] else members.get(row["logical_dp_group"] or "", ())
-            flow = Flow(row["priority"], row["match"], row["actions"], row["external_ids"].get("stage-name", ""), row["_uuid"][:8])
+            match = f"{row['match']} && ^{TAG}" if is_uncertain(row) else row["match"]  # a match with a variable can have any result
+            flow = Flow(row["priority"], match, row["actions"], row["external_ids"].get("stage-name", ""), row["_uuid"][:8])
             for datapath in datapaths.intersection(of):
                 flows.setdefault((datapath, row["pipeline"], row["table_id"]), []).append(flow)
         for some in flows.values():

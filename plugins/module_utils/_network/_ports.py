@@ -31,6 +31,11 @@ PORTS = Select(
     ("_uuid", "logical_port", "type", "datapath", "mac", "options", "chassis", "ha_chassis_group", "tag", "parent_port", "virtual_parent", "mirror_port"),
 )
 DYNAMIC = Select("Logical_Switch_Port", (("dynamic_addresses", "!=", ["set", []]),), ("name", "dynamic_addresses"))
+_DISABLED = Select("Logical_Router", (("enabled", "==", False),), ("name", "ports"))
+_ROUTER_PORTS = (
+    Select("Logical_Router_Port", (), ("_uuid", "name", "mac", "networks")),
+    Select("Logical_Switch_Port", (("type", "==", "router"),), ("name", "options")),
+)
 GROUPS = Select("Port_Group", (), ("_uuid", "name", "ports"))
 
 
@@ -206,6 +211,22 @@ class Network:
             peers = [row for switch in self._connected(datapath) for row in self.peers(switch)]
             self._routers[datapath] = [(row, addresses(row)) for row in peers if self.datapath(row["datapath"])[1] == "router"]
         return self._routers[datapath]
+
+    def disabled_routers(self, datapath: str) -> dict[str, list[Address]]:
+        """Return the addresses that disabled routers have on a switch, by router. The Southbound lacks them, but hosts still use them."""
+        found = (self._disabled.get(row["logical_port"]) for row in self.members(datapath)) if self._disabled else ()
+        return dict(filter(None, found))
+
+    @cached_property
+    def _disabled(self) -> dict[str, tuple[str, list[Address]]]:
+        """The name and the addresses of the disabled router behind a switch port."""
+        routers = native_rows(self.northbound, _DISABLED)[0] if self.northbound else []
+        if not routers or not self.northbound:
+            return {}
+        ports, peers = native_rows(self.northbound, *_ROUTER_PORTS)
+        names = {uuid: row["name"] for row in routers for uuid in row["ports"]}
+        own = {row["name"]: (names[row["_uuid"]], addresses({"mac": [" ".join([row["mac"], *row["networks"]])]})) for row in ports if row["_uuid"] in names}
+        return {row["name"]: own[name] for row in peers if (name := row["options"].get("router-port")) in own}
 
     def _connected(self, datapath: str) -> list[str]:
         """Return the switch and those that are connected to it without a router."""

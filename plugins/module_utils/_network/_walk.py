@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Hashable, Iterable
 from typing import TypeVar
 
@@ -14,8 +15,9 @@ Node = TypeVar("Node", bound=Hashable)
 def walk(starts: Iterable[Node], neighbors: Callable[[Node], Iterable[Node]]) -> dict[Node, int]:
     """Return the starts and all nodes that they lead to, the nearest ones first, each with its distance."""
     distances = dict.fromkeys(starts, 0)
-    waiting = list(distances)
-    for node in waiting:
+    waiting = deque(distances)
+    while waiting:
+        node = waiting.popleft()
         for other in neighbors(node):
             if other not in distances:
                 distances[other] = distances[node] + 1

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any, Optional
@@ -17,6 +18,7 @@ from ._cause import Cause, capitalized
 from ._hops import Row, Way
 from ._routes import detours, inactive_snat, steering, without_neighbor, wrong_routes
 
+_DISABLED_ROUTER = re.compile(r"; the router (.+) is disabled$")
 Rule = Callable[[Way, Row], Cause]
 _ASTRAY = ("wrong_route", "no_neighbor", "lost")  # with these causes, nothing shows that the routes are right
 
@@ -110,7 +112,9 @@ def _name(last: Row) -> str:
 def _acl(way: Way, last: Row) -> Cause:
     if not last["row"] or last["row"]["table"] != "ACL":
         text = f"No ACL of {last['datapath']} allows the packet."
-        return Cause("acl", text, way.traced["summary"], "Add an ACL that allows it with northbound.ovn.acl.")
+        after = " and apply_after_lb" if "after_lb" in last["stage"] else ""
+        direction = "from-lport" if last["pipeline"] == "ingress" else "to-lport"
+        return Cause("acl", text, way.traced["summary"], f"Add an ACL that allows it, with the direction {direction}{after}: northbound.ovn.acl.")
     text = f"The ACL {_name(last)} {way.traced['verdict'].replace('dropped', 'drops').replace('rejected', 'rejects')} the packet."
     return Cause("acl", text, way.traced["summary"], "Correct this ACL, or add one with a higher priority that allows the packet: northbound.ovn.acl.")
 
@@ -148,6 +152,9 @@ def _unknown(way: Way, last: Row) -> Cause:
     if NOT_TRANSLATED in reason:
         remedy = "Check its type, allowed_ext_ips, exempted_ext_ips and match: northbound.ovn.nat."
         return Cause("dropped", f"The NAT rule {_name(last)} does not translate the packet.", way.traced["summary"], remedy)
+    if router := _DISABLED_ROUTER.search(reason):
+        remedy = "Set enabled to true with northbound.ovn.logical_router."
+        return Cause("router_disabled", f"The router {router[1]} is disabled.", way.traced["summary"], remedy)
     if "MAC address" not in reason:
         return _other(way, last)
     text = f"Nothing behind the {last['datapath_type']} {last['datapath']} has the MAC address of the next hop."

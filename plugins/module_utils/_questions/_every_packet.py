@@ -15,10 +15,11 @@ from .._isolation._bdd import TooLarge
 from .._isolation._model import OUTSIDE, Flow, Model
 from .._isolation._question import Example, Question, many_frames, text
 from .._isolation._source import Source
+from .._isolation._translated_acls import REASON, TAG
 from .._network._ports import Network, Row
 from .._ovsdb._errors import InvalidValue, NotFound
 from .._southbound._read import items
-from .._trace._packet import Packet
+from .._trace._packet import Described
 from .._trace._program import TraceFailed
 from .._trace._tracer import Traced, Tracer
 from .._trace._verdict import ANSWERED, DELIVERED, Verdict
@@ -31,22 +32,12 @@ _ONE_PACKET = {"protocol": "icmp", "destination_ports": None, "gateway": None, "
 
 # Why it is not certain whether a flow lets a packet pass, by a part of its match and actions. The first one counts.
 _REASONS = (
+    (re.compile(rf"\^{TAG}"), REASON),
     (re.compile(r"get_(?:arp|nd)\("), "a router learns MAC addresses from hosts, so the proof must assume any MAC address for the next hop"),
     (re.compile(r"\^[A-Za-z_]"), "template variables have different values on each chassis"),
     (re.compile(r"get_fdb\("), "a switch learns MAC addresses from hosts"),
     (re.compile("is_chassis_resident"), "it depends on the chassis on which a gateway is"),
 )
-
-
-@dataclass(frozen=True)
-class Described(Packet):
-    """A packet that a match expression describes completely."""
-
-    match: str = ""
-
-    def microflow(self) -> str:
-        """Return the packet as an OVN match expression."""
-        return self.match
 
 
 @dataclass

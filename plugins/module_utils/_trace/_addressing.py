@@ -210,6 +210,10 @@ def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, n
     hop = next_hop(routes, destination)
     if hop and hop != destination:
         return _router_of_dhcp(network, switch, hop, packet, neighbor)
+    off = [] if network.routers(switch) else [address for own in network.disabled_routers(switch).values() for address in own]
+    gateways = [address for address in off if _contains(address, packet.source)]
+    if gateways and not any(_contains(address, destination) for address in gateways):
+        return Answer((gateways[0].mac,))
     answer = _listed(network, switch, destination)
     if answer:
         return answer

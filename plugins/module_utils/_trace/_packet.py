@@ -74,6 +74,17 @@ class Packet:
         return []
 
 
+@dataclass(frozen=True)
+class Described(Packet):
+    """A packet that a match expression describes completely."""
+
+    match: str = ""
+
+    def microflow(self) -> str:
+        """Return the packet as an OVN match expression."""
+        return self.match
+
+
 def check_ports(protocol: str, source_port: Optional[int], destination_port: Optional[int]) -> None:
     """Check that port numbers are set if, and only if, the protocol has them.
 

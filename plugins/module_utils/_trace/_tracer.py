@@ -10,10 +10,12 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
-from typing import Optional
+from typing import Any, Optional
 
+from .._isolation._translated_acls import REASON, TAG, is_uncertain
 from .._network._ports import Network
 from .._ovsdb._client import Client, Select
+from .._southbound._read import native_rows
 from . import _choices as choices
 from ._balancers import balanced
 from ._causes import without_session
@@ -27,6 +29,7 @@ from ._program import Crashed, Program, TraceFailed
 from ._verdict import DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict, judge, source_mac
 
 Pick = Callable[[Step, int], list[int]]  # returns the indexes of the options to follow, for a step and the number of its options
+_TRANSLATED = Select("Logical_Flow", (("tags", "includes", ["map", [[TAG, "true"]]]),), ("match", "actions", "external_ids", "tags"))
 _MATCHES = Select("Logical_Flow", (), ("match",))
 UNFINISHED = re.compile(r"ct_snat;|commit_lb_aff\(.*")  # actions after which ovn-trace ends the path too early
 _STATE = re.compile(r"(?<!!)\bct\.(?:new|est|rel|rpl|inv)\b")
@@ -166,6 +169,8 @@ class Tracer:
         if is_corrected:
             self._exact.restore(path, chassis)
         verdict = doubted(judge(path, packet.inport), path, self._states)
+        if self._meets_translated_acl(path, verdict):
+            verdict = Verdict(UNKNOWN, [], verdict.step, REASON)
         copies = [output for step in path for output in step.outputs if output.type == "mirror"]
         sinks = [self._network.mirrors.get(output.port, "") for output in copies]
         addressed = [sink for sink in sinks if (row := self._network.find(sink)) and any(own.ip == packet.destination for own in self._network.addresses(row))]
@@ -179,6 +184,23 @@ class Tracer:
             verdict = Verdict(UNKNOWN, [], verdict.step, _ELSEWHERE)
         backends, several = (self._usable(first, chassis), len(balanced(first)) > 1) if first else ([], False)
         return Traced(path, text, verdict, backends, several, None if several else next(iter(backends), None))
+
+    @cached_property
+    def _translated_acls(self) -> list[dict[str, Any]]:
+        """The flows whose ports are not those of the packet."""
+        return [*filter(is_uncertain, native_rows(self._southbound, _TRANSLATED)[0])]
+
+    def _meets_translated_acl(self, path: list[Step], verdict: Verdict) -> bool:
+        """Return whether such a flow can follow a load balancer of a switch, or has stopped a packet that is not tracked."""
+        is_balanced = any(balanced(step) for step in path if step.stage.startswith("ls_"))
+        if is_balanced and any("after_lb" in flow["external_ids"]["stage-name"] for flow in self._translated_acls):
+            return True
+        last = verdict.step
+        if not last or "_acl" not in last.stage or not self._translated_acls:
+            return False
+        here = [step for step in last.history() if (step.datapath, step.pipeline) == (last.datapath, last.pipeline)]
+        is_tracked = any(change.startswith("ct_") for step in here for change in step.changes)
+        return not is_tracked and any(step.match == flow["match"] for step in here for flow in self._translated_acls)
 
     def complaints(self, quick: list[str]) -> list[str]:
         """Return the warnings of all ovn-trace processes, each once."""

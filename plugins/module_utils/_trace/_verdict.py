@@ -42,6 +42,7 @@ _SPECIAL_DROPS = (
     ("lr_in_gw_redirect", r".+ == .+", "a NAT rule for the sender does not work on this chassis, or its virtual port is not bound"),
     ("lr_in_ip_", r".*\bip[46]\.mcast.*", "the router does not forward this multicast packet"),
     ("ls_in_l2_", r'eth\.dst == [0-9a-f:]{17}|outport == "(?!none").*"', "the port with the destination MAC address is disabled"),
+    ("lr_in_ip_input", r".*\bip\.ttl == .*", "the TTL of the packet has expired"),
     ("ls_in_check_port_sec", r"vlan\.present", "the switch accepts no VLAN tags"),
     ("_nf", r".*", "no network function of the ACL's group is available"),
 )
@@ -206,7 +207,7 @@ def drop_reason(step: Step) -> str:
     for note in step.notes:
         if note.startswith("*** "):
             return note[4:]
-    for stage, match, words in _SPECIAL_DROPS if "drop;" in step.actions else ():
+    for stage, match, words in _SPECIAL_DROPS if "drop;" in step.actions or "ip.ttl" in step.match else ():
         if stage in step.stage and re.fullmatch(match, step.match):
             return words
     if step.stage == "lr_out_delivery":

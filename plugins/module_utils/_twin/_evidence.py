@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from enum import Enum
@@ -13,7 +12,7 @@ from functools import cache
 from ipaddress import ip_address
 from typing import Any, NamedTuple, Optional
 
-from .._isolation._actions import actions_of, is_rule, name_of
+from .._isolation._actions import REFUSES, actions_of, is_rule, name_of
 from .._ovsdb._client import Client, Select
 from .._packets._openflow import Report
 from .._southbound._read import native_rows
@@ -27,7 +26,6 @@ _DATAPATHS = Select("Datapath_Binding", (), ("_uuid", "tunnel_key"))
 _PORTS = Select("Port_Binding", (), ("logical_port", "datapath", "tunnel_key"))
 # Actions after which the packet itself does not continue. `None` stands for assignments.
 _FINAL = {None, "drop", "log", "sample", "ct_commit", "trigger_event", "reject", "icmp4", "icmp6", "icmp4_error", "icmp6_error", "tcp_reset", "sctp_abort"}
-_REFUSES = re.compile(r"reg8\[1[78]\] = 1")  # newer releases store the verdict of an ACL, and drop the packet in a later table
 _INPORT, _OUTPORT = 14, 15  # registers
 
 
@@ -74,7 +72,7 @@ class Sighting(NamedTuple):
 @cache
 def _event(stage: str, actions: str) -> Optional[Event]:
     """Return what a logical flow does, if that can be the end of a packet."""
-    if "_acl" in stage and _REFUSES.search(actions):
+    if "_acl" in stage and REFUSES.search(actions):
         return Event.REFUSES
     if stage == "ls_in_l2_unknown" and "_MC_unknown" in actions:
         return Event.FLOODS

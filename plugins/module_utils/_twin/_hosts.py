@@ -15,7 +15,6 @@ from typing import Any, Optional, Union
 from .._addresses import host, link_local
 from .._network._dhcp import ON_LINK
 from .._network._ports import Address, Network, is_address
-from .._network._ports import addresses as addresses_of
 from .._network._routers import is_gateway
 from .._ovsdb._client import Client, Select
 from .._southbound._read import native_rows
@@ -28,11 +27,6 @@ _HOPS = Select("Logical_Router_Static_Route", (), ("nexthop", "output_port")), S
 _NAT = Select("NAT", (), ("external_ip",))
 _NEIGHBORS = Select("Static_MAC_Binding", (), ("ip", "mac"))
 _BALANCERS = Select("Load_Balancer", (), ("vips",))
-_DISABLED = (
-    Select("Logical_Router", (("enabled", "==", False),), ("ports",)),
-    Select("Logical_Router_Port", (), ("_uuid", "name", "mac", "networks")),
-    Select("Logical_Switch_Port", (("type", "==", "router"),), ("name", "options")),
-)
 _TEMPLATES = Select("Chassis_Template_Var", (), ("variables",))
 
 
@@ -71,14 +65,6 @@ def virtual_addresses(northbound: Client) -> set[str]:
     return {str(ip_address(address)) for address in found if is_address(address)}
 
 
-def _disabled_routers(northbound: Client) -> dict[str, list[Address]]:
-    """Return the addresses of disabled routers by the ports of their switches. The Southbound lacks them, but hosts still use them."""
-    routers, ports, peers = native_rows(northbound, *_DISABLED)
-    uuids = {uuid for row in routers for uuid in row["ports"]}
-    own = {row["name"]: addresses_of({"mac": [" ".join([row["mac"], *row["networks"]])]}) for row in ports if row["_uuid"] in uuids}
-    return {row["name"]: own[name] for row in peers if (name := row["options"].get("router-port")) in own}
-
-
 class Population:
     """The hosts of a twin.
 
@@ -95,7 +81,6 @@ class Population:
         self._own = {address.ip for address in addresses if address.ip}
         self._own |= virtual_addresses(northbound)
         self._strangers = [stranger for stranger in dict.fromkeys(strangers) if stranger.port or stranger.address not in self._own]
-        self._disabled = _disabled_routers(northbound)
         self._hops = next_hops(northbound, network)
         self._macs = (f"0e:01:00:00:{number >> 8:02x}:{number & 255:02x}" for number in count(1))
         self._virtual: dict[str, list[str]] = defaultdict(list)  # the addresses of virtual ports, by their parents
@@ -139,8 +124,7 @@ class Population:
         found = self._network.routers(self._ports[name]["datapath"])
         chosen = [(row, own) for row, own in found if is_gateway(self._gateway, row, own)]
         usable = [address for dummy, own in chosen or found for address in own]
-        if self._disabled and not usable:
-            usable = [address for row in self._network.members(self._ports[name]["datapath"]) for address in self._disabled.get(row["logical_port"], ())]
+        usable = usable or [address for own in self._network.disabled_routers(self._ports[name]["datapath"]).values() for address in own]
         return [address for address in usable if address.network is not None]
 
     def _physical(self, name: str, vlan: Optional[int]) -> list[Host]:

@@ -3,7 +3,10 @@
 - source: "ovn.at: 1 HV, 1 LS, 2 lport/LS, 1 LR"
   switches: {lan: {vm1: 10.0.1.11, vm2: 10.0.2.11}}
   routers: {core: {lan: 10.0.1.1/24 10.0.2.1/24}}
-  allow: [vm1 to vm2 udp/700]
+  states:
+    - allow: [vm1 to vm2 udp/700]
+    - routers: {core: {enabled: false}}
+      deny: [vm1 to vm2 udp/700]
 
 - source: "ovn.at: 1 HV, 2 LSs, 1 lport/LS, 1 LR"
   switches: {near: {vm1: 10.0.1.11}, far: {vm2: 10.0.2.11}}
