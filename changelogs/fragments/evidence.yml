@@ -6,6 +6,7 @@ minor_changes:
 security_fixes:
   - reachability - ``deny`` only passes if OVN was seen to stop the packet. A packet that is only lost has the verdict ``unknown``, which meets no expectation.
   - reachability - an expectation must hold for each ECMP route, and real packets test each backend.
+  - reachability - ``deny`` must hold for each address of a port with the IP version of the expectation.
   - topology_preview - ``fail_on`` also fails for connections that may be opened, closed or moved.
 bugfixes:
   - reachability, trace_info, path_info, topology_preview - warn if ``ovn-trace`` answers instead of real packets, and fail if a daemon of the copy dies.

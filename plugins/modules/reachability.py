@@ -48,6 +48,7 @@ options:
         description:
           - With V(allow), the port must reply to the sender. If O(expectations[].to) has an address, any port or OVN itself may reply.
           - With V(deny), OVN must stop the packet. A packet that is only lost has the verdict V(unknown), which meets no expectation.
+          - V(deny) must hold for each address of the ports with the same IP version; V(allow) tests the first one.
           - A simulation has no replies. With V(allow), the packet must then arrive at the port; one to an address may also be answered by OVN, or only wait
             for the MAC address of the next hop.
           - This must be true for each backend of a load balancer, and for each ECMP route.

@@ -125,7 +125,8 @@ def untidy() -> Document:
     net.switch(13, vm("behind", 13, 11))
     net.router("g", (12, {}))
     net.router("h", (12, {"networks": ["10.12.0.2/24"]}), (13, {}))
-    net.switch(14, vm("island", 14, 11), vm("off", 14, 12, enabled=False))
+    net.switch(14, vm("island", 14, 11), vm("off", 14, 12, enabled=False), vm("two", 14, 13, "10.14.0.14"))
+    net["logical_switches"][-1]["acls"] = [acl("ip4.dst == 10.14.0.13 || ip4.src == 10.14.0.13", "drop"), acl("tcp.dst == 23", "drop", 2)]
     return net
 
 
@@ -172,6 +173,9 @@ CASES: list[tuple[str, str, int, Row, bool, str]] = [
     ("island", "pod-11", 80, {}, False, "l2_unknown"),
     ("off", "island", 80, {}, False, "off is disabled"),
     ("world", "192.0.2.13", 22, INTERNET, False, "does not translate"),
+    ("island", "two", 80, {}, False, PASSES),
+    ("two", "island", 80, {}, False, PASSES),
+    ("two", "island", 23, {}, False, "tcp.dst == 23"),
     ("island", "off", 80, {}, False, "is disabled"),
 ]
 

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Optional
 
-from .._network._ports import Network, Row
+from .._network._ports import Network, Row, is_address
 from .._ovsdb._errors import InvalidValue, NotFound, OvsdbError
-from .._trace._addressing import Request
+from .._trace._addressing import Request, destination_of
 from .._trace._packet import PORTED
 from .._trace._verdict import NO_HOST
 
@@ -117,6 +117,23 @@ def expand(network: Network, expectations: list[Row]) -> tuple[list[Check], list
                 check.request.check()
         checks += found
     return checks, list(skipped)
+
+
+def with_each_address(network: Network, check: Check) -> list[Check]:
+    """Return a check, and for `deny` also one for each further address of its ports, with the same IP version."""
+    request = check.request
+    if check.expect != DENY:
+        return [check]
+    own = network.addresses(network.port(request.sender, "from"))
+    try:
+        first, version = destination_of(network, request, own)
+    except (InvalidValue, NotFound):  # the first packet reports this
+        return [check]
+    target = [] if is_address(request.to or "") else network.addresses(network.port(request.to or "", "to"))
+    sources = [] if request.source or request.source_mac else [address for address in own if address.version == version and not address.is_link_local][1:]
+    requests = [request, *(replace(request, source=address.ip, source_mac=address.mac) for address in sources)]
+    further = [address.ip for address in target if address.version == version and address.ip != first and not address.is_link_local]
+    return [replace(check, request=replace(one, to=to)) for one in requests for to in (request.to, *further)]
 
 
 def chosen(given: Optional[Row], where: str) -> dict[str, list[str]]:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import chain, islice
 from typing import Any
 
 from .._isolation._source import Source
@@ -13,7 +14,7 @@ from .._network._ports import Network
 from .._trace._addressing import Request
 from .._trace._verdict import ANSWERED, DELIVERED, DROPPED, UNKNOWN, UNRESOLVED, Verdict
 from ._every_packet import PROVEN, Proof, check_options, prove, summary
-from ._expect import ANY, DENY, Check, expand, named
+from ._expect import ANY, DENY, Check, expand, named, with_each_address
 from ._explanation import Explainer
 from ._outcomes import Outcome, Simulation, Tools, combine, observe, simulate
 from ._rule import STOPPED, Observation
@@ -28,16 +29,19 @@ def check(tools: Tools, expectations: list[Row], state: str, member: int = 1) ->
     for number, entry in every:
         check_options(entry, f"expectations[{number}]", state)
     with tools.tracer(state, member) as (network, tracer, complaints):
-        checks, skipped = expand(network, expectations)
+        pairs, skipped = expand(network, expectations)
+        groups = [with_each_address(network, entry) for entry in pairs]
+        checks = [*chain.from_iterable(groups)]
         simulations = [simulate(network, tracer, entry.request, bool(tools.observe)) for entry in checks]
         proofs = prove(Source(tools.southbound), network, tracer, every, tools.program.deadline) if every else []
         complaints = tracer.complaints(complaints)
     observed = _observe(tools, checks, simulations)
     explainer = Explainer(tools.southbound, network, tools.knows_learned)
-    results = [*(_result(network, explainer, *each) for each in zip(checks, simulations, observed)), *map(_proven, proofs)]
+    single = (_result(network, explainer, *each) for each in zip(checks, simulations, observed))
+    results = [*(min([*islice(single, len(group))], key=lambda result: result[2]) for group in groups), *map(_proven, proofs)]
     explainer.read([outcome for _entry, outcome, _passed in results], [outcome for _entry, outcome, passed in results if not passed])
     reports = [_report(explainer, *result) for result in results]
-    for proof, report in zip(proofs, reports[len(checks) :]):
+    for proof, report in zip(proofs, reports[len(groups) :]):
         report.update(verdict=proof.result, summary=summary(proof, report["rows"]), packet=proof.example.match if proof.example else None)
     return sorted(reports, key=lambda entry: entry["expectation"]), skipped, complaints
 
