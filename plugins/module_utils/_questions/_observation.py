@@ -36,6 +36,7 @@ def observation(network: Network, answer: Answer, is_unused: bool = False) -> Ob
         _stop(network, answer.end) if last else None,
         answer.is_rejected,
         doubt=answer.doubt,
+        is_forced=answer.unresolved,
         was_sent=answer.was_sent,
         destinations=answer.destinations,
         source=answer.seen.get("source"),

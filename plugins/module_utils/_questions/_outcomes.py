@@ -176,7 +176,7 @@ def _disagree(seen: Sequence[Observation], simulation: Simulation) -> bool:
 def _gets_past(outcome: Outcome, flow: Step) -> bool:
     """Return whether a simulated packet passes the pipeline of a flow without meeting this flow."""
     met = [step for step in outcome.path if not step.generated and (step.datapath, step.pipeline, step.inport) == (flow.datapath, flow.pipeline, flow.inport)]
-    return bool(met) and outcome.verdict.verdict not in STOPPED and not any((step.priority, step.match) == (flow.priority, flow.match) for step in met)
+    return bool(met) and outcome.verdict.verdict not in STOPPED and _flow(flow) not in map(_flow, met)
 
 
 def combine(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:
@@ -211,24 +211,29 @@ def _untried(traced: Sequence[Outcome], seen: Sequence[Observation]) -> Iterator
 
 def _observed(network: Network, seen: Observation, traced: Sequence[Outcome]) -> Outcome:
     """Return what packets have shown, with the path of ovn-trace where it agrees."""
-    steps, hints = (seen.stop.steps, seen.stop.hints) if seen.stop and not seen.obstacle else ([], {})
-    last = steps[-1] if steps else None
+    end, hints = (seen.stop.steps, seen.stop.hints) if seen.stop and not seen.obstacle else ([], {})
+    last = end[-1] if end else None
     if seen.passes:
         outputs = [Output(port, network.port(port, "to")["type"], (), False) for port in seen.arrived]
         verdict = Verdict(DELIVERED if seen.arrived else ANSWERED, outputs, last, "" if seen.connects else seen.reason)
         same = [outcome for outcome in traced if outcome.verdict.verdict not in (*STOPPED, UNKNOWN)]
         same.sort(key=lambda outcome: not any(output.port in seen.arrived for output in outcome.verdict.outputs))
     else:
-        reason = seen.obstacle or "; ".join([*map(drop_reason, steps[-1:]), *([] if seen.is_rejected or seen.reason.endswith("no port") else [seen.reason])])
-        verdict = Verdict(REJECTED if seen.is_rejected else DROPPED, [], last, reason)
-        same = [outcome for outcome in traced if last and outcome.verdict.step and _is_same(outcome, steps)]
-        if same and same[0].verdict.verdict == verdict.verdict and not (seen.stop and not seen.stop.is_rule and "MAC address" in seen.reason):
-            return replace(same[0], verdict=replace(same[0].verdict), limits=seen.limits, seen=seen, answered_by=PACKETS)
+        reasons = [*map(drop_reason, end[-1:]), *([seen.reason] if seen.is_forced else [])]
+        verdict = Verdict(REJECTED if seen.is_rejected else DROPPED, [], last, seen.obstacle or "; ".join(reasons))
+        same = [outcome for outcome in traced if end and _ends_at(outcome, end)]
+        if same and same[0].verdict.verdict == verdict.verdict and (seen.is_evident or not seen.is_forced):  # ovn-trace has more details
+            return replace(same[0], limits=seen.limits, seen=seen, answered_by=PACKETS)
     backend = next((outcome.backend for outcome in traced if outcome.backend and host(outcome.backend) in seen.destinations), None)
-    return Outcome(verdict, same[0].path if same else [], backend, seen.limits, steps, hints, seen, PACKETS)
+    return Outcome(verdict, same[0].path if same else [], backend, seen.limits, end, hints, seen, PACKETS)
 
 
-def _is_same(outcome: Outcome, end: Sequence[Step]) -> bool:
+def _ends_at(outcome: Outcome, end: Sequence[Step]) -> bool:
     """Return whether ovn-trace ends a packet at the flows at which the real one has ended."""
-    flows = [(step.datapath, step.stage, step.priority, step.match) for step in (*end, *filter(None, [outcome.verdict.step]), *outcome.path)]
-    return flows[len(end) - 1] == flows[len(end)] and set(flows[: len(end)]) <= set(flows[len(end) :])
+    last = outcome.verdict.step
+    return last is not None and _flow(last) == _flow(end[-1]) and {*map(_flow, end)} <= {*map(_flow, outcome.path)}
+
+
+def _flow(step: Step) -> tuple[object, ...]:
+    """Return what is equal for a logical flow in the site and in its copy."""
+    return step.datapath, step.stage, step.priority, step.match

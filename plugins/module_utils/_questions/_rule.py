@@ -46,6 +46,7 @@ class Observation:
     :param stop: where the request ended, or, if it has arrived, a later packet.
     :param obstacle: a failed chassis or missing bridge mapping on the path.
     :param doubt: why the copy cannot answer.
+    :param is_forced: whether the sender has sent the request without a reply to its ARP request.
     :param was_sent: whether the sender has sent the request.
     :param destinations: the addresses that the request had where it was seen.
     :param source: the source address with which the request has arrived.
@@ -60,6 +61,7 @@ class Observation:
     is_rejected: bool = False
     obstacle: str = ""
     doubt: str = ""
+    is_forced: bool = False
     was_sent: bool = True
     destinations: Collection[str] = ()
     source: Optional[str] = None
