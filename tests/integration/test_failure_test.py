@@ -112,7 +112,8 @@ def test_failures(release: str, file: str, monkeypatch: pytest.MonkeyPatch) -> N
     assert not result["left_out"]
     assert not result["untested"]
     output = re.findall(r"```text\n(.*?)```", (ROOT / "docs/failures.md").read_text(), re.DOTALL)[0]
-    assert [re.sub(r"\d\.\d", "N", line) for line in result["summary"]] == re.sub(r"\d\.\d", "N", output).splitlines()
+    varying = re.compile(r"\d\.\d|ls_out_acl\w*")  # seconds, and the table, whose name depends on the release
+    assert [varying.sub("N", line) for line in result["summary"]] == varying.sub("N", output).splitlines()
 
 
 def running_site(directory: Path) -> Site:
