@@ -52,7 +52,7 @@
   states:
     - allow: [vm1 to vm2 udp/700]
     - switches: {lan: {vm2: 10.0.1.21 10.0.2.11 secured}}
-      deny: [vm1 to vm2 udp/700 by=acl]
+      deny: [vm1 to 10.0.1.21 udp/700 by=acl]
 
 - source: "ovn.at: L2 Drop and Allow ACL w/ Stateful ACL"
   note: A UDP port replaces the Ethernet type that selects the ACLs. The second drop is limited to IP, since the hosts of the source need no ARP.
