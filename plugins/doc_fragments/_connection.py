@@ -109,6 +109,12 @@ options:
   executable:
     description: Path of C(ovn-trace), if it is not in E(PATH).
     type: path
+  archive:
+    description:
+      - Path of an archive of the playbook C(collect), on the host that runs the module. Its databases replace O(remotes) and O(nb_remotes),
+        so the module opens no connection to a site.
+      - The Southbound is used as it was, with its logical flows, chassis and port bindings. This needs C(ovsdb-server).
+    type: path
 """
 
     ANSWER = r"""

@@ -112,6 +112,10 @@ def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], o
         raise InvalidValue(obstacle)
     is_copy, knows_learned = bool(has_change(params) or has_no_site(params) or params["without"]), bool(params["placement"] or not has_no_site(params))
     with ExitStack() as stack:
+        if params["archive"] is not None:
+            from ._copied_network import serve_archive
+
+            serve_archive(module, stack)
         copy = _Copy(module, stack) if params["answer_by"] != SIMULATION and not obstacle else None
         running = remote = copy.run() if copy and is_copy else None
         network = copy.network if copy else None

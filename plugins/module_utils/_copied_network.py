@@ -21,6 +21,7 @@ from ._cluster._backup import read_backup, unpack
 from ._cluster._member import run_tool
 from ._copy_change import Change, ReadChassis, changes, without_site
 from ._document_file import read
+from ._evidence._served import serve
 from ._foreign import open_file
 from ._module import NORTHBOUND, SOUTHBOUND, has_change, has_no_site, only_leader, southbound_queries, tls
 from ._module import southbound as southbound_of
@@ -82,6 +83,20 @@ def find_programs(module: AnsibleModule, names: Iterable[str], northd: Optional[
             remedy = f"install the package {_PACKAGES.get(name, 'ovn-central')} there" + (_BY_DEPLOY if name in _PACKAGES else "")
             raise ProgramMissing(f"{name} is not installed on the host that runs this task; {remedy}", object=name)
     return found
+
+
+def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
+    """Serve the databases of the option `archive`, and replace the module's connections by those to this server."""
+    params, server = module.params, module.get_bin_path("ovsdb-server")
+    for option in ("src", "document", "placement"):
+        if params[option] is not None:
+            raise InvalidValue(f"archive: replaces {option}; remove one of them, or use with for a change of the network in the archive")
+    if not server:
+        remedy = f"install the package {_PACKAGES['ovs-vswitchd']} there"
+        raise ProgramMissing(f"archive: ovsdb-server is not installed on the host that runs this task; {remedy}", object="ovsdb-server")
+    daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + params["timeout"]))
+    remote = serve(daemons, server, params["archive"])
+    params.update(remotes=[remote], nb_remotes=[remote], private_key=None)
 
 
 def compile_copy(module: AnsibleModule, stack: ExitStack) -> tuple[str, Optional[str]]:
@@ -234,6 +249,9 @@ def _is_database(path: str, option: str) -> bool:
     """Return whether a file is a database or a compressed one, and not a document."""
     try:
         with open_file(path) as file:
-            return file.read(6).startswith((b"OVSDB ", b"\x1f\x8b"))
+            start = file.read(6)
     except OSError as e:
         raise InvalidValue(f"{option}: cannot read {path}: {e.strerror}") from e
+    if start.startswith(b"PK\x03\x04"):
+        raise InvalidValue(f"{option}: {path} is an archive; use the option archive of reachability, path_info or trace_info, or unpack its Northbound")
+    return start.startswith((b"OVSDB ", b"\x1f\x8b"))

@@ -62,7 +62,7 @@ ANY_SPEC: dict[str, Any] = {**NB_SPEC, "remotes": {"type": "list", "elements": "
 DATABASE_SPEC: dict[str, Any] = {"database": {"type": "str", "choices": list(LOCAL), "default": NORTHBOUND}}
 SB_SPEC = {**database_spec(SOUTHBOUND), "leader_only": {"type": "bool", "default": False}}  # for queries, which any member or relay can answer
 # For modules that run ovn-trace on the Southbound, and search the Northbound for the rows behind its flows.
-TRACE_SPEC: dict[str, Any] = {"nb_remotes": NB_SPEC["remotes"], "executable": {"type": "path"}}
+TRACE_SPEC: dict[str, Any] = {"nb_remotes": NB_SPEC["remotes"], "executable": {"type": "path"}, "archive": {"type": "path"}}
 # For modules that apply a document, to the Northbound or to a copy.
 OWNER_SPEC: dict[str, Any] = {
     "owner": {"type": "str"},

@@ -447,7 +447,7 @@ def main() -> None:
         if failures:
             words = [f"{entry['name']}: {entry['summary']}" for entry in failures[:SHOWN]]
             more = [f"and {len(failures) - SHOWN} more"] if len(failures) > SHOWN else []
-            if not (has_no_site(params) or has_change(params) or params["without"]):  # the playbook explains the running network only
+            if not (has_no_site(params) or has_change(params) or params["without"] or params["archive"]):  # explain needs the running network
                 more += next_step([entry for entry in failures if entry["from"] != INTERNET and not params["expectations"][entry["expectation"]]["source"]])
             what = "expectations were not met" if any(entry["protocol"] == ANY for entry in checks) else "packets were not handled as expected"
             module.fail_json(msg=printable("\n".join([f"{len(failures)} of {len(checks)} {what}", *words, *more])), **result)

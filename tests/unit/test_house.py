@@ -56,6 +56,7 @@ PACKAGES = (
     "_path",
     "_failures",
     "_preview",
+    "_evidence",
 )
 
 
