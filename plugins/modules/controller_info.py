@@ -13,7 +13,7 @@ version_added: 1.0.0
 description:
   - Reads the configuration of ovn-controller from the host's local database, and the state of its connection to the Southbound. It also reads the flows of
     the integration bridge, and what the Southbound contains about this chassis.
-  - RV(problems) lists the differences between the configuration and the running system.
+  - RV(findings) lists the faults of the chassis. A stopped or frozen daemon is a finding; the task does not fail.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -38,6 +38,21 @@ options:
       - Seconds since all other chassis sent a packet through their tunnels, which O(northbound.ovn.daemon_info#module:probe_tunnels) does. RV(silent) then
         lists the chassis whose packets did not arrive.
     type: int
+  ports:
+    description: Logical ports that must have a working interface on this chassis.
+    type: list
+    elements: str
+    default: []
+  peers:
+    description: Chassis to which this one must have a tunnel.
+    type: list
+    elements: str
+    default: []
+  networks:
+    description: Physical networks that must have a bridge with an interface on this chassis.
+    type: list
+    elements: str
+    default: []
 seealso:
   - module: northbound.ovn.chassis
 """
@@ -113,13 +128,51 @@ chassis:
       description: Physical networks of which no interface has a link.
       type: list
       elements: str
+    missing_addresses:
+      description: The tunnel addresses, if no interface of the host has one of them. This is correct behind NAT.
+      type: list
+      elements: str
+findings:
+  description: Faults of the chassis, the most fundamental first. A fault that only follows from another one is not listed.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    code:
+      description:
+        - For daemons, V(vswitchd_off), V(ovsdb_off), V(controller_off) or V(no_flows).
+        - V(certificate_refused) or V(southbound_silent) if ovn-controller is connected, but a new connection to the Southbound fails.
+        - For physical networks, V(no_bridge), V(no_uplink), V(uplink_down) or V(no_link). V(spare_down) if another interface of the bridge still works.
+        - For tunnels, V(no_tunnel), V(tunnel_down), V(tunnel_address), or V(no_link) of the underlay.
+        - For workloads, V(no_interface), V(interface_down), V(port_moves) or V(conntrack_full).
+      type: str
+      sample: vswitchd_off
+    text: {description: The fault., type: str}
+    seen: {description: The evidence., type: str}
+    remedy: {description: What to do., type: str}
+    stops:
+      description:
+        - V(packets) if the chassis forwards no new connections, and V(changes) if it forwards with its old flows.
+        - V(some) if the fault affects only one port, network or peer, or only some packets.
+      type: str
+    port: {description: The logical port that the fault is limited to; otherwise V(null)., type: str}
+    network: {description: The physical network that the fault is limited to; otherwise V(null)., type: str}
+    peer: {description: 'The chassis that the fault is limited to, or that also claims the port; otherwise V(null).', type: str}
+checked:
+  description: What was checked and is fine.
+  returned: success
+  type: list
+  elements: str
+  sample: [ovs-vswitchd, flows, Southbound connection, interface of web-1]
 silent:
   description: Chassis from which no packet arrived through a tunnel.
   returned: with O(probed)
   type: list
   elements: str
 problems:
-  description: Problems that were found; empty if there are none.
+  description:
+    - The RV(findings) as texts, without those that depend on cables, other hosts or traffic.
+    - These are V(no_link), V(tunnel_down), V(tunnel_address), V(port_moves) and V(conntrack_full).
   returned: success
   type: list
   elements: str
@@ -135,7 +188,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._module import TLS_SPEC, start, tls
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _controller_state, _controller_status, _tunnels
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _controller_state, _controller_status, _finding, _tunnels
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, running_release
 
 PAUSE = 0.25  # seconds between two checks
@@ -158,21 +211,26 @@ def silent(module: AnsibleModule, status: dict[str, Any], began: float) -> list[
 def main() -> None:
     """Run the module."""
     began = time.monotonic()
-    module = start({**TLS_SPEC, **LOCAL_SPEC, "wait": {"type": "bool", "default": False}, "probed": {"type": "int"}})
+    needed = {name: {"type": "list", "elements": "str", "default": []} for name in ("ports", "peers", "networks")}
+    module = start({**TLS_SPEC, **LOCAL_SPEC, **needed, "wait": {"type": "bool", "default": False}, "probed": {"type": "int"}})
     params = module.params
 
     def work() -> dict[str, Any]:
         deadline = time.monotonic() + params["timeout"]
         while True:
             status = _controller_state.read(module.run_command, params, tls(params), release)
-            problems = _controller_status.problems(status)
-            if not problems or not params["wait"] or time.monotonic() + PAUSE > deadline:
+            if not params["wait"] or not _controller_state.problems(status) or time.monotonic() + PAUSE > deadline:
                 break
             time.sleep(PAUSE)
-        chassis = {**_controller_status.shown(status), "mtu": _controller_state.mtu(module.run_command, status)}
-        result = {"changed": False, "chassis": chassis, "problems": problems}
+        result: dict[str, Any] = {"changed": False}
         if params["probed"] is not None:
-            result["silent"] = silent(module, status, began)
+            result["silent"] = silent(module, status, began) if status["flows"] else []
+        findings, checked = _controller_state.examine(
+            module.run_command, status, {name: dict.fromkeys(params[name]) for name in needed}, result.get("silent", ())
+        )
+        problems = _finding.problems(findings)
+        chassis = {**_controller_status.shown(status), "mtu": _controller_state.mtu(module.run_command, status)}
+        result.update(chassis=chassis, findings=[one._asdict() for one in findings], checked=checked, problems=problems)
         return {**result, "msg": " ".join(problems)} if problems else result
 
     release = running_release(module.run_command)

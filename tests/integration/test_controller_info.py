@@ -32,6 +32,11 @@ def read(host: Sandbox, **args: Any) -> Result:
     return host.module("controller_info", args)
 
 
+def codes(host: Sandbox, **args: Any) -> list[str]:
+    """The codes of the findings."""
+    return [one["code"] for one in read(host, **args)["findings"]]
+
+
 def problem(host: Sandbox) -> str:
     """The only problem, after the daemons have detected the fault. A second run must report the same one."""
     seen: list[list[str]] = []
@@ -73,7 +78,8 @@ def test_mapping_without_bridge(host: Sandbox) -> None:
     """A bridge mapping with a bridge that does not exist."""
     host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-bridge-mappings=physnet1:br-ex,physnet2:br-int")
     done = read(host)
-    assert done["problems"] == ["ovn-bridge-mappings: bridge br-ex does not exist. Create it, or remove it from the mapping."]
+    assert done["problems"][0].startswith("ovn-bridge-mappings: bridge br-ex does not exist.")
+    assert [(one["code"], one["stops"], one["network"]) for one in done["findings"]] == [("no_bridge", "some", "physnet1")]
     assert done["msg"] == done["problems"][0]
     host.ovs.ctl("add-br", "br-ex")
     recovered(host)
@@ -86,13 +92,14 @@ def test_physical_interface(host: Sandbox) -> None:
     host.ovs.ctl(
         "add-br", "br-ex", "--", "set", "bridge", "br-ex", "datapath_type=netdev", "--", "add-port", "br-ex", "eth2", "--", "add-port", "br-ex", "eth9"
     )
-    assert "Bridge br-ex: eth2 is down, so the physical network is unreachable. Run: ip link set dev eth2 up." in read(host)["problems"]
+    assert "Run: ip link set dev eth2 up" in read(host)["msg"]
     host.run("ip", "link", "set", "dev", "eth2", "up")
     text = problem(host)
-    assert text.startswith("Bridge br-ex: Open vSwitch cannot use eth9: could not open network device eth9 (No such device). Correct the interface")
+    assert text.startswith("Bridge br-ex: Open vSwitch cannot use eth9: could not open network device eth9 (No such device).")
     host.ovs.ctl("del-port", "br-ex", "eth9")
     state = recovered(host)["chassis"]
     assert (state["no_link"], state["cut_off"]) == (["eth2"], ["physnet1"])
+    assert codes(host) == ["no_link"]
     host.run("ip", "link", "set", "dev", "wire2", "up")
     wait_for(lambda: read(host)["chassis"]["no_link"] == [], "eth2 has a link")
 
@@ -102,8 +109,8 @@ def test_unreachable_southbound(host: Sandbox, sb: Ovsdb) -> None:
     nowhere = f"tcp:{ADDRESS}:6642"  # in the network namespace of the host
     host.ovs.ctl("set", "open_vswitch", ".", f'external_ids:ovn-remote="{nowhere}"')
     text = problem(host)
-    assert text.startswith(f"ovn-controller is not connected to the Southbound ({nowhere}): not connected.")
-    assert "Check the address, the certificates" in text
+    assert text.startswith(f"ovn-controller is not connected to the Southbound ({nowhere}), so")
+    assert "Connection refused" in text
     host.ovs.ctl("set-ssl", "/other/key.pem", "/other/cert.pem", "/other/ca.pem")
     host.ovs.ctl("set", "open_vswitch", ".", f'external_ids:ovn-remote="{nowhere.replace("tcp", "ssl")}"')
     text = problem(host)
@@ -116,22 +123,25 @@ def test_unreachable_southbound(host: Sandbox, sb: Ovsdb) -> None:
 def test_no_remote(host: Sandbox) -> None:
     """The address of the Southbound is not configured."""
     host.ovs.ctl("remove", "open_vswitch", ".", "external_ids", "ovn-remote")
-    assert problem(host).startswith("ovn-controller is not connected to the Southbound (no ovn-remote): not connected.")
+    assert problem(host).startswith("ovn-controller is not connected to the Southbound (no ovn-remote), so")
 
 
 def test_controller_hangs(host: Sandbox) -> None:
     """ovn-controller hangs."""
     host.controller.pause()
     (text,) = read(host)["problems"]
-    assert "): ovn-controller does not respond: " in text
+    assert text.startswith("ovn-controller is frozen")
     host.controller.resume()
+    host.run("ovn-appctl", "-t", f"{host.directory}/ovn-controller.{host.controller.pid}.ctl", "debug/pause")
+    assert read(host)["msg"].startswith("ovn-controller is paused")
+    host.run("ovn-appctl", "-t", f"{host.directory}/ovn-controller.{host.controller.pid}.ctl", "debug/resume")
     recovered(host)
 
 
 def test_controller_stopped(host: Sandbox) -> None:
     """ovn-controller is not running."""
     host.controller.kill()
-    assert "): ovn-controller does not respond: " in problem(host)
+    assert problem(host).startswith("ovn-controller is not running")
     host.controller.start()
     recovered(host)
 
@@ -142,8 +152,7 @@ def test_not_registered(host: Sandbox, sb: Ovsdb) -> None:
     wait_for(lambda: sb.ctl("--if-exists", "chassis-del", "h1") == "" and not sb.rows("Chassis"), "h1 has left the Southbound")
     text = problem(host)
     assert text.startswith("The Southbound has no chassis h1, although ovn-controller is connected.")
-    assert "ovn-encap-type and ovn-encap-ip are both set" in text
-    assert "the CN of this host's certificate must be h1" in text
+    assert "ovn-encap-type and ovn-encap-ip are not both set" in text
     assert not read(host)["chassis"]["registered"]
     host.ovs.ctl("set", "open_vswitch", ".", f"external_ids:ovn-encap-ip={ADDRESS}")
     recovered(host)
@@ -170,7 +179,8 @@ def test_unknown_tunnel(host: Sandbox) -> None:
     """A tunnel type that this release of OVN does not support."""
     host.ovs.ctl("set", "open_vswitch", ".", 'external_ids:ovn-encap-type="geneve,gre"')
     text = problem(host)
-    assert text.startswith(f"Chassis h1 is registered without gre {ADDRESS}. This OVN release may not support the tunnel type.")
+    assert text.startswith(f"Chassis h1 is registered without gre {ADDRESS}.")
+    assert "may not support the tunnel type" in text
     host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-encap-type=geneve")
     recovered(host)
 
@@ -179,15 +189,47 @@ def test_vswitchd_stopped(host: Sandbox) -> None:
     """ovs-vswitchd is not running, so packets without a datapath flow are lost."""
     host.vswitchd.kill()
     text = problem(host)
-    assert text.startswith("Bridge br-int has 0 flows and 0 OpenFlow connections. Check that ovs-vswitchd is running")
+    assert text.startswith("ovs-vswitchd is not running")
     host.vswitchd.start()
     recovered(host)
+
+
+def test_frozen_open_vswitch_and_deleted_flows(host: Sandbox) -> None:
+    """Each fault is one finding, and nothing that depends on it counts as checked."""
+    host.vswitchd.pause()
+    done = read(host, ports=["web-1"], probed=1)
+    host.vswitchd.resume()
+    assert [(one["code"], one["stops"]) for one in done["findings"]] == [("vswitchd_off", "packets")]
+    assert done["msg"].startswith("ovs-vswitchd is frozen")
+    assert done["checked"] == ["Southbound connection"]
+    host.ovs.daemon.pause()
+    done = read(host)
+    host.ovs.daemon.resume()
+    assert ([one["code"] for one in done["findings"]], done["checked"]) == (["ovsdb_off"], ["ovs-vswitchd"])
+    host.run("ovs-ofctl", "del-flows", f"unix:{host.directory}/br-int.mgmt")
+    assert codes(host) == ["no_flows"]
+
+
+def test_what_a_packet_needs(host: Sandbox, sb: Ovsdb) -> None:
+    """Ports, peers and networks are only missed if they are named."""
+    sb.ctl("chassis-add", "h2", "geneve", "127.0.0.2")
+    host.run("ip", "link", "add", "tap1", "type", "veth", "peer", "name", "wire1")
+    host.ovs.ctl("add-port", "br-int", "tap1", "--", "set", "interface", "tap1", "external_ids:iface-id=web-1")
+    wait_for(lambda: "tunnel port for h2" in read(host, peers=["h2"])["checked"], "the tunnel exists")
+    assert codes(host) == []
+    found = read(host, ports=["web-1", "web-2"], peers=["h2", "h3"], networks=["public"])["findings"]
+    assert [(one["code"], one["port"] or one["peer"] or one["network"]) for one in found] == [
+        ("no_tunnel", "h3"),
+        ("no_bridge", "public"),
+        ("interface_down", "web-1"),
+        ("no_interface", "web-2"),
+    ]
 
 
 def test_several_problems_with_wait(host: Sandbox) -> None:
     """All problems are reported, and waiting ends at the timeout."""
     host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-bridge-mappings=physnet1:br-ex")
-    host.vswitchd.kill()
+    host.controller.kill()
     done = host.module("controller_info", {"wait": True, "timeout": 2})
-    assert [text.split()[0] for text in done["problems"]] == ["ovn-bridge-mappings:", "Bridge"]
+    assert [text.split()[0] for text in done["problems"]] == ["ovn-controller", "ovn-bridge-mappings:"]
     assert done["msg"] == " ".join(done["problems"])

@@ -12,7 +12,7 @@ from .._ovsdb._client import Client, Select
 from .._ovsdb._connection import Tls
 from .._ovsdb._errors import Conflict, OvsdbError
 from .._program._run import Run
-from .._vswitch import _bridges, _controller_config, _controller_options, _controller_state, _controller_status, _interfaces, _snapshot
+from .._vswitch import _bridges, _controller_config, _controller_options, _controller_state, _interfaces, _snapshot
 from .._vswitch._host import open_vswitch, running_release
 
 Settings = Mapping[str, Any]
@@ -46,7 +46,7 @@ def compare(run: Run, params: Settings, wanted: Mapping[str, Any], tls: Tls | No
         with open_vswitch(params) as client:
             problems += _overridden(client, tls) if tls and not running else []
             differences += _configuration(client, wanted, running)
-        differences += _controller_status.problems(_controller_state.read(run, params, tls, running_release(run)))
+        differences += _controller_state.problems(_controller_state.read(run, params, tls, running_release(run)))
     except Conflict as e:
         problems.append(e.message)
     except OvsdbError as e:  # a new host has no Open vSwitch, and a stopped one starts

@@ -1,50 +1,161 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read what the databases and the daemons of this host say about its chassis."""
+"""Read what the databases and the daemons of this host say about its chassis, and find its faults."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from contextlib import closing
+import json
+import re
+import time
+from collections.abc import Collection, Mapping
+from contextlib import closing, suppress
 from typing import Any
 
-from .._ovsdb._client import Client
+from .._foreign import read_text
+from .._ovsdb._client import Client, Select
 from .._ovsdb._connection import Tls
+from .._ovsdb._errors import ConnectFailed, InvalidValue, Timeout, TlsFailed
 from .._program._run import Run
-from . import _controller_status, _mtu, _tunnels
+from . import _controller_status, _daemon_findings, _finding, _interface_findings, _liveness, _mtu, _port_moves, _tunnels
+from ._controller_status import Status, number
+from ._finding import Finding, Results
 from ._host import open_vswitch
 
 TIMEOUT = "--timeout=5"  # for each command
+_CERTIFICATE = re.compile(r"\[SSL: \w*(?:CERTIFICATE|UNKNOWN_CA|DECRYPT_ERROR)\w*\] [^(;]*[^(; ]")
 
 
-def read(run: Run, params: Mapping[str, Any], tls: Tls | None, release: str) -> _controller_status.Status:
-    """Return the state of the chassis, from which C<_controller_status> finds its problems.
+def read(run: Run, params: Mapping[str, Any], tls: Tls | None, release: str) -> Status:
+    """Return the state of the chassis. A daemon that does not reply is part of the state.
 
     :param release: the OVN release on this host.
     """
-    with open_vswitch(params) as client:
-        status = _controller_status.local_status(client)
-    keys = status["external_ids"]
-    status.update(_daemons(run, keys.get("ovn-bridge", "br-int")), release=release)
+    status: Status = {"external_ids": {}, "bridges": [], "interfaces": [], "ssl": [], "release": release}
+
+    def database(seconds: int) -> _liveness.Answer:
+        try:
+            with open_vswitch({**params, "timeout": seconds}) as client:
+                client.select(Select("Open_vSwitch", (), ("cur_cfg",)))  # all interfaces may take longer
+                client.deadline = time.monotonic() + params["timeout"]
+                status.update(_controller_status.local_status(client))
+        except (ConnectFailed, Timeout) as e:
+            if e.details == "Permission denied":
+                raise
+            return _liveness.Answer(_liveness.STOPPED, e.message.partition(";")[0])
+        return _liveness.Answer("", "")
+
+    ovsdb = _liveness.ask(f"{_liveness.directory('ovsdb-server')}/ovsdb-server.pid", database)
+    vswitchd, controller = _liveness.control(run, "ovs-vswitchd", "memory/show"), _liveness.control(run, "ovn-controller", "connection-status")
+    status["daemons"] = {"ovsdb-server": ovsdb, "ovs-vswitchd": vswitchd, "ovn-controller": controller}
+    status["connection"] = f"ovn-controller does not respond: {controller.text}" if controller.fault else controller.text
+    status["paused"] = not controller.fault and _liveness.control(run, "ovn-controller", "debug/status").text == "paused"
+    status.update(controllers=number("ofconns:", vswitchd.text), flows=0, bridge_error="", without_flows=0)
+    if not vswitchd.fault:
+        status.update(_flows(run, status))
+    return {**status, **_southbound(status, params, tls)}
+
+
+def _flows(run: Run, status: Status) -> Status:
+    """Count the flows, and the ports without one in table 0, where all packets begin. New ports can lack theirs for a moment."""
+    bridge = _controller_status.integration_bridge(status["external_ids"])
+    code, total, error = run(["ovs-ofctl", TIMEOUT, "dump-aggregate", bridge])
+    if code:
+        return {"bridge_error": error.strip().rpartition("\n")[2] or "ovs-ofctl got no reply"}
+    own = [one for one in status["interfaces"] if one["bridge"] == bridge and (one["ofport"] or 0) > 0]
+    ports = {one["ofport"] for one in own if _tunnels.peer(one["port"]) or one["external_ids"].get("ovn-installed") == "true"}
+    flows, missing = number("flow_count=", total), 0
+    for pause in (0, 1) if flows and ports else ():
+        time.sleep(pause)
+        code, first, _err = run(["ovs-ofctl", TIMEOUT, "--no-names", "--no-stats", "dump-flows", bridge, "table=0"])
+        missing = len(ports - {int(port) for port in re.findall(r"\bin_port=(\d+)\S* actions=(?!drop)", first)})
+        if code or 2 * missing <= len(ports):
+            return {"flows": flows}
+    return {"flows": flows, "without_flows": missing}
+
+
+def _southbound(status: Status, params: Mapping[str, Any], tls: Tls | None) -> Status:
+    """Return the rows of this chassis. If ovn-controller is not connected, a short attempt shows the reason."""
+    keys, connected = status["external_ids"], status["connection"] == "connected"
+    found: Status = {"encaps_by_ip": [], "southbound_error": "", "refused": False}
     remotes = _controller_status.southbound_remotes(keys)
-    status["encaps_by_ip"] = []
-    if remotes and status["connection"] == "connected":
-        with closing(Client("OVN_Southbound", remotes, tls, min(params["timeout"], 10), leader_only=False)) as client:
-            status.update(_controller_status.southbound_status(client, keys))
-    return status
+    if not remotes or status["daemons"]["ovn-controller"].fault:
+        return found
+    try:
+        with closing(Client("OVN_Southbound", remotes, tls, min(params["timeout"], 10 if connected else _liveness.SHORT), leader_only=False)) as client:
+            rows = _controller_status.southbound_status(client, keys)
+        return {**found, **rows} if connected else found
+    except InvalidValue:
+        if connected:
+            raise
+        return found
+    except (ConnectFailed, Timeout) as e:
+        alert = _CERTIFICATE.search(e.message)
+        bad_file = isinstance(e, TlsFailed) and not e.remote
+        return {**found, "southbound_error": alert[0] if alert else e.message.removeprefix("remotes: "), "refused": bool(alert or bad_file)}
 
 
-def _daemons(run: Run, bridge: str) -> dict[str, Any]:
-    """Return what ovn-controller and ovs-vswitchd report."""
-    _rc, connection, silence = run(["ovn-appctl", TIMEOUT, "-t", "ovn-controller", "connection-status"])
-    _rc, memory, _err = run(["ovs-appctl", TIMEOUT, "memory/show"])
-    _rc, flows, _err = run(["ovs-ofctl", TIMEOUT, "dump-aggregate", bridge])
-    return {
-        "connection": connection.strip() or f"ovn-controller does not respond: {silence.strip()}",
-        "controllers": _controller_status.number("ofconns:", memory),
-        "flows": _controller_status.number("flow_count=", flows),
-    }
+def _underlay(run: Run, status: Status) -> Status:
+    """Return the tunnel addresses if the host has none of them, and the interfaces of the underlay if none works."""
+    ips = {encap["ip"] for encap in _controller_status.configured_encaps(status["external_ids"])}
+    links = json.loads(run(["ip", "-json", "address", "show"])[1] or "[]")
+    own = [link for link in links if link and any(entry.get("local") in ips for entry in link.get("addr_info", []))]
+    down = []
+    for link in own:  # with the userspace datapath, a bridge has the address
+        wires = [one for one in status["interfaces"] if one["bridge"] == link["ifname"] and one["type"] not in ("internal", "patch")]
+        if "UP" not in link["flags"] or "NO-CARRIER" in link["flags"]:
+            down.append(link["ifname"])
+        elif wires and all("down" in (one["admin_state"], one["link_state"]) for one in wires):
+            down.append(wires[0]["name"])
+    return {"missing_addresses": sorted(ips) if links and not own else [], "underlay_down": down if len(down) == len(own) else []}
+
+
+def _conntrack(run: Run, status: Status) -> Results:
+    used = most = 0
+    if status["datapath"] == "netdev":
+        replies = [run(["ovs-appctl", TIMEOUT, f"dpctl/ct-get-{what}", "netdev@ovs-netdev"])[1].strip() for what in ("nconns", "maxconns")]
+        larger = "ovs-appctl dpctl/ct-set-maxconns"
+        with suppress(ValueError):
+            used, most = map(int, replies)
+    else:
+        larger = "sysctl net.netfilter.nf_conntrack_max"
+        with suppress(OSError, ValueError):
+            used, most = (int(read_text(f"/proc/sys/net/netfilter/nf_conntrack_{what}")) for what in ("count", "max"))
+    if most and used >= 0.99 * most:
+        text = "The connection tracking table is full, so new connections through stateful ACLs, NAT and load balancers can fail."
+        remedy = f"Raise the limit with {larger}, or find the workload with the most connections: northbound.ovn.conntrack_info."
+        yield Finding("conntrack_full", text, f"It has {used} of {most} entries.", remedy, _finding.SOME)
+    elif most:
+        yield "connection tracking"
+
+
+def _forwards(status: Status) -> bool:
+    """Return whether the state of the interfaces is known: ovs-vswitchd writes it to the database."""
+    return not (status["daemons"]["ovs-vswitchd"].fault or status["daemons"]["ovsdb-server"].fault)
+
+
+def problems(status: Status) -> list[str]:
+    """Return the faults of the daemons and of the configuration as texts."""
+    results = [*_daemon_findings.check(status), *(_interface_findings.networks(status, ()) if _forwards(status) else ())]
+    return _finding.problems(one for one in results if isinstance(one, Finding))
+
+
+def examine(run: Run, status: Status, needed: Mapping[str, Collection[str]], silent: Collection[str]) -> tuple[list[Finding], list[str]]:
+    """Return all faults, and what was checked and is fine. Adds the state of the underlay to `status`.
+
+    :param needed: the `ports`, `peers` and `networks` that a packet needs.
+    :param silent: the chassis whose test packets did not arrive.
+    """
+    status.update(_underlay(run, status))
+    results = list(_daemon_findings.check(status))
+    if _forwards(status):
+        updated = "Southbound connection" in results  # otherwise a missing tunnel only follows from that
+        results += [one for one in _interface_findings.tunnels(status, needed["peers"], silent) if updated or getattr(one, "code", "") != "no_tunnel"]
+        results += _interface_findings.networks(status, needed["networks"])
+        results += _interface_findings.workloads(status, needed["ports"])
+        results += _port_moves.check({one["external_ids"].get("iface-id") for one in status["interfaces"]})
+        results += _conntrack(run, status)
+    return [one for one in results if isinstance(one, Finding)], [one for one in results if isinstance(one, str)]
 
 
 def mtu(run: Run, status: Mapping[str, Any]) -> dict[str, Any] | None:

@@ -14,7 +14,7 @@ from .._ovsdb._errors import OvsdbError
 _COLUMNS = {
     "Bridge": ("name", "ports"),
     "Port": ("_uuid", "interfaces", "external_ids"),
-    "Interface": ("_uuid", "name", "type", "error", "admin_state", "link_state", "mac_in_use", "mtu", "ofport", "options", "external_ids"),
+    "Interface": ("_uuid", "name", "type", "error", "admin_state", "link_state", "mac_in_use", "mtu", "ofport", "options", "external_ids", "bfd", "bfd_status"),
 }
 
 

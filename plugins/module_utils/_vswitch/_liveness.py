@@ -1,0 +1,86 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ask a daemon of this host a question, and tell a stopped, a frozen and a busy daemon apart."""
+
+from __future__ import annotations
+
+import os
+import re
+import time
+from collections.abc import Callable
+from typing import NamedTuple, Optional
+
+from .._foreign import read_text
+from .._program._run import Run
+
+SHORT, LONG = 2, 10  # seconds for the first question, and for the second one to a daemon that is working
+STOPPED, SUSPENDED, FROZEN, BUSY = "stopped", "suspended", "frozen", "busy"
+
+
+class Answer(NamedTuple):
+    """The reply of a daemon, or why there is none.
+
+    :param fault: empty if the daemon has replied.
+    :param text: the reply, or the evidence of the fault as a sentence.
+    """
+
+    fault: str
+    text: str
+
+
+class _Process(NamedTuple):
+    pid: int
+    state: str
+    progress: tuple[str, ...]  # changes whenever the main thread runs
+
+
+def directory(name: str) -> str:
+    """Return the directory with the pidfile of a daemon."""
+    return os.environ.get("OVN_RUNDIR", "/var/run/ovn") if name.startswith("ovn") else os.environ.get("OVS_RUNDIR", "/var/run/openvswitch")
+
+
+def _process(pidfile: str) -> Optional[_Process]:
+    try:
+        pid = int(read_text(pidfile))
+        status, stat = read_text(f"/proc/{pid}/status"), read_text(f"/proc/{pid}/task/{pid}/stat").rpartition(") ")[2].split()
+    except (OSError, ValueError):
+        return None
+    if not re.match(r"Name:\tov[ns]", status) or stat[0] == "Z":  # another program has the ID of a daemon that has left its pidfile
+        return None
+    return _Process(pid, stat[0], (*stat[11:13], *re.findall(r"ctxt_switches:\t(\d+)", status)))
+
+
+def ask(pidfile: str, question: Callable[[int], Answer]) -> Answer:
+    """Ask a daemon. Only one that is working gets a second question, with more time.
+
+    :param question: takes the seconds to wait. Any fault in its result means that there was no reply.
+    """
+    before = _process(pidfile)
+    if before and before.state == "T":
+        return Answer(SUSPENDED, f"Its process {before.pid} has the state T: a signal has suspended it.")
+    for seconds in (SHORT, LONG):
+        began = time.monotonic()
+        answer = question(seconds)
+        if not answer.fault:
+            return answer
+        after = _process(pidfile)
+        if time.monotonic() - began < seconds / 2:
+            return Answer(STOPPED, f"It accepts no connection: {answer.text}." if after else f"It has no process: {answer.text}.")
+        if after and before and after.state != "R" and after.progress == before.progress:
+            return Answer(FROZEN, f"It did not reply in {seconds} seconds, and its process {after.pid} did not run in this time (state {after.state}).")
+        if not after:
+            return Answer(FROZEN, f"It accepts connections, but did not reply in {seconds} seconds.")
+        before = after
+    return Answer(BUSY, f"It did not reply in {SHORT + LONG} seconds, although its process was running.")
+
+
+def control(run: Run, name: str, command: str) -> Answer:
+    """Send a command to the control socket of a daemon."""
+
+    def question(seconds: int) -> Answer:
+        code, out, error = run(["ovn-appctl" if name.startswith("ovn") else "ovs-appctl", f"--timeout={seconds}", "-t", name, command])
+        refused = "server returned an error" in error  # an older release does not have every command
+        return Answer("", out.strip()) if code == 0 or refused else Answer(STOPPED, error.strip().rpartition("\n")[2])
+
+    return ask(f"{directory(name)}/{name}.pid", question)
