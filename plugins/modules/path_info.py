@@ -68,9 +68,16 @@ options:
       - With V(packets), real packets verify the result in a copy of the network, in a temporary directory. M(northbound.ovn.trace_info) has its requirements.
       - With V(simulation), C(ovn-trace) alone computes the way of the packet.
       - V(auto) means V(packets) if a copy is possible, as in O(northbound.ovn.trace_info#module:answer_by). Otherwise it means V(simulation), with a warning.
+      - If RV(via) has workloads, C(ovn-trace) alone answers, since a copy does not know how they forward packets.
     type: str
     choices: [auto, packets, simulation]
     default: auto
+  without_quorum:
+    description:
+      - Whether to read the last state of a member if no member of a database has a quorum. RV(faults) then has V(no_quorum), and C(ovn-trace) alone answers.
+      - All members are asked at once, so those that do not respond cost at most 2 seconds.
+    type: bool
+    default: false
 seealso:
   - module: northbound.ovn.trace_info
     description: Shows each step of a packet.
@@ -116,23 +123,83 @@ connects:
   returned: success
   type: bool
 cause:
-  description: The first cause on the way; V(null) if none was found.
+  description:
+    - The first cause on the way; V(null) if none was found.
+    - If another port has the address of the sender or the receiver, the cause is V(duplicate_address). The databases do not show which port gets the packets.
   returned: success
   type: dict
   contains:
     code:
       description:
         - Kind of the cause, for programs. The ends have V(not_found), V(ambiguous), V(no_address) and V(host_failed), ports V(port_disabled),
-          V(port_unbound) and V(port_down), gateways V(gateway_unbound) and V(no_gateway), physical networks V(no_bridge_mapping), chassis V(chassis_late),
-          and C(ovn-northd) V(northd_late).
+          V(port_unbound) and V(port_down), gateways V(gateway_unbound) and V(no_gateway), physical networks V(no_bridge_mapping), and C(ovn-northd)
+          V(northd_late) if the Southbound lacks a port or has an outdated rule.
         - Rules have V(router_disabled), V(port_security), V(acl), V(no_route), V(wrong_route), V(bfd_down), V(policy), V(no_backend),
-          V(balancer_bypassed), V(no_neighbor) and V(dropped). V(lost) is any other loss of packets.
+          V(no_service), V(balancer_bypassed), V(duplicate_address), V(no_neighbor) and V(dropped). V(lost) is any other loss of packets.
       type: str
       sample: acl
     text: {description: The cause in one sentence., type: str}
     seen: {description: Evidence for the cause., type: str}
     remedy: {description: What to do., type: str}
     chassis: {description: "Chassis with the fault, or V(null) if the databases have it.", type: str}
+faults:
+  description:
+    - Faults that need not stop this packet, with the keys of RV(cause).
+    - The databases have V(no_quorum), and daemons V(northd_late) and V(chassis_late). V(name_unknown) means that the switch of the sender lacks the DNS record.
+    - Backends have V(backend_offline) if a health check has removed them, and otherwise V(backend_down). One of several equal routes has V(next_hop_down).
+    - V(duplicate_address), V(no_bridge_mapping), V(no_service) and V(balancer_bypassed) are faults if they are not the cause.
+  returned: success
+  type: list
+  elements: dict
+receivers:
+  description:
+    - The workloads that O(to) means, wherever the packet ends. For a load balancer, these are its backends.
+    - Empty if the receiver is a router or outside OVN.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    port: {description: "Its logical port, or the current parent of a virtual port; V(null) for a backend without a port.", type: str}
+    chassis: {description: Chassis of the port; V(null) if it is not bound., type: str}
+    address: {description: Its IP address after NAT., type: str}
+    destination_port: {description: The destination port after NAT., type: int}
+    mac: {description: Its MAC address., type: str}
+    online: {description: Result of the health check; V(null) without one., type: bool}
+balancer:
+  description: Name of the load balancer that serves O(to); V(null) if there is none.
+  returned: success
+  type: str
+via:
+  description: Other workloads to which a routing policy or static route sends the packet.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    port: {description: Its logical port., type: str}
+    chassis: {description: Chassis of the port; V(null) if it is not bound., type: str}
+    because: {description: The route or policy., type: str, sample: the route 10.9.0.0/24 via 10.2.0.11 of edge}
+hosts:
+  description: What the sender, RV(via) and the first 16 RV(receivers) should have configured, by port.
+  returned: success
+  type: dict
+  contains:
+    mac: {description: Its MAC address., type: str}
+    address: {description: Its address with the IP version of the packet., type: str}
+    network: {description: Subnet of the address; V(null) if no router has it., type: str, sample: 10.1.0.0/24}
+    gateway: {description: Address of the router port in this subnet., type: str}
+    gateway_mac: {description: MAC address of this router port., type: str}
+    dhcp: {description: "Whether the port has DHCP options or, with IPv6, the router sends advertisements.", type: bool}
+    parent: {description: Parent of a nested port., type: str}
+    vlan: {description: VLAN tag of a nested port., type: int}
+qos:
+  description: The QoS rules that match the packet or its reply, and the rate limits in the options of ports on the way.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    text: {description: The rule or option., type: str, sample: the QoS rule 100 ip4 of db (rate 1000 kbit/s)}
+    rate: {description: The limit in kbit/s; V(null) if the rule only marks packets., type: int}
+    burst: {description: The burst size in kbit., type: int}
 fine:
   description: What works on the way.
   returned: success
@@ -156,7 +223,7 @@ gateways:
   elements: str
   sample: [cr-edge-public]
 chassis:
-  description: The chassis on the way.
+  description: The chassis on the way, followed by those of RV(via) and the first 16 RV(receivers).
   returned: success
   type: list
   elements: dict
@@ -166,7 +233,7 @@ chassis:
     encaps: {description: Its tunnel endpoints., type: list, elements: dict}
     interfaces: {description: Ports of workloads on the way that are bound to it., type: list, elements: str}
     gateways: {description: Gateway ports on the way that are bound to it., type: list, elements: str}
-    networks: {description: "Physical networks through which the packet leaves, each with its bridge.", type: dict}
+    networks: {description: "Physical networks that the packet uses there, each with its bridge.", type: dict}
 exits:
   description: Where the packet leaves OVN into a physical network, also if the next hop has not been seen there yet.
   returned: success
@@ -179,6 +246,29 @@ exits:
     vlan: {description: "VLAN tag of the port of type V(localnet); V(null) for untagged packets.", type: int}
     next_hop: {description: "Address to which the packet is sent there: that of the gateway, or the destination itself.", type: str, sample: 192.0.2.254}
     source: {description: "Source address of the packet there, after SNAT.", type: str, sample: 192.0.2.10}
+    mac: {description: Source MAC address of the packet there., type: str}
+    next_hop_mac: {description: MAC address that the router uses for the next hop; V(null) if it knows none., type: str}
+    static: {description: Whether this address is that of a static MAC binding., type: bool}
+    port: {description: The port of type V(localnet)., type: str}
+    router_port: {description: The router port in the physical network; V(null) without a router., type: str}
+entrances:
+  description:
+    - Where the packet of a sender outside OVN enters it, with the keys of RV(exits).
+    - C(source) and C(mac) are the addresses to which the sender sends. C(next_hop) gets the replies, and is V(null) if OVN does not know it.
+  returned: success
+  type: list
+  elements: dict
+crossings:
+  description: Where the packet goes from one chassis to another through a physical network instead of a tunnel, as on a switch with a VLAN.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    network: {description: Name of the physical network., type: str}
+    vlan: {description: VLAN tag; V(null) for untagged packets., type: int}
+    port: {description: The port of type V(localnet)., type: str}
+    from: {description: Chassis that sends., type: str}
+    to: {description: Chassis that receives., type: str}
 trace:
   description:
     - Results of M(northbound.ovn.trace_info) for the packet, such as C(rows) and C(nat) with the rules that it meets.
@@ -195,13 +285,15 @@ simulated_because:
   type: str
 """
 
+from contextlib import ExitStack
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, answer
-from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, SB_SPEC, TRACE_SPEC, start
+from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, NORTHBOUND, SB_SPEC, SOUTHBOUND, TRACE_SPEC, start, tls
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
 from ansible_collections.northbound.ovn.plugins.module_utils._path._explain import explain
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._outcomes import Tools
+from ansible_collections.northbound.ovn.plugins.module_utils._path._quorum import readable
 from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
 
 SPEC: dict[str, Any] = {
@@ -214,6 +306,7 @@ SPEC: dict[str, Any] = {
     "source": {"type": "str"},
     "source_mac": {"type": "str"},
     "answer_by": ANSWER_SPEC["answer_by"],
+    "without_quorum": {"type": "bool", "default": False},
 }
 
 
@@ -227,10 +320,17 @@ def main() -> None:
     given = {name: params[name] for name in ("gateway", "source", "source_mac")}
     request = Request(params["from"], params["to"], protocol, destination_port=port, **given)
 
-    def question(tools: Tools) -> dict[str, Any]:
-        return explain(tools, request, params["containers"])
+    def result() -> dict[str, Any]:
+        with ExitStack() as stack:
+            faults: list[Cause] = []
+            if params["without_quorum"] and params["archive"] is None:
+                given = {SOUTHBOUND: params["remotes"], NORTHBOUND: params["nb_remotes"]}
+                remotes, faults = readable(stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"])
+                params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
+            obstacle = "a copy of the network needs databases with a quorum" if faults else ""
+            return {"changed": False, **answer(module, lambda tools: explain(tools, request, params["containers"], faults), obstacle)}
 
-    guarded(module, lambda: {"changed": False, **answer(module, question)})
+    guarded(module, result)
 
 
 if __name__ == "__main__":

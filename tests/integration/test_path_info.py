@@ -95,7 +95,8 @@ def test_healthy(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_exits(site: Site) -> None:
     """The next hop has not answered yet, so OVN sends no packet there."""
     gateway, own = "192.0.2.254", "192.0.2.99"
-    place = {"network": "public", "chassis": "gw1", "bridge": "br-ex", "vlan": None}
+    place = {"network": "public", "chassis": "gw1", "bridge": "br-ex", "vlan": None, "port": "public-net", "next_hop_mac": None, "static": False}
+    place |= {"router_port": "edge-public", "mac": "02:00:00:00:10:03"}
     nbctl(site, 'lr-policy-add edge 100 "ip4.dst == 198.51.100.9" reroute 192.0.2.77', "lb-add far 10.3.0.81:80 192.0.2.98:80", "ls-lb-add web far")
     for start, end, next_hop, source in (
         ("web-1", OUTSIDE, gateway, "192.0.2.10"),
@@ -119,6 +120,7 @@ def test_exits(site: Site) -> None:
     site.plug("hv2", "mail")
     site.until("mail", "up", True)
     (leaves,) = ask(site, "mail", own, 80)["exits"]
+    place |= {"router_port": None, "mac": "02:00:00:00:02:01"}
     assert leaves == {**place, "chassis": "hv2", "bridge": None, "vlan": 7, "next_hop": own, "source": "192.0.2.50"}
     site.chassis["hv2"].ovs.ctl("del-port", "mail")
     nbctl(site, "lsp-del mail", "clear Logical_Switch_Port public-net tag")
@@ -314,7 +316,7 @@ FAULTS = {
             "lsp-set-addresses public-net unknown",
             "lsp-set-options public-net network_name=public",
         ),
-        ("MAC address of the next hop", "localnet"),
+        ("192.0.2.254, the next hop", "localnet"),
         OUTSIDE,
     ),
     "a misspelt physical network": Fault(
@@ -464,21 +466,22 @@ def test_chassis_that_installs_no_change(site: Site, monkeypatch: pytest.MonkeyP
     controller = site.chassis["hv2"].controller
     controller.pause()
     site.settle()
-    check(site, "chassis_late", "hv2 does not install changes", chassis="hv2")
+    result = ask(site, "web-1", "db-1", 80, "packets")
     controller.resume()
     site.settle("hv")
+    assert (result["connects"], [(fault["code"], fault["chassis"]) for fault in result["faults"]]) == (True, [("chassis_late", "hv2")])
 
 
 def test_northd_that_copies_no_changes(site: Site) -> None:
     site.northd.pause()
     site.nb.ctl("lsp-add", "web", "web-9")
-    for start, words in (("web-9", "The Northbound has the port web-9"), ("web-1", "The Northbound has configuration")):
-        result = ask(site, start, "db-1")
-        assert result["cause"]["code"] == "northd_late", result["summary"]
-        assert words in result["cause"]["seen"]
-        (row,) = site.nb.rows("NB_Global")
-        site.nb.ctl("set", "NB_Global", ".", f"nb_cfg={row['nb_cfg'] + 1}")
+    missing = ask(site, "web-9", "db-1")
+    site.nb.ctl("set", "NB_Global", ".", f"nb_cfg={site.nb.rows('NB_Global')[0]['nb_cfg'] + 1}")
+    working = ask(site, "web-1", "db-1")
     site.northd.resume()
+    assert (missing["cause"]["code"], missing["faults"]) == ("northd_late", [])
+    assert "The Northbound has the port web-9" in missing["cause"]["seen"]
+    assert (working["cause"], [fault["code"] for fault in working["faults"]]) == (None, ["northd_late"])
     nbctl(site, "lsp-del web-9")
     site.settle("hv")
     assert ask(site, "web-1", "db-1")["cause"] is None
@@ -496,7 +499,7 @@ def test_load_balancer_without_backends(site: Site, monkeypatch: pytest.MonkeyPa
     )
     wait_for(lambda: site.sb.row("Service_Monitor", ["logical_port", "==", "db-1"])["status"] == "offline", "the backend is offline")
     site.settle("hv")
-    check(site, "no_backend", "The load balancer shop has no living backend for 10.3.0.80:80", "10.2.0.11:8080", end="10.3.0.80")
+    check(site, "no_backend", "The load balancer shop has no healthy backend for 10.3.0.80:80", "10.2.0.11:8080", end="10.3.0.80")
     nbctl(site, "lb-del shop")
 
 
@@ -520,7 +523,7 @@ def test_load_balancer_of_a_router_with_a_gateway(site: Site, address: str, monk
     wait_for(lambda: site.sb.row("Service_Monitor", ["logical_port", "==", "db-1"])["status"] == "offline", "the backend is offline")
     site.settle("hv")
     for start in ("web-1", "internet"):
-        check(site, "no_backend", f"The load balancer shop has no living backend for {address}:80", "10.2.0.11:8080", start=start, end=address)
+        check(site, "no_backend", f"The load balancer shop has no healthy backend for {address}:80", "10.2.0.11:8080", start=start, end=address)
     nbctl(site, "lb-del shop")
 
 

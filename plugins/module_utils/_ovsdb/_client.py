@@ -231,7 +231,7 @@ class Client:
                     errors.append(e)
             retry = any(e.transient for e in errors) and (len(self._remotes) > 1 or isinstance(errors[0], NotLeader))
             if not retry or time.monotonic() + pause > self.deadline:
-                raise _combined(self.database, errors)
+                raise combined(self.database, errors)
             time.sleep(pause)
             pause, patience = min(2 * pause, RETRY_MAX), 2 * patience
 
@@ -277,7 +277,8 @@ def _permanent(error: ConnectFailed) -> ConnectFailed:
     return error
 
 
-def _combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
+def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
+    """Return one error for the failures of all remotes."""
     if len(errors) == 1:
         return errors[0]
     reasons = "; ".join(dict.fromkeys(e.message for e in errors))

@@ -1,52 +1,86 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find out why a load balancer does not forward a packet."""
+"""Find out why a load balancer does not forward a packet, and which backends and next hops lose their share of the connections."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Optional
 
-from .._addresses import split_endpoint
-from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import few
-from .._southbound._read import native_rows
-from ._cause import Cause
-from ._hops import Row, Way
+from ._cause import Cause, capitalized
+from ._hops import Way
+from ._receivers import Receiver
 
-_OFFLINE = Select("Service_Monitor", (("status", "==", "offline"),), ("ip", "port"))
-
-
-def without_backend(row: Row, packet: Row) -> Cause:
-    """Return the cause if a load balancer has no backend for a packet."""
-    vip = _vip(row, packet) or packet["destination"]
-    backends = row["row"]["vips"].get(vip, "")
-    text = f"The load balancer {row['name']} has no living backend for {vip}."
-    seen = f"Its health checks report no backend as online: {few(backends.split(','))}." if backends else "The address has no backends."
-    return Cause("no_backend", text, seen, "Start the service on a backend, or correct the backends: northbound.ovn.load_balancer.")
+_MODULE = "northbound.ovn.load_balancer"
 
 
-def bypassed(southbound: Client, way: Way) -> Iterator[Cause]:
+def without_backend(way: Way) -> Iterator[Cause]:
+    """Yield the cause if a load balancer has no backend for a packet."""
+    balancer, backends = way.meant.balancer, way.meant.receivers
+    if balancer is None or way.traced["load_balancing"] or any(one.online is not False for one in backends):
+        return
+    text = f"The load balancer {balancer.name} has no healthy backend for {balancer.vip}."
+    if backends:
+        seen = f"Its health checks report no backend as online: {few(str(one.backend) for one in backends)}."
+        yield Cause("no_backend", text, seen, f"Check the service on the backends, and ip_port_mappings: {_MODULE}.")
+    else:
+        yield Cause("no_backend", text, "The address has no backends.", f"Add a backend: {_MODULE}.")
+
+
+def bypassed(way: Way) -> Iterator[Cause]:
     """Yield the cause if a packet passes the load balancer of a router, which only works on the chassis of the gateway."""
+    balancer, own = way.meant.balancer, way.ports[way.sender]["chassis"]
+    if balancer is None or way.traced["load_balancing"] or way.traced["verdict"] in ("dropped", "rejected"):
+        return
+    yield from without_backend(way)
+    gateways = " and ".join(f"{port['logical_port']} ({port['chassis']})" for port in way.gateways if port["chassis"] != own)
+    if gateways and own:
+        text = f"The load balancer {balancer.name} does not forward packets of {way.sender}."
+        seen = f"On a router, it only works on the chassis of the gateway {gateways}, and {way.sender} is on {own}."
+        yield Cause("balancer_bypassed", text, seen, f"Add the switch of {way.sender} to its switches: {_MODULE}.")
+
+
+def unused(way: Way) -> Iterator[Cause]:
+    """Yield why the load balancers that have the destination address do not apply to the packet."""
     packet = way.traced["packet"]
-    row = next((row for row in way.traced["rows"] if row["table"] == "Load_Balancer" and _vip(row, packet)), None)
-    if row is None or way.traced["load_balancing"] or way.traced["verdict"] in ("dropped", "rejected"):
+    if way.traced["verdict"] == "answered" or way.meant.receivers:
         return
-    (monitors,) = native_rows(southbound, _OFFLINE)
-    offline = {(monitor["ip"], str(monitor["port"])) for monitor in monitors}
-    backends = row["row"]["vips"][_vip(row, packet)].split(",")
-    if all(split_endpoint(backend) in offline for backend in backends if backend):
-        yield without_backend(row, packet)
-        return
-    gateways = " and ".join(f"{port['logical_port']} ({port['chassis']})" for port in way.gateways)
-    text = f"The load balancer {row['name']} does not forward packets of {way.sender}."
-    seen = f"On a router, it only works on the chassis of the gateway {gateways}, and {way.sender} is on {way.ports[way.sender]['chassis']}."
-    yield Cause("balancer_bypassed", text, seen, f"Add the switch of {way.sender} to its switches: northbound.ovn.load_balancer.")
+    attached = [one for one in way.meant.others if one.is_attached]
+    if attached:
+        service = f"{packet['protocol']} {packet['destination_port'] or ''}".strip()
+        text = f"No load balancer serves {service} at {packet['destination']}."
+        seen = " ".join(f"The load balancer {one.name} has this address for {few(one.services)}." for one in attached)
+        yield Cause("no_service", text, seen, f"Use one of these services, or add this one to vips: {_MODULE}.")
+    for one in way.meant.others:
+        if one.vip:
+            text = f"The load balancer {one.name} has {one.vip}, but no switch or router on the path has this load balancer."
+            yield Cause("balancer_bypassed", text, way.traced["summary"], f"If the sender should use it, add the sender's switch or router to it: {_MODULE}.")
 
 
-def _vip(row: Row, packet: Row) -> Optional[str]:
-    """Return the virtual address of a load balancer that a packet has as its destination."""
-    port = str(packet["destination_port"]) if (row["row"]["protocol"] or "tcp") == packet["protocol"] else ""
-    wanted = (packet["destination"], port), (packet["destination"], "")
-    return next((vip for vip in row["row"]["vips"] if split_endpoint(vip) in wanted), None)
+def obstacle(way: Way, one: Receiver) -> str:
+    """Return why a backend or next hop cannot receive packets; empty if the databases show no reason."""
+    if one.owner is None:
+        return "no port has this address" if one.is_missing else ""
+    name = one.owner["logical_port"]
+    if name in way.disabled:
+        return f"its port {name} is disabled"
+    return f"its port {name} is bound to no chassis" if not one.chassis and one.owner["type"] != "localport" else ""
+
+
+def partial_faults(way: Way) -> Iterator[Cause]:
+    """Yield the backends and equal next hops that are down, while others can work."""
+    balancer, backends, hops = way.meant.balancer, way.meant.receivers, way.meant.via
+    offline = [str(one.backend) for one in backends if one.online is False]
+    if balancer and 0 < len(offline) < len(backends):
+        text = f"The load balancer {balancer.name} does not use {few(offline)}."
+        yield Cause("backend_offline", text, "The health check reports the status offline.", f"Check the service there, and ip_port_mappings: {_MODULE}.")
+    for one in backends if balancer and backends[1:] else ():
+        if balancer and one.online is not False and (why := obstacle(way, one)):
+            text = f"Connections to the backend {one.backend} of {balancer.name} fail: {why}."
+            seen = "No health check has taken this backend out of use."
+            yield Cause("backend_down", text, seen, f"Repair or remove the backend, or add a health check: {_MODULE}.")
+    for one in hops if hops[1:] else ():
+        if why := obstacle(way, one):
+            text = f"Connections through the next hop {one.address} fail: {why}."
+            yield Cause("next_hop_down", text, f"{capitalized(one.because)} is one of several equal paths.", "Repair this next hop, or remove it.")

@@ -8,12 +8,14 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import NamedTuple, Optional
 
-from .._network._ports import Network, is_address
+from .._addresses import ips_of
+from .._network._ports import Network, Row, is_address
 from .._network._routers import localnet
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, few
 from .._southbound._read import native_rows, where
 from .._tables._nearest import hint
+from ._cause import Cause
 
 INTERNET = "internet"
 OUTSIDE = {4: "203.0.113.1", 6: "2001:db8:ffff::1"}  # stand for any host of the internet
@@ -30,6 +32,13 @@ class Sender(NamedTuple):
     address: Optional[str] = None
 
 
+class _Record(NamedTuple):
+    """The addresses of a name, and the datapaths whose ports can resolve it."""
+
+    addresses: list[str]
+    switches: list[str]
+
+
 def sender(client: Client, network: Network, name: str) -> Sender:
     """Return the host that sends.
 
@@ -39,9 +48,10 @@ def sender(client: Client, network: Network, name: str) -> Sender:
     if name.lower() == INTERNET and not network.find(name):
         return Sender(None)
     if not is_address(name):
-        return Sender(_named(client, network, "from", name))
-    address = _behind_floating_ip(network, name)
-    found = [row["logical_port"] for row in network.with_address(address)]
+        return Sender(_only(network, "from", name, _ports(client, network, name) or _owners(network, _records(client, name))))
+    address = _behind_floating_ip(network, ips_of([name])[0])
+    rows = network.with_address(address)
+    found = [row["logical_port"] for row in [row for row in rows if row["type"] == "virtual"] or rows]
     return Sender(None if not found and _is_outside(network, address) else _only(network, "from", name, found), address)
 
 
@@ -63,35 +73,66 @@ def _is_outside(network: Network, address: str) -> bool:
     return not inside
 
 
-def receiver(client: Client, network: Network, name: str) -> str:
-    """Return the port or address that receives. Several networks can have an address: the way of the packet decides.
+def receiver(client: Client, network: Network, name: str, start: Sender) -> tuple[str, list[Cause]]:
+    """Return the port or address that receives, and the faults of its name. Several networks can have an address: the way of the packet decides.
 
     :raises NotFound: no port has the name.
     :raises Ambiguous: several ports have it.
     :raises InvalidValue: OVN does not know the address of the port.
     """
     if is_address(name):
-        return name
+        return ips_of([name])[0], []
+    own = network.port(start.port, "from") if start.port else None
+    versions = [6 if ":" in start.address else 4] if start.address else _versions(network, own)
     if name.lower() == INTERNET and not network.find(name):
-        return OUTSIDE[4]
-    port = network.port(_named(client, network, "to", name), "to")
+        return OUTSIDE[versions[0]], []
+    ports, faults = _ports(client, network, name), []
+    if not ports and (records := _records(client, name)):
+        known = [record for record in records if own and own["datapath"] in record.switches]
+        faults = [_unknown(network, name, own, records)] if own and not known else []
+        ports = set() if known else _owners(network, records)
+        addresses = [address for record in known or records for address in record.addresses]
+        if not ports:
+            return min(addresses, key=lambda address: ((6 if ":" in address else 4) != versions[0], address)), faults
+    port = network.port(_only(network, "to", name, ports), "to")
+    if port["type"] == "virtual" and not port["virtual_parent"] and (addresses := ips_of([port["options"].get("virtual-ip")])):
+        return addresses[0], faults
     if port["type"] != "virtual" and not any(address.ip for address in network.addresses(port)):
         raise InvalidValue(f"to: OVN does not know the address of {name}; use its IP address instead", object=name)
-    return str(port["logical_port"])
+    return str(port["logical_port"]), faults
 
 
-def _named(client: Client, network: Network, option: str, name: str) -> str:
-    """Return the port of this name, or that of the host with this name in Neutron or in the DNS records, which Incus writes as well."""
+def _versions(network: Network, port: Optional[Row]) -> list[int]:
+    """Return the IP versions of a sender, IPv4 first."""
+    return sorted({address.version for address in network.addresses(port) if address.version} if port else ()) or [4]
+
+
+def _ports(client: Client, network: Network, name: str) -> set[str]:
+    """Return the port of this name, or those of the host with this name in Neutron."""
     if network.find(name):
-        return name
+        return {name}
     selects = [_PORTS._replace(where=(("external_ids", "includes", ["map", [[key, name]]]),)) for key in _KEYS]
-    *found, records = native_rows(client, *selects, _RECORDS)
-    ports = {row["logical_port"] for rows in found for row in rows}
-    for row in [] if ports else records:
-        addresses = {address for record, text in row["records"].items() if record.lower() == name.lower() for address in text.split()}
-        members = [port for datapath in row["datapaths"] for port in network.members(datapath)] if addresses else []
-        ports |= {port["logical_port"] for port in members if any(address.ip in addresses for address in network.addresses(port))}
-    return _only(network, option, name, ports)
+    return {row["logical_port"] for rows in native_rows(client, *selects) for row in rows}
+
+
+def _records(client: Client, name: str) -> list[_Record]:
+    """Return the DNS records of a name, which Neutron and Incus write as well."""
+    rows, wanted = native_rows(client, _RECORDS)[0], name.lower().removesuffix(".")
+    found = [_Record(ips_of([text.replace(",", " ")]), row["datapaths"]) for row in rows for key, text in row["records"].items() if key.lower() == wanted]
+    return [record for record in found if record.addresses]
+
+
+def _owners(network: Network, records: list[_Record]) -> set[str]:
+    """Return the ports with the addresses of some records, in the switches that have the records."""
+    ports = ((port, record) for record in records for switch in record.switches for port in network.members(switch))
+    return {port["logical_port"] for port, record in ports if any(address.ip in record.addresses for address in network.addresses(port))}
+
+
+def _unknown(network: Network, name: str, port: Row, records: list[_Record]) -> Cause:
+    own, others = network.datapath(port["datapath"])[0], sorted({network.datapath(switch)[0] for record in records for switch in record.switches})
+    text = f"The DNS of OVN does not resolve {name} for {port['logical_port']}, since the switch {own} does not have the record."
+    remedy = f"Unless another DNS server has the name, add the record to dns_records of {own}: northbound.ovn.dns."
+    return Cause("name_unknown", text, f"Only these switches have it: {few(others)}.", remedy)
 
 
 def _only(network: Network, option: str, name: str, ports: Collection[str]) -> str:

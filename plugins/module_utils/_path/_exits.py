@@ -1,24 +1,24 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find where a packet leaves OVN into a physical network, and the addresses that it has there."""
+"""Find where a packet leaves OVN into a physical network or comes from one, and the addresses that it has there."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
-from typing import Any, Optional
+from ipaddress import ip_network
+from typing import Optional
 
-from .._addresses import host
-from .._network._ports import Network
+from .._network._dhcp import next_hop as dhcp_hop
+from .._network._routers import read_router
 from .._ovsdb._client import Client, Select
 from .._ovsdb._schema import Schema
+from .._southbound._read import native_rows
 from .._trace._corrections import STATIC_MACS
 from .._trace._parse import is_generated
 from ._hops import Row, Way
+from ._steps import contains, entered, hops_of, next_hop, own_steps, source, source_mac
 
-_ROUTING = ("lr_in_ip_routing", "lr_in_policy")
-_NEXT_HOP = re.compile(r"(?:xx)?reg0 = (ip[46]\.dst|[0-9a-f.:]+);")
 _MAC = "02:00:5e:00:53:02"  # stands for that of any next hop
 
 
@@ -47,52 +47,96 @@ class Answered(Client):
         return [[*rows, self._binding] if select == STATIC_MACS else rows for select, rows in zip(selects, found)]
 
 
-def exits(southbound: Client, network: Network, way: Way, again: Callable[[Client], Row]) -> list[Row]:
-    """Return where the packet leaves OVN.
+def resolved(southbound: Client, way: Way, again: Callable[[Client], Row]) -> Row:
+    """Return the trace up to the physical network, also if the next hop has not answered yet.
 
     :param again: traces the packet in another view of the Southbound.
     """
-    if not way.exits:
-        return []
-    hop, traced = next_hop(way.traced), way.traced
-    waiting = _waiting_port(traced)
-    if waiting and (port := network.find(waiting)):
-        binding = {"logical_port": waiting, "ip": hop, "mac": _MAC, "datapath": ["uuid", port["datapath"]], "override_dynamic_mac": True}
-        traced = again(Answered(southbound, binding))
-    source = next((change["address"] for change in reversed(traced["nat"]) if change["type"] == "snat"), traced["packet"]["source"])
-    return [_exit(network, way, output, chassis) | {"next_hop": hop, "source": source} for output, chassis in way.exits]
-
-
-def _exit(network: Network, way: Way, output: Row, chassis: Optional[str]) -> Row:
-    name, place = output["network_name"], way.chassis.get(chassis or "")
-    bridge = place["bridge_mappings"].get(name) if place else None
-    return {"network": name, "chassis": chassis, "bridge": bridge, "vlan": network.port(output["port"], "to")["tag"]}
-
-
-def own_steps(traced: Row) -> list[dict[str, Any]]:
-    """Return the tables that the packet itself has met."""
-    return [step for step in traced["steps"] if not is_generated(tuple(step["within"]))]
-
-
-def next_hop(traced: Row) -> str:
-    """Return the address whose MAC address the last router uses; without a router, or in its own network, this is the destination."""
-    actions = (action for step in own_steps(traced) if step["stage"].startswith(_ROUTING) for action in step["actions"])
-    chosen = [found[1] for action in actions if (found := _NEXT_HOP.fullmatch(action))]
-    if chosen and not chosen[-1].endswith(".dst"):
-        return str(chosen[-1])
-    return destination(traced)
-
-
-def destination(traced: Row) -> str:
-    """Return the address to which the packet is sent at last, after NAT and load balancing."""
-    backends = [host(entry["backend"]) for entry in traced["load_balancing"] if entry["backend"]]
-    translated = [change["address"] for change in traced["nat"] if change["type"] == "dnat"]
-    return str([traced["packet"]["destination"], *backends, *translated][-1])
+    waiting = _waiting_port(way.traced) if way.exits else None
+    if not waiting or not (port := way.network.find(waiting)):
+        return way.traced
+    binding = {"logical_port": waiting, "ip": next_hop(way.traced), "mac": _MAC, "datapath": ["uuid", port["datapath"]], "override_dynamic_mac": True}
+    return again(Answered(southbound, binding))
 
 
 def _waiting_port(traced: Row) -> Optional[str]:
-    """Return the router port at which the path ends, since older releases only continue it when the next hop has answered; C<None> if it continues."""
+    """Return the router port at which the path ends, since older releases only continue it when the next hop has answered; `None` if it continues."""
     if not own_steps(traced)[-1]["stage"].startswith("lr_in_arp_re"):
         return None
     requests = (step["outport"] for step in traced["steps"] if is_generated(tuple(step["within"])) and step["datapath_type"] == "router" and step["outport"])
     return next(requests, None)
+
+
+def exits(southbound: Client, way: Way, traced: Row) -> list[Row]:
+    """Return where the packet leaves OVN.
+
+    :param traced: its resolved trace.
+    """
+    found = []
+    for output, chassis in way.exits:
+        switch = way.network.port(output["port"], "to")["datapath"]
+        peer = next((port["options"].get("peer") for port in reversed(entered(way.network, traced, "switch")) if port["datapath"] == switch), None)
+        router = next((port for port, _own in way.network.routers(switch) if port["logical_port"] == peer), None)
+        mac = source_mac(traced)
+        if router and router["type"] == "patch" and not way.network.find(f"cr-{peer}") and chassis in way.chassis:  # each chassis routes with its own address
+            mac = way.chassis[chassis]["mac_mappings"].get(output["network_name"], mac)
+        found.append(_border(southbound, way, output, chassis, router, next_hop(way.traced)) | {"source": source(traced), "mac": mac})
+    return found
+
+
+def entrances(southbound: Client, way: Way) -> list[Row]:
+    """Return where the packet of a sender outside OVN enters it."""
+    packet, found = way.traced["packet"], []
+    for port, chassis in way.entrances:
+        routers = way.network.routers(way.network.port(port["port"], "from")["datapath"])
+        first = [row["logical_port"] for row in entered(way.network, way.traced, "router")[:1]]
+        router = next((row for row, own in routers if row["logical_port"] in first or any(one.mac == packet["destination_mac"] for one in own)), None)
+        hop = _hop_back(way, router) if router else _hop_of_workload(way)
+        found.append(_border(southbound, way, port, chassis, router, hop) | {"source": packet["destination"], "mac": packet["destination_mac"]})
+    return found
+
+
+def _hop_back(way: Way, port: Row) -> Optional[str]:
+    """Return the address to which a router port sends replies; `None` if no static route leads through it."""
+    sender, name = str(way.traced["packet"]["source"]), port["logical_port"]
+    if any(own.is_neighbor(sender) for own in way.network.addresses(port)):
+        return sender
+    router, ends = read_router(way.network, port["datapath"]), [one.address for one in way.meant.receivers]
+    routes = [route for route in router.routes if any(contains(route["ip_prefix"], end) for end in (ends if route["policy"] == "src-ip" else [sender]))]
+    routes.sort(key=lambda route: -ip_network(route["ip_prefix"], strict=False).prefixlen)
+    return next((hop for route in routes for hop in hops_of(route) if router.port_to(hop, route["output_port"]) == name), None)
+
+
+def _hop_of_workload(way: Way) -> Optional[str]:
+    """Return the address to which a workload in the physical network sends replies; `None` if OVN does not know its routes."""
+    sender = str(way.traced["packet"]["source"])
+    owner = next((one.owner for one in way.meant.receivers if one.owner), None)
+    if owner is None:
+        return None
+    own = [*way.network.addresses(owner), *(one for _port, some in way.network.routers(owner["datapath"]) for one in some)]
+    return sender if any(one.is_neighbor(sender) for one in own) else dhcp_hop(way.network.routes.get(owner["logical_port"], {}), sender)
+
+
+def _border(southbound: Client, way: Way, port: Row, chassis: Optional[str], router: Optional[Row], hop: Optional[str]) -> Row:
+    name, place = port["network_name"], way.chassis.get(chassis or "")
+    mac, is_static = _binding(southbound, router["logical_port"], hop) if router and hop else (None, False)
+    return {
+        "network": name,
+        "chassis": chassis,
+        "bridge": place["bridge_mappings"].get(name) if place else None,
+        "vlan": way.network.port(port["port"], "to")["tag"],
+        "port": port["port"],
+        "router_port": router["logical_port"] if router else None,
+        "next_hop": hop,
+        "next_hop_mac": mac,
+        "static": is_static,
+    }
+
+
+def _binding(southbound: Client, port: str, address: str) -> tuple[Optional[str], bool]:
+    """Return the MAC address that a router port uses for a neighbor, and whether it is static."""
+    conditions = (("logical_port", "==", port), ("ip", "==", address))
+    static, learned = native_rows(southbound, STATIC_MACS._replace(where=conditions), Select("MAC_Binding", conditions, ("mac",)))
+    if static and (static[0]["override_dynamic_mac"] or not learned):
+        return static[0]["mac"].lower(), True
+    return (learned[0]["mac"].lower() if learned else None), False

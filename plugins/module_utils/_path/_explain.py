@@ -5,101 +5,140 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any, Optional
+from itertools import chain
+from typing import Any, NamedTuple, Optional
 
-from .._network._ports import Network
+from .._network._ports import Network, is_address
 from .._ovsdb._client import Client
 from .._ovsdb._errors import Ambiguous, NotFound, OvsdbError
 from .._questions._one_packet import OnePacket
-from .._questions._outcomes import Tools
+from .._questions._outcomes import BEHIND, Tools
 from .._trace._addressing import Request
 from .._trace._neighbors import STRANGER
 from .._trace._verdict import UNKNOWN
+from . import _duplicates as duplicates
+from ._balancers import obstacle, partial_faults, unused
 from ._cause import Cause, capitalized, lines
 from ._containers import HostFailed, Hosts, port_of
-from ._databases import causes, fine, stopped
+from ._databases import causes, crossing_causes, stopped
 from ._ends import OUTSIDE, receiver, sender
 from ._entrance import enter
-from ._exits import exits
-from ._hops import Row, Way, read_way
+from ._exits import resolved
+from ._fine import fine
+from ._hops import Way, read_way
 from ._platforms import in_words_of_owner
+from ._receivers import meant
 from ._reply import reply_causes, seen_reply_cause
+from ._results import NOTHING, results
 from ._route_back import route_back_causes
-from ._sync import controller, northd
+from ._sync import Sync, northd_late
 
+_PARTIAL = ("backend_down", "next_hop_down")  # with these faults, some connections fail
 _REMEDY = "Correct the address, or set the column addresses of the port to those that its host uses."
-_SHOWN = ("verdict", "summary", "limits", "rows", "nat", "load_balancing", "packet", "command")
 
 
-def explain(tools: Tools, request: Request, hosts: Hosts) -> dict[str, Any]:
+class _Asked(NamedTuple):
+    """The packet of a question, the port that it names as the receiver, and the faults of its names."""
+
+    packet: Request
+    named: Optional[str]
+    faults: Sequence[Cause]
+
+
+def explain(tools: Tools, request: Request, hosts: Hosts, no_quorum: Sequence[Cause] = ()) -> dict[str, Any]:
     """Return the result of the module.
 
     :param request: the packet. Its ends have the names that people use.
     :param hosts: those whose containers can be ends.
+    :param no_quorum: the fault if a database has no quorum. Then no daemon can apply changes, and none is blamed for it.
     """
     request.check()
     question = f"{request.sender} -> {request.to}, {request.protocol}" + (f" {request.destination_port}" if request.destination_port else "")
-    southbound, northbound = tools.southbound, tools.northbound
-    network = Network(southbound, northbound)
+    network, sync = Network(tools.southbound, tools.northbound), Sync(tools.southbound, tools.northbound)
     way: Optional[Way] = None
-    leaves: list[Row] = []
+    found, faults = NOTHING, [*no_quorum]
     try:
-        packet = _packet(southbound, network, request, hosts)
-        followed = _follow(tools, network, packet)
-        way = read_way(southbound, network, packet.sender, followed.result(), followed.result(followed.worst()))
-        leaves = exits(southbound, network, way, lambda view: _follow(tools._replace(southbound=view), network, packet).result())
-        cause = next(_all_causes(tools, network, way), None)
+        asked = _ask(tools.southbound, network, request, hosts)
+        faults += asked.faults
+        way = _way(tools, network, asked)
     except (Ambiguous, NotFound) as e:
         if e.message.startswith("gateway: "):  # the question is incomplete
             raise
-        cause = next(northd(southbound, northbound, e.object), _of_error(e))
+        cause: Optional[Cause] = next(chain(() if no_quorum else sync.missing(e.object), [_of_error(e)]))
+    else:
+        traced = resolved(tools.southbound, way, lambda view: _follow(tools._replace(southbound=view), network, asked.packet).result())
+        found = results(tools.southbound, way, traced, lambda reply: _follow(tools, network, reply, "est,rpl").result())
+        cause = next(_causes(tools, network, way), None)
+        faults += [*duplicates.of_ends(way), *duplicates.of_routers(way), *partial_faults(way), *unused(way)]
+        faults += [fault for crossing in way.crossings for fault in crossing_causes(way, crossing)]
+    faults += [] if no_quorum else _late(sync, way)
+    faults = [fault for fault in dict.fromkeys(faults) if not cause or (fault != cause and not fault.code == cause.code == "northd_late")]
     works = fine(way, cause) if way else []
-    connects = False if cause or not way else way.connects
+    is_partial = any(fault.code in _PARTIAL for fault in faults)
+    connects = False if cause or not way else None if is_partial else way.connects
     shown = cause._asdict() if cause else None
+    doubts = [way.answered["summary"]] if way and not cause and way.answered["verdict"] == UNKNOWN else []
     return {
+        **found,
         "question": question,
         "connects": connects,
         "cause": shown,
+        "faults": [fault._asdict() for fault in faults],
         "fine": works,
-        "summary": lines(question, connects, shown, works, [way.answered["summary"]] if way and not cause and way.answered["verdict"] == UNKNOWN else []),
-        "ports": list(way.ports.values()) if way else [],
-        "gateways": [port["logical_port"] for port in way.gateways] if way else [],
-        "chassis": [_place(way, way.chassis[name]) for name in way.places] if way else [],
-        "exits": leaves,
-        "trace": {name: way.traced[name] for name in _SHOWN} if way else None,
-        **{name: way.answered[name] for name in ("answered_by", "simulated_because") if way},
+        "summary": lines(question, connects, shown, works, [*doubts, *(fault.text.removesuffix(".") for fault in faults)]),
     }
 
 
-def _packet(southbound: Client, network: Network, request: Request, hosts: Hosts) -> Request:
+def _ask(southbound: Client, network: Network, request: Request, hosts: Hosts) -> _Asked:
     """Return the packet with the port that sends it. If its sender is outside OVN, this is the port of a physical network."""
     start = sender(southbound, network, port_of(hosts, network, "from", request.sender))
-    to = receiver(southbound, network, port_of(hosts, network, "to", str(request.to)))
     source = start.address or request.source
+    to, faults = receiver(southbound, network, port_of(hosts, network, "to", str(request.to)), start._replace(address=source))
+    named = None if is_address(to) else to
     if start.port:
-        return replace(request, sender=start.port, to=to, source=source)
+        return _Asked(replace(request, sender=start.port, to=to, source=source), named, faults)
     entrance = enter(network, to, str(request.to), source, request.gateway)
     source = source or OUTSIDE[6 if ":" in entrance.to else 4]
     mac = request.source_mac or STRANGER
-    return replace(request, sender=entrance.port, to=entrance.to, source=source, source_mac=mac, destination_mac=entrance.mac, gateway=None)
+    packet = replace(request, sender=entrance.port, to=entrance.to, source=source, source_mac=mac, destination_mac=entrance.mac, gateway=None)
+    return _Asked(packet, named, faults)
 
 
-def _follow(tools: Tools, network: Network, packet: Request, state: str = "new") -> OnePacket:
-    """Trace the packet. Hosts that OVN does not know can be behind ports with the address C<unknown>."""
+def _follow(tools: Tools, network: Network, packet: Request, state: str = "new", backend: Optional[str] = None) -> OnePacket:
+    """Trace the packet. Hosts that OVN does not know can be behind ports with the address `unknown`."""
     try:
-        return OnePacket(tools, packet, [state])
+        return OnePacket(tools, packet, [state], backend)
     except NotFound:
         own = network.port(packet.sender, "from")
         if not any("unknown" in row["mac"] for row in network.members(own["datapath"])):
             raise
-        return OnePacket(tools, replace(packet, destination_mac=STRANGER), [state])
+        return OnePacket(tools, replace(packet, destination_mac=STRANGER), [state], backend)
 
 
-def _all_causes(tools: Tools, network: Network, way: Way) -> Iterator[Cause]:
-    yield from northd(tools.southbound, network.northbound)  # otherwise the Southbound does not show the network as it should be
-    first = next(causes(tools.southbound, network, way), None)
+def _way(tools: Tools, network: Network, asked: _Asked) -> Way:
+    """Return the way of the packet; with a load balancer, to a backend that can receive it, if there is one."""
+
+    def read(backend: Optional[str]) -> tuple[OnePacket, Way]:
+        followed = _follow(tools, network, asked.packet, backend=backend)
+        traced = followed.result()
+        return followed, read_way(tools.southbound, network, asked.packet.sender, traced, meant(tools.southbound, network, traced, asked.named))
+
+    followed, way = read(None)
+    broken = {one.backend for one in way.meant.receivers if one.backend and obstacle(way, one)}
+    usable = [backend for entry in way.traced["load_balancing"][:1] for backend in entry["backends"] if backend not in broken]
+    if usable and way.traced["load_balancing"][0]["backend"] in broken:
+        followed, way = read(usable[0])
+    if not tools.observe or any(one.port for one in way.meant.via):  # the hosts of a copy do not forward packets
+        return way
+    return replace(way, answered=followed.result(followed.worst([*broken, None] if usable and broken else ())))
+
+
+def _causes(tools: Tools, network: Network, way: Way) -> Iterator[Cause]:
+    first = next(causes(network, way), None)
+    if first and way.answered["simulated_because"] == BEHIND and stopped(way) and first.code not in ("port_disabled", "port_unbound", "port_down"):
+        yield northd_late(f"A copy of the Northbound treats the packet differently from the Southbound: {way.traced['summary']}")
     if not way.connects and (first is None or first.code == "lost"):
         seen = seen_reply_cause(way)
         for search in (reply_causes, route_back_causes):
@@ -108,8 +147,14 @@ def _all_causes(tools: Tools, network: Network, way: Way) -> Iterator[Cause]:
         yield from filter(None, [seen])
     if first:
         yield in_words_of_owner(stopped(way) or way, first)
-    for chassis in way.chassis.values():
-        yield from controller(tools.southbound, chassis)
+
+
+def _late(sync: Sync, way: Optional[Way]) -> list[Cause]:
+    """Return the daemons that do not apply changes. The flows that they have installed keep working."""
+    northd = [*sync.northd()]
+    if way and not northd and way.answered["simulated_because"] == BEHIND:
+        northd = [northd_late("A copy of the Northbound treats the packet differently from the Southbound.")]
+    return [*northd, *(cause for chassis in (way.chassis.values() if way else ()) for cause in sync.controller(chassis))]
 
 
 def _of_error(error: OvsdbError) -> Cause:
@@ -119,17 +164,3 @@ def _of_error(error: OvsdbError) -> Cause:
     begins_with_name = error.object and text.startswith(error.object)
     seen = str(error.details) if isinstance(error, HostFailed) else ""
     return Cause(error.code, f"{text if begins_with_name else capitalized(text)}.", seen, capitalized(remedy))
-
-
-def _place(way: Way, chassis: Row) -> Row:
-    """Return what a chassis has on the way."""
-    name = chassis["name"]
-    networks = {output["network_name"] for output, place in (*way.entrances, *way.exits) if place == name}
-    return {
-        "name": name,
-        "hostname": chassis["hostname"],
-        "encaps": chassis["encaps"],
-        "interfaces": [port["parent_port"] or port["logical_port"] for port in way.ports.values() if port["chassis"] == name and port["type"] == ""],
-        "gateways": [port["logical_port"] for port in way.gateways if port["chassis"] == name],
-        "networks": {network: bridge for network, bridge in chassis["bridge_mappings"].items() if network in networks},
-    }

@@ -7,18 +7,28 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from .._network._ports import Network
 from .._ovsdb._client import Client, Select
 from .._southbound._chassis import chassis_info
 from .._southbound._port_reasons import port_results
 from .._southbound._ports import find_ports
-from .._southbound._read import native_rows, where
+from .._southbound._read import GLOBAL, native_rows
+from ._receivers import Meant
+from ._steps import destination
 
 Row = dict[str, Any]
-_ROUTER_PORTS_OFF = Select("Logical_Router_Port", (("enabled", "==", False),), ("name",))
-_ENABLED = Select("Logical_Switch_Port", (), ("name", "enabled"))
+BACKENDS = 16  # the most backends whose ports and chassis are read
+_DISABLED = [Select(table, (("enabled", "==", False),), ("name",)) for table in ("Logical_Switch_Port", "Logical_Router_Port")]
+
+
+class Crossing(NamedTuple):
+    """A packet goes from one chassis to another through the physical network of a switch, instead of a tunnel."""
+
+    localnet: Row
+    start: str
+    end: str
 
 
 @dataclass(frozen=True)
@@ -28,7 +38,8 @@ class Way:
     :param traced: the result of the trace.
     :param ports: the sender, the gateways and the receivers in this order, as port_binding_info returns them, by name.
     :param gateway_names: the names of the gateways.
-    :param disabled: those of the ports that are disabled, and all disabled router ports.
+    :param ends: the ports of workloads at which the trace ends, or would end if the packet was not dropped before them.
+    :param disabled: the disabled ports of all switches and routers.
     :param exits: the ports of physical networks through which the packet leaves, each with the chassis where it does.
     :param entrances: the port of a physical network through which it enters OVN, if its sender is outside.
     :param chassis: the chassis on the way, as chassis_info returns them, by name.
@@ -40,9 +51,12 @@ class Way:
     traced: Row
     ports: dict[str, Row]
     gateway_names: list[str]
-    disabled: list[str]
+    ends: list[str]
+    meant: Meant
+    disabled: frozenset[str]
     exits: list[tuple[Row, Optional[str]]]
     entrances: list[tuple[Row, Optional[str]]]
+    crossings: list[Crossing]
     chassis: dict[str, Row]
     nowhere: frozenset[str]
     answered: Row
@@ -64,66 +78,75 @@ class Way:
         return [name for name in dict.fromkeys(port["chassis"] for port in self.ports.values()) if name in self.chassis]
 
     @property
-    def receivers(self) -> list[Row]:
-        """The ports that should receive the packet."""
-        return [port for name, port in self.ports.items() if name != self.sender and port not in self.gateways]
+    def needed(self) -> list[Row]:
+        """The ports that this packet needs after its sender. Among several backends, these are only the ones that the trace has chosen."""
+        own = [one.owner["logical_port"] for one in self.meant.receivers if one.owner and (not one.backend or one.address == destination(self.traced))]
+        return [self.ports[name] for name in dict.fromkeys([*self.ends, *own]) if name in self.ports and name != self.sender]
 
 
-def read_way(southbound: Client, network: Network, sender: str, traced: Row, answered: Row) -> Way:
+def read_way(southbound: Client, network: Network, sender: str, traced: Row, meant: Meant) -> Way:
     """Read the way of a packet.
 
     :param traced: the result of its trace.
-    :param answered: the result of real packets.
     """
-    receivers = list(_receivers(network, traced))
-    first = _first_port(network, sender, traced, receivers)
-    gateways = list(dict.fromkeys([*([first] if first and first not in receivers else []), *(gateway["port"] for gateway in traced["gateways"])]))
-    names = list(dict.fromkeys([sender, *gateways, *receivers]))
+    ends = [*dict.fromkeys(_ends(network, traced))]
+    workloads = [name for one in (*meant.via, *meant.receivers[:BACKENDS]) if one.owner and one.port for name in (one.owner["logical_port"], one.port)]
+    first = _first_port(network, sender, traced, [*ends, *workloads])
+    gateways = [*dict.fromkeys([*([first] if first and first not in (*ends, *workloads) else []), *(gateway["port"] for gateway in traced["gateways"])])]
+    parent = network.port(sender, "from")["virtual_parent"]
+    names = [*dict.fromkeys([sender, *gateways, *ends, *workloads, *([parent] if parent else [])])]
     view, missing = find_ports(southbound, names)
     found = {port["logical_port"]: port for port in port_results(view, missing, {})}
     ports = {name: found[name] for name in names}
-    rows = native_rows(network.northbound, *(where(_ENABLED, "name", name) for name in names)) if network.northbound else []
-    disabled = [row["name"] for some in rows for row in some if row["enabled"] is False]
-    disabled += [row["name"] for row in native_rows(network.northbound, _ROUTER_PORTS_OFF)[0]] if network.northbound else []
-    last = ports[[sender, *gateways][-1]]["chassis"]
+    disabled = frozenset(row["name"] for rows in (native_rows(network.northbound, *_DISABLED) if network.northbound else ()) for row in rows)
+    last = ports[[first or sender, *gateways][-1]]["chassis"]
     exits = [(output, last) for output in traced["delivered_to"] if output["type"] == "localnet"]
     entrances = [({"port": sender, "network_name": ports[sender]["options"].get("network_name")}, ports[first]["chassis"])] if first else []
     known = chassis_info(southbound, sorted({port["chassis"] for port in ports.values() if port["chassis"]}))["chassis"]
     nowhere = _nowhere(southbound, {str(port["network_name"]) for port, dummy in [*exits, *entrances]}, known)
-    return Way(sender, traced, ports, gateways, disabled, exits, entrances, {one["name"]: one for one in known}, nowhere, answered, network)
+    crossings = [*_crossings(southbound, network, last, [ports[name] for name in dict.fromkeys([*ends, *workloads])])]
+    chassis = {one["name"]: one for one in known}
+    return Way(sender, traced, ports, gateways, ends, meant, disabled, exits, entrances, crossings, chassis, nowhere, traced, network)
 
 
 def _first_port(network: Network, sender: str, traced: Row, receivers: list[str]) -> Optional[str]:
-    """Return the port whose chassis receives a packet from a physical network: a gateway or the receiver; C<None> if it is another packet."""
-    if network.port(sender, "from")["type"] != "localnet":
+    """Return the port whose chassis receives a packet from a physical network: a gateway or the receiver; `None` if it is another packet."""
+    own = network.port(sender, "from")
+    if own["type"] != "localnet":
         return None
-    name = next((step["inport"] for step in traced["steps"] if step["datapath_type"] == "router"), None)
-    router = network.find(name or "")
-    if not router or traced["packet"]["destination_mac"] not in (address.mac for address in network.addresses(router)):
-        return receivers[0] if receivers else None  # it is on the switch, or has a floating IP on its own chassis
-    gateway = name if router["type"] == "l3gateway" else f"cr-{name}"
-    return gateway if gateway and network.find(gateway) else None
+    mac = traced["packet"]["destination_mac"]
+    router = next((port for port, addresses in network.routers(own["datapath"]) if any(address.mac == mac for address in addresses)), None)
+    if router:
+        gateway = router["logical_port"] if router["type"] == "l3gateway" else f"cr-{router['logical_port']}"
+        if network.find(gateway):
+            return str(gateway)
+    return receivers[0] if receivers else None  # it is on the switch, has a floating IP on its own chassis, or the router port is on all chassis
 
 
 def _nowhere(southbound: Client, networks: set[str], known: list[Row]) -> frozenset[str]:
-    """Return the physical networks that no chassis has, neither the C<known> ones nor the others."""
+    """Return the physical networks that no chassis has, neither the `known` ones nor the others."""
     found = {network for one in known for network in one["bridge_mappings"]}
     if not networks <= found:
         found |= {network for one in chassis_info(southbound)["chassis"] for network in one["bridge_mappings"]}
     return frozenset(networks - found)
 
 
-def _receivers(network: Network, traced: Row) -> Iterator[str]:
-    """Return the ports of workloads that receive the packet, or would if it was not dropped before them."""
+def _crossings(southbound: Client, network: Network, start: Optional[str], receivers: list[Row]) -> Iterator[Crossing]:
+    """Yield where the packet needs a physical network to get to the chassis of a receiver.
+
+    :param start: the chassis on which the packet enters the switch of the receivers.
+    """
+    for port in receivers:
+        if start and port["chassis"] not in (None, start) and port["type"] == "":
+            own = [row for row in network.members(network.port(port["logical_port"], "to")["datapath"]) if row["type"] == "localnet"]
+            if len(own) == 1 and native_rows(southbound, GLOBAL)[0][0]["options"].get("always_tunnel") != "true":
+                yield Crossing(own[0], start, port["chassis"])
+
+
+def _ends(network: Network, traced: Row) -> Iterator[str]:
     last, outputs = traced["decided_by"], traced["delivered_to"]
     if traced["verdict"] == "delivered" and len(outputs) == 1 and outputs[0]["type"] == "":  # otherwise it is flooded, or leaves OVN
         yield outputs[0]["port"]
     port = network.find(last["outport"] or "") if last else None
     if port and last["datapath_type"] == "switch" and port["type"] == "":
         yield port["logical_port"]
-    switches = [step["inport"] for step in traced["steps"] if step["datapath_type"] == "switch"]
-    is_unknown = traced["verdict"] == "unresolved" or (last and "l2_" in last["stage"])
-    asked = network.find(switches[-1]) if switches and is_unknown else None
-    if asked:  # this switch does not know the MAC address of the receiver, for instance since its port is disabled
-        own = network.members(asked["datapath"])
-        yield from (row["logical_port"] for row in own if any(address.ip == traced["packet"]["destination"] for address in network.addresses(row)))

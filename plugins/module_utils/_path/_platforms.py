@@ -38,8 +38,9 @@ class _Missing(NamedTuple):
 
 def in_words_of_owner(way: Way, cause: Cause) -> Cause:
     """Return a cause with the remedy of the platform that owns the row; the same cause if none does."""
-    if cause.code == "port_disabled" and way.disabled[0] in way.ports:
-        return _disabled(way.ports[way.disabled[0]], cause)
+    disabled = [port for port in (way.ports[way.sender], *way.needed) if port["logical_port"] in way.disabled]
+    if cause.code == "port_disabled" and disabled:
+        return _disabled(disabled[0], cause)
     last = way.traced["decided_by"]  # C<None> if the cause concerns another packet, such as the reply
     row: Optional[Row] = last["row"] if last and cause.code == "acl" else None
     if row is None or row["of"] is None:

@@ -12,10 +12,10 @@ from typing import Optional
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
 from .._trace._addressing import Request
 from ._cause import Cause
-from ._databases import dropped
-from ._exits import destination
+from ._drops import dropped
 from ._hops import Row, Way
 from ._platforms import in_words_of_owner
+from ._steps import destination
 
 _CLIENT = 49152  # any port of a client
 
@@ -54,7 +54,7 @@ def seen_reply_cause(way: Way) -> Optional[Cause]:
     if answered["verdict"] != "delivered" or not answered["decided_by"]:
         return None
     packet = {**sent, "source": destination(way.traced), "destination": sent["source"], "source_mac": "", "destination_port": None}
-    return _cause(way, {**answered, "verdict": "dropped", "packet": packet, "nat": []})
+    return _cause(way, {**answered, "verdict": "dropped", "packet": packet, "nat": [], "load_balancing": []})
 
 
 def _cause(way: Way, reply: Row) -> Cause:

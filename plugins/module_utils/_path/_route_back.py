@@ -11,9 +11,9 @@ from dataclasses import replace
 from .._trace._addressing import Request
 from ._cause import Cause
 from ._ends import OUTSIDE
-from ._exits import destination
 from ._hops import Row, Way
 from ._reply import reply_causes
+from ._steps import destination
 
 _ROUTING = ("no_route", "bfd_down", "policy")
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import closing
 from dataclasses import replace
 from typing import Any, Optional
@@ -66,9 +66,12 @@ class OnePacket:
         first = combine(self._network, Simulation(self._packet, [self._traced]), seen[:1])
         return [*first, *(combine(self._network, Simulation(), seen[1:]) if seen[1:] else ())]
 
-    def worst(self) -> Outcome:
-        """Return the outcome of a path that does not connect, if there is one: a certain one first."""
-        return min(self.outcomes(), key=lambda outcome: (bool(outcome.seen and outcome.seen.connects), not outcome.seen))
+    def worst(self, ignored: Collection[Optional[str]] = ()) -> Outcome:
+        """Return the outcome of a path that does not connect, if there is one: a certain one first.
+
+        :param ignored: backends whose paths do not count.
+        """
+        return min(self.outcomes(), key=lambda outcome: (outcome.backend in ignored, bool(outcome.seen and outcome.seen.connects), not outcome.seen))
 
     def result(self, outcome: Optional[Outcome] = None) -> Row:
         """Return the result of the module: for an outcome, or else for the trace."""

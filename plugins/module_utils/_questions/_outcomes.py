@@ -28,7 +28,7 @@ from ._expect import Check
 from ._rule import PACKETS, SIMULATION, STOPPED, Observation, who_is_right
 
 Observe = Callable[[Sequence[Check]], list[list[Observation]]]
-_BEHIND = "the Southbound of the site has other rules than ovn-northd compiles from its Northbound; check ovn-northd with northbound.ovn.health"
+BEHIND = "the Southbound of the site has other rules than ovn-northd compiles from its Northbound; check ovn-northd with northbound.ovn.health"
 
 
 class Tools(NamedTuple):
@@ -162,7 +162,7 @@ def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulat
             for index in disputed:
                 again = simulate(network, tracer, checks[index].request)
                 if again.outcomes and not _disagree(observed[index], again):
-                    observed[index] = [Observation(doubt=_BEHIND)]
+                    observed[index] = [Observation(doubt=BEHIND)]
     return observed
 
 

@@ -10,24 +10,24 @@ import json
 import socket
 import threading
 from collections.abc import Callable
-from typing import Any
+from typing import Any, Optional
 
 from .._ovsdb._connection import CHUNK, Connection, Framer
-from .._ovsdb._errors import OvsdbError
+from .._ovsdb._errors import ConnectionLost, OvsdbError
 
 Tables = dict[str, dict[str, dict[str, Any]]]  # the columns of each row (in wire format) by table and uuid
 
 
 class View:
-    """Forwards the requests of ovn-trace to a server, and corrects the rows in its replies.
+    """Forwards the requests of ovn-trace to a server, and corrects the rows in its replies. Clients accept the server even if it has no quorum.
 
     :param remote: the server.
     :param folder: the directory for the socket.
-    :param correct: changes the rows in place.
+    :param correct: changes the rows in place, unless it is `None`.
     :param deadline: C<time.monotonic()> until which ovn-trace must have read the database.
     """
 
-    def __init__(self, remote: str, folder: str, correct: Callable[[Tables], None], deadline: float) -> None:
+    def __init__(self, remote: str, folder: str, correct: Optional[Callable[[Tables], None]], deadline: float) -> None:
         self._correct = correct
         self._deadline = deadline
         self._server = remote
@@ -35,7 +35,7 @@ class View:
         self.remote = f"unix:{path}"
         self._listener = socket.socket(socket.AF_UNIX)
         self._listener.bind(path)
-        self._listener.listen(1)
+        self._listener.listen()
         self._thread = threading.Thread(target=self._serve, daemon=True)
         self._thread.start()
 
@@ -51,10 +51,13 @@ class View:
     def _serve(self) -> None:
         with contextlib.suppress(OSError):
             while True:
-                with self._listener.accept()[0] as client, contextlib.suppress(ConnectionError, OvsdbError):
-                    server = Connection(self._server, self._deadline)  # not earlier: a server disconnects clients that wait for ovn-trace to start
-                    with contextlib.closing(server):
-                        self._forward(client, server)
+                threading.Thread(target=self._connect, args=(self._listener.accept()[0],), daemon=True).start()
+
+    def _connect(self, client: socket.socket) -> None:
+        with client, contextlib.suppress(OSError, OvsdbError):
+            server = Connection(self._server, self._deadline)  # not earlier: a server disconnects clients that wait for ovn-trace to start
+            with contextlib.closing(server):
+                self._forward(client, server)
 
     def _forward(self, client: socket.socket, server: Connection) -> None:
         framer = Framer()
@@ -66,10 +69,15 @@ class View:
     def _reply(self, message: dict[str, Any], server: Connection) -> dict[str, Any]:
         try:
             result = server.call(message["method"], message["params"], self._deadline)
+        except ConnectionLost:  # the client connects again
+            raise
         except OvsdbError as e:
             return {"id": message["id"], "result": None, "error": e.message}
-        if message["method"].startswith("monitor") and message["params"][0] != "_Server":
-            reply = result[-1] if isinstance(result, list) else result
+        reply = (result[-1] if isinstance(result, list) else result) if message["method"].startswith("monitor_cond") else {}
+        if reply and message["params"][0] == "_Server":
+            for row in reply["Database"].values():
+                row["initial"].update(connected=True, leader=True)
+        elif reply and self._correct:
             tables = {name: {uuid: row["initial"] for uuid, row in rows.items()} for name, rows in reply.items()}
             self._correct(tables)
             reply.update({name: {uuid: {"initial": row} for uuid, row in rows.items()} for name, rows in tables.items()})
