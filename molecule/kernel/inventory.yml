@@ -19,7 +19,7 @@ ovn_chassis:
 
 lab:
   vars:
-    lab_verify: [network, reachability, tunnel, kernel_datapath, acl_stateful, snat, rule_usage, recorded, reload_switch, kernel_datapath]
+    lab_verify: [network, reachability, tunnel, kernel_datapath, acl_stateful, snat, explain, rule_usage, recorded, reload_switch, kernel_datapath]
     # The emulated host is slow.
     lab_price: {packets: {lost: 200, still: 10}, conversation: {cuts: 0, still: 10}, writes: {still: 60}}
     lab_verify_chassis: []

@@ -1,6 +1,6 @@
 """Let the kernel compute the checksums of packets that an interface sends, like ethtool -K INTERFACE tx off.
 
-usage: checksums.py INTERFACE
+usage: checksums.py INTERFACE [offload]          offload: leave them to the interface again
 """
 
 import array
@@ -11,6 +11,6 @@ import sys
 
 SIOCETHTOOL, ETHTOOL_STXCSUM = 0x8946, 0x17
 
-off = array.array("B", struct.pack("II", ETHTOOL_STXCSUM, 0))
+setting = array.array("B", struct.pack("II", ETHTOOL_STXCSUM, bool(sys.argv[2:])))
 with socket.socket() as any_socket:
-    fcntl.ioctl(any_socket, SIOCETHTOOL, struct.pack("16sP", sys.argv[1].encode(), off.buffer_info()[0]))
+    fcntl.ioctl(any_socket, SIOCETHTOOL, struct.pack("16sP", sys.argv[1].encode(), setting.buffer_info()[0]))

@@ -1,0 +1,330 @@
+---
+# Faults that were chosen without a look at the causes that the playbook knew. ../run.py describes the keys.
+- name: 01 sender without a default route
+  path: app
+  break:
+    h1: ip -n web-3 route del default
+  repair: &sender
+    h1: reset-workload web-3
+  cause: sender_route
+  chassis: h1
+
+- name: 02 sender with a wrong netmask
+  path: app
+  break:
+    h1: |
+      ip -n web-3 address del 198.51.100.13/26 dev web-3
+      ip -n web-3 address add 198.51.100.13/24 dev web-3
+      ip -n web-3 route replace default via 198.51.100.1
+  repair: *sender
+  cause: sender_route
+  chassis: h1
+
+- name: 03 firewall of the sender
+  path: app
+  break:
+    h1: inside web-3 nft 'add table inet lab; add chain inet lab out { type filter hook output priority 0; policy drop; }'
+  repair: *sender
+  cause: sender_blocked
+  chassis: h1
+
+- name: 04 sender without an IPv6 default route
+  path: ipv6
+  break:
+    h1: ip -6 -n web-3 route del default
+  repair: *sender
+  cause: sender_route
+  chassis: h1
+
+- name: 05 ovs-vswitchd frozen
+  path: app
+  break:
+    h2: kill -STOP $(cat /run/openvswitch/ovs-vswitchd.pid)
+  repair:
+    h2: kill -CONT $(cat /run/openvswitch/ovs-vswitchd.pid)
+  cause: vswitchd_off
+  chassis: h2
+  health: [h2, ovs-vswitchd, restart]
+
+- name: 06 flows deleted
+  path: app
+  break:
+    h2: ovs-ofctl -O OpenFlow15 del-flows br-int
+  repair:
+    h2: systemctl restart ovn-controller
+  cause: no_flows
+  chassis: h2
+  health: [h2, flows]
+
+- name: 07 one iface-id on two chassis
+  path: back
+  break:
+    h2: ovs-vsctl add-port br-int twin -- set Interface twin type=internal external_ids:iface-id=web-4 && ip link set twin up
+  traffic: unsteady
+  evidence:
+    h2: test $(grep -c 'Changing chassis for lport web-4' /var/log/ovn/ovn-controller.log) -ge $(($(cat /run/moves 2>/dev/null || echo 0) + 3))
+  repair:
+    h2: ovs-vsctl del-port twin && grep -c 'Changing chassis for lport web-4' /var/log/ovn/ovn-controller.log > /run/moves
+  cause: port_moves
+  fault: port_moves
+  chassis: [h1, h2, null]
+  says: [web-4]
+  health: [web-4, h1, h2]
+
+- name: 08 two ports with one IP address
+  path: second app
+  break:
+    c1: ovn-nbctl --wait=hv set Logical_Switch_Port app-2 addresses='"02:00:00:00:04:42 198.51.100.141"'
+    h2: ip -4 -n app-2 address flush dev app-2 && ip -n app-2 address add 198.51.100.141/26 dev app-2 && ip -n app-2 route add default via 198.51.100.129
+  evidence:
+    h1: inside web-3 connect 198.51.100.141 80 | grep 'app-1 answered'
+  repair: &second
+    c1: ovn-nbctl lsp-set-addresses app-2 '02:00:00:00:04:42 198.51.100.142 2001:db8:4::142'
+    h2: reset-workload app-2
+  cause: duplicate_address
+  chassis: [h2, null]
+  says: [app-1, 198.51.100.141]
+
+- name: 09 two ports with one MAC address
+  path: second app
+  break:
+    c1: ovn-nbctl --wait=hv set Logical_Switch_Port app-2 addresses='"02:00:00:00:04:41 198.51.100.142"'
+    h2: ip -n app-2 link set app-2 address 02:00:00:00:04:41
+  repair: *second
+  cause: duplicate_address
+  chassis: [h2, null]
+  says: [app-1, "02:00:00:00:04:41"]
+
+- name: 10 QoS that lets nothing useful pass
+  path: app
+  break:
+    c1: ovn-nbctl --wait=hv qos-add app from-lport 100 'inport == "app-1"' rate=1 burst=1
+  repair:
+    c1: ovn-nbctl qos-del app
+  cause: qos
+  fault: qos
+  chassis: [h2, null]
+  says: [QoS, 'inport == "app-1"']
+
+- name: 11 half of the tunnel packets lost
+  path: app
+  break:
+    h1: |
+      nft 'add table netdev lab; add chain netdev lab out { type filter hook egress device phy0 priority 0; }'
+      nft add rule netdev lab out ip daddr 10.218.1.22 udp dport 6081 numgen random mod 2 == 0 drop
+  traffic: unsteady
+  evidence:
+    h1: inside web-3 ping -q -c 40 -i 0.01 -W 1 198.51.100.141 | grep -E ' [2-7][0-9][.0-9]*% packet loss'
+  repair:
+    h1: nft delete table netdev lab
+  fault: loss
+  chassis: [h1, h2, null]
+  health: [h1|h2, los(s|t|e)]
+
+- name: 12 wrong VLAN from outside
+  path: floating app
+  break:
+    c1: ovn-nbctl --wait=hv set Logical_Switch_Port public-net tag_request=99
+  repair:
+    c1: ovn-nbctl clear Logical_Switch_Port public-net tag_request -- clear Logical_Switch_Port public-net tag
+  cause: next_hop_silent
+  chassis: h3
+  says: [VLAN 99]
+
+- name: 13 one of two backends without a service
+  path: shop
+  break:
+    h2: systemctl stop answer@app-2
+  traffic: unsteady
+  evidence:
+    r1: connect 192.0.2.80 80 16 | tr -d '\n' | grep 'web-3 answered' | grep refused
+  repair:
+    h2: reset-workload app-2
+  fault: backend_fails
+  chassis: [h2, null]
+  says: [app-2]
+
+- name: 14 name that only another switch resolves
+  path: name
+  break:
+    c1: ovn-nbctl --wait=hv clear Logical_Switch web dns_records
+  evidence:
+    h1: inside web-3 connect 198.51.100.141 80
+  repair:
+    c1: ovn-nbctl add Logical_Switch web dns_records $(ovn-nbctl --bare --columns=_uuid list DNS)
+  fault: name_unknown
+  says: [app.shop]
+
+- name: 15 appliance that does not forward
+  path: app
+  break:
+    c1: ovn-nbctl --wait=hv lr-policy-add edge 501 'ip4.dst == 198.51.100.141' reroute 198.51.100.143
+  repair: &policies
+    c1: ovn-nbctl lr-policy-del edge
+  cause: not_forwarded
+  chassis: h2
+  says: [spare, policy 501]
+
+- name: 16 receiver that drops neighbor discovery
+  path: ipv6
+  break:
+    h2: |
+      inside app-1 nft 'add table inet lab; add chain inet lab in { type filter hook input priority 0; }; add rule inet lab in meta l4proto ipv6-icmp drop'
+      ip -n app-1 neighbor flush all
+  repair: &receiver
+    h2: reset-workload app-1
+  cause: no_resolution
+  chassis: h2
+
+- name: 17 receiver with another MAC address
+  path: app
+  break:
+    h2: ip -n app-1 link set app-1 address 52:54:00:aa:bb:cc
+  repair: *receiver
+  cause: wrong_mac
+  chassis: h2
+  says: ["52:54:00:aa:bb:cc"]
+
+- name: 18 outside host that leaves checksums to its card
+  path: floating
+  break:
+    r1: |
+      python3 /opt/lab/checksums.py ext0 offload
+      systemd-run --quiet --collect --unit=lab-user connect 192.0.2.20 80 200
+  evidence:
+    r1: ping -c 1 -W 2 192.0.2.20
+  repair:
+    r1: python3 /opt/lab/checksums.py ext0 && systemctl stop lab-user
+  watch: 5
+  cause: checksum
+  chassis: [h3, null]
+
+- name: 19 wrong certificate
+  path: app
+  break:
+    h2: |
+      cd /etc/ovn/tls
+      cp -p cert.pem /run/cert.pem
+      openssl req -x509 -new -key key.pem -subj /CN=h2 -days 30 -out cert.pem
+      systemctl restart ovn-controller
+  traffic: flows
+  evidence:
+    h2: ovn-appctl -t ovn-controller connection-status | grep 'not connected'
+  repair:
+    h2: cp -p /run/cert.pem /etc/ovn/tls/cert.pem && systemctl restart ovn-controller
+  fault: controller_off
+  chassis: h2
+  health: [h2, certificate]
+
+- name: 20 lost quorum
+  path: app
+  break:
+    h1 h4: systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb
+  traffic: flows
+  evidence:
+    c1: |
+      ovn-appctl -t /run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound | grep 'disconnected from the cluster'
+      ovn-appctl -t /run/ovn/ovnsb_db.ctl cluster/status OVN_Southbound | grep 'disconnected from the cluster'
+  repair:
+    h1 h4: systemctl start --no-block ovn-ovsdb-server-nb ovn-ovsdb-server-sb ovn-northd
+  fault: no_quorum
+  says: [quorum]
+  health: [quorum]
+
+- name: 21 stale MAC binding
+  path: next hop
+  break:
+    r1: ip link set ext0 address 02:00:00:00:99:99 && ip neighbor replace 192.0.2.10 lladdr 02:00:00:00:03:01 dev ext0 nud permanent
+  repair:
+    r1: ip link set ext0 address 02:00:00:00:03:fe && ip neighbor flush dev ext0 nud all
+    c1: ovn-sbctl --all destroy MAC_Binding
+  cause: stale_mac
+  chassis: h3
+  says: ["02:00:00:00:99:99"]
+
+- name: 22 misspelt iface-id
+  path: app
+  break:
+    h2: ovs-vsctl set Interface app-1 external_ids:iface-id=APP-1
+  repair:
+    h2: ovs-vsctl set Interface app-1 external_ids:iface-id=app-1
+  cause: port_unbound
+
+- name: 23 no address without DHCP options
+  path: app
+  break:
+    h1: ip -n web-3 address flush dev web-3 scope global
+  repair: *sender
+  cause: no_address
+  chassis: h1
+  says: [DHCP]
+
+- name: 24 port disabled
+  path: app
+  break:
+    c1: ovn-nbctl --wait=hv lsp-set-enabled app-1 disabled
+  repair:
+    c1: ovn-nbctl clear Logical_Switch_Port app-1 enabled
+  cause: port_disabled
+
+- name: 25 policy that drops
+  path: app
+  break:
+    c1: ovn-nbctl --wait=hv lr-policy-add edge 500 'ip4.dst == 198.51.100.141' drop
+  repair: *policies
+  cause: policy
+  says: ["500"]
+
+# The repair uncovers the files from before. The leader then sends what they lack.
+- name: 26 full disk of a member
+  path: back
+  break:
+    h4: |
+      systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb
+      cp -a /var/lib/ovn /run/lab-databases
+      mount -t tmpfs -o size=32m tmpfs /var/lib/ovn
+      cp -a /run/lab-databases/. /var/lib/ovn
+      rm -r /run/lab-databases
+      systemctl start ovn-ovsdb-server-nb ovn-ovsdb-server-sb ovn-northd
+      ! head -c 33M /dev/zero > /var/lib/ovn/fill
+    c1: ovn-nbctl set NB_Global . external_ids:lab=$(printf %09000d 0)
+  traffic: flows
+  evidence:
+    h4: df /var/lib/ovn | grep 100%
+  repair:
+    h4: |
+      systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb
+      umount /var/lib/ovn
+      systemctl start ovn-ovsdb-server-nb ovn-ovsdb-server-sb ovn-northd
+    c1: ovn-nbctl remove NB_Global . external_ids lab
+  health: [h4, disk]
+
+- name: 27 ACL, and a receiver without a route
+  path: app
+  break:
+    c1: ovn-nbctl --wait=hv acl-add app to-lport 900 'outport == "app-1" && tcp.dst == 80' drop
+    h2: ip -n app-1 route del default
+  repair:
+    c1: ovn-nbctl acl-del app
+    h2: reset-workload app-1
+  cause: acl
+
+- name: 28 ovs-vswitchd stopped
+  path: app
+  break:
+    h2: systemctl stop ovs-vswitchd
+  repair:
+    h2: systemctl start ovs-vswitchd openvswitch-switch ovn-controller && reset-workload
+  cause: vswitchd_off
+  chassis: h2
+  health: [h2, ovs-vswitchd]
+
+- name: 29 first central host without SSH
+  path: local
+  break:
+    c1: chmod -x /usr/sbin/sshd
+    localhost: test ! -S $ANSIBLE_SSH_CONTROL_PATH_DIR/ovn-explain-c1 || ssh -O exit -S $ANSIBLE_SSH_CONTROL_PATH_DIR/ovn-explain-c1 ovn-explain-c1
+  traffic: flows
+  repair:
+    c1: chmod +x /usr/sbin/sshd
+  health: [c1, unreachable]
