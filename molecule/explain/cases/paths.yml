@@ -20,4 +20,4 @@ ipv6 machines: {from: vm-2, host: h2, to: "2001:db8:1::15", port: 80, answers: [
 floating app: {from: 192.0.2.254, host: r1, to: 192.0.2.21, port: 80, answers: [app-1], way: [h3, h2]}
 floating inside: {from: web-3, host: h1, to: 192.0.2.21, port: 80, answers: [app-1], way: [h1, h3, h2]}
 shop: {from: 192.0.2.254, host: r1, to: 192.0.2.80, port: 80, answers: [web-3, app-2], way: [h3, h1, h2]}
-shop inside: {from: web-4, host: h1, to: 192.0.2.80, port: 80, answers: [web-3, app-2], way: [h1, h2]}
+shop inside: {from: db-1, host: h2, to: 192.0.2.80, port: 80, answers: [web-3, app-2], way: [h1, h2]}

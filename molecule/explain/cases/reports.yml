@@ -178,7 +178,9 @@
   break:
     c1: ovn-nbctl acl-del db to-lport 1000 'outport == "db-1" && ip4 && tcp.dst == 5432'
   repair:
-    c1: ovn-nbctl --name=postgres acl-add db to-lport 1000 'outport == "db-1" && ip4 && tcp.dst == 5432' allow-related
+    c1: |
+      ovn-nbctl --id=@acl create ACL name=postgres direction=to-lport priority=1000 action=allow-related \
+        match='"outport == \"db-1\" && ip4 && tcp.dst == 5432"' -- add Logical_Switch db acls @acl
   cause: acl
 
 - name: address that port security does not know

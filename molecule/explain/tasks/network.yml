@@ -18,8 +18,7 @@
           health_checks:
             - {vip: "198.51.100.200:80", options: {interval: 1, timeout: 1, success_count: 1, failure_count: 1}}
       logical_switches:
-        - name: web
-          load_balancer: [shop]
+        - name: web # without load balancers, which would let replies pass its ACLs
           dns_records: [shop]
           ports:
             - name: web-1
@@ -35,7 +34,7 @@
             - {name: vm-1, addresses: ["02:00:00:00:01:15 198.51.100.15 2001:db8:1::15"]}
             - {name: web-edge, type: router, addresses: [router], options: {router-port: edge-web}}
         - name: db
-          load_balancer: [www]
+          load_balancer: [www, shop]
           ports:
             - {name: db-1, addresses: &db-1 ["02:00:00:00:02:11 198.51.100.71 2001:db8:2::71"], port_security: *db-1}
             - {name: db-edge, type: router, addresses: [router], options: {router-port: edge-db}}
