@@ -88,4 +88,6 @@
       ansible.builtin.debug:
         msg: "{{ __ovn_tested.summary + ([__ovn_next] if __ovn_tested.services | rejectattr('answers') else []) }}"
       vars:
-        __ovn_next: "To find why a service never answers: ansible-playbook northbound.ovn.explain -e from=internet -e to=ADDRESS -e port=PORT"
+        __ovn_next: >-
+          To find why a service never answers:
+          ansible-playbook northbound.ovn.explain -e ovn_explain_from=internet -e ovn_explain_to=ADDRESS -e ovn_explain_port=PORT

@@ -20,12 +20,16 @@ surveys:
   drift:
     - {variable: ovn_owner, question_name: "Owners, separated by commas, if not all", type: text, required: false}
   explain:
-    - {variable: from, question_name: "Host that sends: port, address, name in Neutron or Incus, HOST:CONTAINER, internet", type: text, required: true, min: 1}
-    - {variable: to, question_name: "Host that receives, by the same names", type: text, required: true, min: 1}
-    - {variable: port, question_name: Destination port, type: text, required: false}
-    - {variable: protocol, question_name: Protocol, type: multiplechoice, required: false, choices: [tcp, udp, sctp, icmp]}
-    - {variable: gateway, question_name: "Router port that the packet enters first, if there are several", type: text, required: false}
-    - {variable: test_packet, question_name: Send test packets, type: multiplechoice, required: false, choices: ["true", "false"], default: "true"}
+    - {variable: ovn_explain_from, question_name: "Sender: port, address, server name, HOST:CONTAINER or internet", type: text, required: true, min: 1}
+    - {variable: ovn_explain_to, question_name: "Receiver, by the same names", type: text, required: true, min: 1}
+    - {variable: ovn_explain_port, question_name: Destination port, type: text, required: false}
+    - {variable: ovn_explain_protocol, question_name: Protocol, type: multiplechoice, required: false, choices: [tcp, udp, sctp, icmp]}
+    - {variable: ovn_explain_gateway, question_name: "Router port that the packet enters first, if there are several", type: text, required: false}
+    - {variable: ovn_explain_test_packet, question_name: Send test packets, type: multiplechoice, required: false, choices: ["true", "false"], default: "true"}
+    - {variable: ovn_explain_count, question_name: Packets that measure loss and delay, type: integer, required: false, default: 20}
+    - {variable: ovn_explain_watch, question_name: Seconds to wait for the sender's own attempt, type: integer, required: false, default: 0}
+    - {variable: ovn_explain_fail, question_name: Fail unless the hosts connect, type: multiplechoice, required: false, choices: ["false", "true"],
+       default: "false"}
   migrate_encap:
     - {variable: ovn_migrate_encap_to, question_name: New tunnel types, type: multiselect, required: false, choices: [geneve, stt, vxlan]}
     - {variable: ovn_migrate_encap_batch, question_name: "Hypervisors that change at once, such as 5 or 20%", type: text, required: false}

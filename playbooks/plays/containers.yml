@@ -1,5 +1,5 @@
 ---
-# Finds the switch ports of the containers that the variables `from` and `to` name as HOST:CONTAINER. It contacts no other host.
+# Finds the switch ports of the containers that `__ovn_ends` names as HOST:CONTAINER. It contacts no other host.
 - name: Find the ports of containers
   hosts: "{{ __ovn_container_hosts }}"
   become: true

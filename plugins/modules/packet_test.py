@@ -2,21 +2,22 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send a test packet as if a workload sent it, and show where it passes."""
+"""Send test packets as if a workload sent them, and show where they pass."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: packet_test
-short_description: Send a test packet as if a workload sent it
+short_description: Send test packets as if a workload sent them
 version_added: 1.0.0
 description:
-  - Sends a packet through Open vSwitch as if the interface of a workload sent it, and shows which interfaces of this chassis the packet and its reply pass.
-    Run it at the same time on each chassis on the way.
-  - The packet opens a TCP connection, or is a ping or a UDP datagram. Once it has a reply, a second one follows that is as large as the interface allows.
-    The host of the workload closes the connection, since it does not know it.
-  - It also asks the workloads for their addresses by ARP or neighbor discovery.
-  - The playbook C(northbound.ovn.explain) runs the module where it is useful, and draws the conclusions.
+  - Sends packets through Open vSwitch as if the interface of a workload or of a physical network sent them. It shows which interfaces and tunnels of this
+    chassis they and their replies pass, and what Open vSwitch does with them.
+  - The packets open TCP or SCTP connections, or are pings or UDP datagrams. Once one has a reply, some follow that are as large as the interface allows.
+    The module resets the TCP connections.
+  - It also asks workloads and next hops for their addresses by ARP or neighbor discovery.
+  - In check mode, it sends nothing, and only observes.
+  - The playbook C(northbound.ovn.explain) runs the module on the chassis on the way, and draws the conclusions.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -24,7 +25,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
 options:
   from:
-    description: Logical port that sends the packet. Without an interface for it, this chassis only observes.
+    description: Logical port that sends the packets. Without an interface for it, this chassis only observes.
     type: str
     required: true
   packet:
@@ -45,10 +46,47 @@ options:
     description: Bridges whose physical networks are observed, each with a list of the next hops there.
     type: dict
     default: {}
+  vlans:
+    description: VLAN tags of these physical networks, by bridge.
+    type: dict
+    default: {}
+  entrance:
+    description: Bridge in O(networks) through which the packets enter, if the sender is outside OVN. O(from) is then the port of type V(localnet).
+    type: str
+  call_back:
+    description: With O(entrance), ping the sender from the address that it calls. The reply shows that it reaches this address.
+    type: bool
+    default: false
+  hosts:
+    description: The workloads as RV(northbound.ovn.path_info#module:hosts) describes them. If one seems to be silent, it is pinged to test its routes.
+    type: dict
+    default: {}
+  look_inside:
+    description:
+      - Read the addresses, routes and listening sockets of workloads that are network namespaces, such as containers.
+      - Such a sender also opens three connections itself, which pass its routes and its firewall.
+    type: bool
+    default: false
+  count:
+    description: Further small packets, which show loss and delay; at most 100. With them, pings show whether large replies pass.
+    type: int
+    default: 0
+  step:
+    description:
+      - V(all) does everything in one task.
+      - To observe other chassis, run V(listen) on them before the sender's chassis runs V(all), and V(report) afterwards, all with the same O(number).
+        In between, a process keeps the sockets open, for 15 minutes at most.
+    type: str
+    choices: [all, listen, report]
+    default: all
   seconds:
-    description: How long to observe. The module ends earlier if both packets have got a reply.
+    description: How long to wait for replies, or to observe if this chassis does not send; at most 600.
     type: int
     default: 2
+  watch:
+    description: Seconds to wait afterwards until a packet of the sender itself to the same service has a reply; at most 600.
+    type: int
+    default: 0
   db:
     description: Address of the Open vSwitch database on this host.
     type: str
@@ -85,7 +123,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 answered:
-  description: Whether both packets have got a reply. V(null) if the interface of the sender cannot be observed on this chassis.
+  description: Whether a small and a large packet have got a reply. V(null) if this chassis has sent none.
   returned: success
   type: bool
 number:
@@ -98,12 +136,13 @@ places:
   type: list
   elements: dict
   contains:
+    kind: {description: "V(workload) or V(physical).", type: str}
     interface: {description: Name of the interface., type: str, sample: tap1}
     type: {description: Its type in Open vSwitch., type: str}
     bridge: {description: Its bridge., type: str, sample: br-int}
     port: {description: "Its logical port, or V(null) for the interface of a physical network.", type: str, sample: web-1}
     mtu: {description: Its MTU., type: int, sample: 1442}
-    observed: {description: "V(false) if this host has no such device, as with DPDK.", type: bool}
+    observed: {description: "V(false) if this host has no such device, as with DPDK, or if frames were missed.", type: bool}
     requests:
       description: Test packets that have passed, V(small) and V(large). Those of the sender do not pass its own interface.
       type: list
@@ -120,6 +159,51 @@ places:
       description: Addresses that were asked for, with the MAC addresses in the replies, or V(null) without a reply.
       type: dict
       sample: {10.1.0.11: "02:00:00:00:00:01"}
+    packets:
+      description:
+        - Each packet of the test that has passed, with its C(role) and C(number), its C(kind) (V(request), V(answered), V(refused), V(too_big), V(expired) or
+          V(reset)), whether it was C(inbound) to Open vSwitch, its C(time), addresses, C(vlan) and C(checksum) (V(right), V(wrong) or V(missing)).
+      type: list
+      elements: dict
+    resolutions: {description: The requests for MAC addresses that concern the test and their replies., type: list, elements: dict}
+    traces:
+      description: What C(ofproto/trace) tells about a V(request) and a packet of the kind V(answered) that entered Open vSwitch here.
+      type: dict
+      sample: {request: {bridge: br-int, table: 0, flow: "ip, priority 65535", drops: true, tunnel: null, remark: null}}
+tunnels:
+  description: Like RV(places), for the encapsulated packets on all devices (C(kind) is V(underlay)), and for the tunnel devices of the kernel (V(tunnel)).
+  returned: success
+  type: list
+  elements: dict
+workloads:
+  description: With O(look_inside), the C(device), C(mac), C(addresses), C(route) and the addresses on which it C(listens) of each examined workload, by port.
+  returned: success
+  type: dict
+own:
+  description: With O(look_inside), the results of the sender's own connections. Each is V(answered), V(refused), V(silent) or an error message.
+  returned: success
+  type: list
+  elements: str
+size:
+  description: Bytes of the large packets; 0 if none was sent.
+  returned: success
+  type: int
+watched:
+  description: The value of O(watch).
+  returned: success
+  type: int
+limited:
+  description: Packets that rate limits have dropped on this chassis during the test, including those of others.
+  returned: success
+  type: int
+userspace:
+  description: Whether the chassis has the userspace datapath.
+  returned: success
+  type: bool
+wrong_checksums:
+  description: Whether this datapath has tracked packets with wrong checksums in the last minute.
+  returned: success
+  type: bool
 began:
   description: When the module began to observe, as Unix time.
   returned: success
@@ -136,16 +220,16 @@ connections:
 """
 
 import secrets
-import time
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._conntrack import fill
+from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._probe._probe import MOST, of_options
+from ansible_collections.northbound.ovn.plugins.module_utils._probe._switch import Bridges
+from ansible_collections.northbound.ovn.plugins.module_utils._probe._test import Test
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, open_vswitch
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._interfaces import everything
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._observe import observe, places
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._probe import of_options
 
 SPEC: dict[str, Any] = {
     "from": {"type": "str", "required": True},
@@ -153,26 +237,48 @@ SPEC: dict[str, Any] = {
     "number": {"type": "int"},
     "ports": {"type": "list", "elements": "str", "default": []},
     "networks": {"type": "dict", "default": {}},
+    "vlans": {"type": "dict", "default": {}},
+    "entrance": {"type": "str"},
+    "call_back": {"type": "bool", "default": False},
+    "hosts": {"type": "dict", "default": {}},
+    "look_inside": {"type": "bool", "default": False},
+    "count": {"type": "int", "default": 0},
+    "step": {"type": "str", "choices": ["all", "listen", "report"], "default": "all"},
     "seconds": {"type": "int", "default": 2},
+    "watch": {"type": "int", "default": 0},
 }
+LIMITS = {"count": MOST, "seconds": 600, "watch": 600}
+
+
+def work(module: AnsibleModule) -> dict[str, Any]:
+    """Do the step of the test."""
+    params, step = module.params, module.params["step"]
+    for name, most in LIMITS.items():
+        if not 0 <= params[name] <= most:
+            raise InvalidValue(f"{name}: must be between 0 and {most}, not {params[name]}")
+    probe = of_options(secrets.randbits(31) if params["number"] is None else params["number"], params["packet"])
+    with open_vswitch(params) as client:
+        test = Test(module.run_command, params, probe, everything(client))
+    result = {"changed": False, "number": probe.number}
+    if step == "report":
+        test.resume()
+    else:
+        test.begin()
+    if step == "listen":
+        test.pause()
+        return result
+    with Bridges() as bridges:
+        if step == "all" and (module.check_mode or not test.send(bridges)):
+            test.observe()
+        if not module.check_mode:
+            test.ask(bridges)
+    return {**result, **test.report()}
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule({**LOCAL_SPEC, **SPEC}, supports_check_mode=True)
-    params = module.params
-
-    def work() -> dict[str, Any]:
-        probe = of_options(secrets.randbits(31) if params["number"] is None else params["number"], params["packet"])
-        with open_vswitch(params) as client:
-            interfaces = everything(client)
-        found = places(interfaces, {params["from"], *params["ports"]}, params["networks"], probe)
-        began = time.time()
-        answered = observe(module.run_command, probe, found, params["from"], params["seconds"])
-        state = {"began": began, "ended": time.time(), "connections": fill(module.run_command)}
-        return {"changed": False, "answered": answered, "number": probe.number, "places": [place.shown() for place in found], **state}
-
-    guarded(module, work)
+    module = AnsibleModule({**LOCAL_SPEC, **SPEC}, required_if=[("step", "report", ["number"])], supports_check_mode=True)
+    guarded(module, lambda: work(module))
 
 
 if __name__ == "__main__":

@@ -51,6 +51,7 @@ def _site() -> Iterator[Site]:
 def _write(site: Site) -> None:
     """Write the inventory, and the plays of the playbook with the sockets of the test."""
     local = {"ansible_connection": "local", "ansible_become": False, "ansible_python_interpreter": sys.executable, "ovn_tls": False}
+    local |= {"port": 22, "protocol": "ssh", "gateway": "192.0.2.1"}  # variables of the user, which are not part of the question
     remotes = {"ovn_nb_remotes": site.nb.remotes, "ovn_sb_admin_remotes": site.sb.remotes, "ansible_remote_tmp": str(site.directory / "tmp")}
     hosts = {name: {"directory": str(one.directory), "socket": one.ovs.unix} for name, one in site.chassis.items()}
     groups = {"ovn_central": {"hosts": {"c1": {"directory": str(site.directory)}}}, "ovn_chassis": {"hosts": hosts}}
@@ -59,25 +60,29 @@ def _write(site: Site) -> None:
     for play in plays:
         play["vars_files"] = [str(ROOT / "playbooks" / file) for file in play["vars_files"]]
         play["environment"] = {"OVS_RUNDIR": "{{ directory }}", "OVN_RUNDIR": "{{ directory }}", "PATH": "{{ lookup('env', 'PATH') }}"}
-    plays[0]["tasks"][0]["northbound.ovn.path_info"] |= {"executable": ovn_trace(site.release), "answer_by": "simulation"}
-    plays[1]["tasks"][0]["northbound.ovn.controller_info"]["db"] = "{{ socket }}"
-    plays[1]["tasks"][1]["northbound.ovn.row_info"]["remotes"] = ["{{ socket }}"]
+    plays[0]["tasks"][1]["northbound.ovn.path_info"] |= {"executable": ovn_trace(site.release), "answer_by": "simulation"}  # both plays share it
+    for task in plays[2]["tasks"]:
+        next(value for key, value in task.items() if key.startswith("northbound."))["db"] = "{{ socket }}"
     (site.directory / "play.yml").write_text(yaml.safe_dump(plays))
 
 
-def explain(site: Site, to: str) -> str:
-    """Return the output of the playbook."""
-    ((status, output),) = run_playbooks(site.directory, [["-ihosts.yml", "play.yml", "-efrom=web-1", f"-eto={to}", "-eport=443"]])
-    assert status == 0, output
+def explain(site: Site, to: str, *options: str, status: int = 0) -> str:
+    """Return the output of the playbook. The interfaces of this site are no devices, so it sends no packets."""
+    ((found, output),) = run_playbooks(site.directory, [["-ihosts.yml", "play.yml", "-eovn_explain_from=web-1", f"-eovn_explain_to={to}", *options]])
+    assert found == status, output
     assert "changed=0 " in output
     return output
 
 
 def test_healthy(site: Site) -> None:
-    for to, others in (("db-1", ("gw1", "gw2", "hv3")), (OUTSIDE, ("hv2", "gw2", "hv3"))):
-        output = explain(site, to)
-        assert "no cause found" in output, output
-        assert not any(f"[{name}]" in output for name in others), "only chassis on the way are contacted"
+    output = explain(site, "db-1")
+    assert "web-1 -> db-1, icmp: no cause found." in output, output
+    assert "Unknown whether packets arrive, since none was sent" in output
+    assert not any(f"[{name}]" in output for name in ("gw1", "gw2", "hv3")), "only chassis on the way are contacted"
+    output = explain(site, OUTSIDE, "--check", "-eport=443", "-eovn_explain_fail=true", status=2)
+    assert "tcp 443: no cause found." in output, output
+    assert "none was sent: check mode" in output
+    assert not any(f"[{name}]" in output for name in ("hv2", "gw2", "hv3"))
 
 
 def set_state(site: Site, chassis: str, interface: str, state: str) -> None:
@@ -97,13 +102,13 @@ def check(site: Site, to: str, *words: str) -> None:
 
 def test_physical_network_without_a_link(site: Site) -> None:
     set_state(site, "gw1", "eth1", "down")
-    check(site, OUTSIDE, "Cause   gw1 cannot use eth1, the interface of the physical network", "it is down", "drain_chassis -e ovn_host=gw1")
+    check(site, OUTSIDE, "Cause   gw1: Bridge br-ex: eth1 is down.")
     set_state(site, "gw1", "eth1", "up")
 
 
 def test_interface_of_a_workload_that_is_down(site: Site) -> None:
     set_state(site, "hv2", "db-1", "down")
-    check(site, "db-1", "Cause   The interface db-1 of db-1 does not work on hv2: it is down.")
+    check(site, "db-1", "Cause   hv2: The interface db-1 of db-1 does not work: it is down.")
     set_state(site, "hv2", "db-1", "up")
 
 
@@ -111,7 +116,7 @@ def test_workload_without_an_interface(site: Site) -> None:
     chassis = site.chassis["hv2"]
     chassis.controller.pause()
     chassis.ovs.ctl("del-port", "db-1")
-    check(site, "db-1", "Cause   hv2 has no interface for db-1.")
+    check(site, "db-1", "Cause   hv2: The port db-1 has no interface.")
     chassis.controller.resume()
     site.plug("hv2", "db-1")
     site.until("db-1", "up", True)
@@ -127,7 +132,7 @@ def test_tunnel_that_is_cut(site: Site) -> None:
     wait("up")
     ovs.ctl("del-port", "wire")
     wait("down")
-    check(site, OUTSIDE, "Cause   No packets cross the tunnel between hv1 and gw1.", "6081/udp")
+    check(site, OUTSIDE, "gw1: No packets cross the tunnel to hv1.", "6081/udp")
     ovs.ctl("add-port", "br-phys", "wire", "--", "set", "Interface", "wire", f"options:stream=unix:{site.directory}/underlay/hv1.wire")
     wait("up")
 
@@ -135,12 +140,14 @@ def test_tunnel_that_is_cut(site: Site) -> None:
 def test_chassis_without_ovn_controller(site: Site) -> None:
     controller = site.chassis["hv2"].controller
     controller.kill()
-    check(site, "db-1", "Cause   ovn-controller on hv2 is not connected to the Southbound")
+    output = explain(site, "db-1")
+    assert "no cause found, but with a fault." in output, output
+    assert "Fault   hv2: ovn-controller is not running" in output
     controller.start()
     site.settle("hv")
 
 
-def test_unreachable_host(site: Site) -> None:
+def test_unreachable_hosts(site: Site) -> None:
     inventory = site.directory / "hosts.yml"
     before = inventory.read_text()
     hosts = yaml.safe_load(before)
@@ -148,15 +155,17 @@ def test_unreachable_host(site: Site) -> None:
     ssh.write_text("#!/bin/sh\nexit 255\n")  # as if the host did not answer
     ssh.chmod(0o755)
     hosts["ovn_chassis"]["hosts"]["hv2"] |= {"ansible_connection": "ssh", "ansible_ssh_executable": str(ssh)}
+    hosts["ovn_central"]["hosts"] = {"c0": {"ansible_connection": "ssh", "ansible_ssh_executable": str(ssh), "directory": ""}, **hosts["ovn_central"]["hosts"]}
     inventory.write_text(yaml.safe_dump(hosts))
-    check(site, "db-1", "Cause   hv2 is unreachable.")
+    output = explain(site, "db-1")
+    assert "Fault   hv2 is unreachable." in output, output
     inventory.write_text(before)
 
 
 def test_missing_name(site: Site) -> None:
     ((status, output),) = run_playbooks(site.directory, [["-ihosts.yml", "play.yml", "-efrom=web-1"]])
     assert status != 0
-    assert "Name both hosts: -e from=web-1 -e to=198.51.100.7" in " ".join(output.split()), output
+    assert "Name both hosts: -e ovn_explain_from=web-1 -e ovn_explain_to=198.51.100.7" in " ".join(output.split()), output
 
 
 def test_command_of_the_guide(site: Site) -> None:

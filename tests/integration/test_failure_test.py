@@ -407,7 +407,7 @@ def test_playbook(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert failed[0] != 0, failed[1]
     for dummy, output in (passed, failed):
         assert "gw2 is now the gateway, and has no bridge for public" in output
-    assert "northbound.ovn.explain -e from=internet -e to=ADDRESS" in passed[1]
+    assert "northbound.ovn.explain -e ovn_explain_from=internet -e ovn_explain_to=ADDRESS" in passed[1]
     assert not list(temporary.iterdir())
 
 

@@ -40,6 +40,7 @@ PACKAGES = (
     "_topology",
     "_pool",
     "_vswitch",
+    "_probe",
     "_isolation",
     "_trace",
     "_cluster",

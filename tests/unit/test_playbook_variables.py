@@ -133,10 +133,6 @@ NOT_ASKED |= {
 NOT_ASKED |= {"ovn_apply_wait", "ovn_apply_answer_by", "ovn_apply_timeout", "ovn_undo_wait", "ovn_undo_timeout"}
 
 
-# The playbook explain has short names, since people type them.
-SHORT = {"explain": {"from", "to", "port", "protocol", "gateway", "test_packet"}}
-
-
 def _documented(name: str) -> dict[str, str]:
     """Return the variables of a playbook, each with its default."""
     return {variable.strip("`"): default for names, variable, default, _meaning in _table("docs/playbooks.md", "Variables") if f"`{name}`" in names}
@@ -146,7 +142,7 @@ def _documented(name: str) -> dict[str, str]:
 def test_variables(name: str) -> None:
     playbook = _Playbook(name)
     documented = _documented(name)
-    assert set(documented) == {variable for variable in playbook.reads() - INVENTORY if variable.startswith("ovn_") or variable in SHORT.get(name, ())}
+    assert set(documented) == {variable for variable in playbook.reads() - INVENTORY if variable.startswith("ovn_")}
     for variable, default in documented.items():
         literal = re.fullmatch("`(.*)`", default)
         if literal and literal[1] not in INVENTORY:

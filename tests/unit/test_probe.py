@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import select
 import socket
 import struct
 
@@ -12,8 +13,8 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._formats import tcp, udp
 from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames import ICMP, ICMPV6, TCP, UDP, Frame, Packet, request
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._capture import attach_filter
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._probe import Passed, Probe, of_options
+from ansible_collections.northbound.ovn.plugins.module_utils._probe._filter import attach, for_frames, for_tunnels
+from ansible_collections.northbound.ovn.plugins.module_utils._probe._probe import Passed, Probe, of_options
 
 MACS = ("02:00:00:00:00:01", "02:00:00:00:00:02")
 IPV4, IPV6 = ("10.1.0.11", "10.2.0.11"), ("fd00::11", "fd01::11")
@@ -21,61 +22,61 @@ ENDS = pytest.mark.parametrize("ends", [IPV4, IPV6])
 _SYN, _RST, _ACK = 2, 4, 16
 
 
-def sent(probe: Probe, mtu: int = 0) -> Packet:
-    """Return a packet of the test as its receiver reads it."""
-    packet = Frame.parse(probe.frame(mtu)).packet()
-    assert packet
-    return packet
-
-
 @ENDS
-@pytest.mark.parametrize(("protocol", "port"), [("tcp", 80), ("udp", 53), ("icmp", 0)])
+@pytest.mark.parametrize(("protocol", "port"), [("tcp", 80), ("udp", 53), ("icmp", 0), ("sctp", 9)])
 def test_requests(ends: tuple[str, str], protocol: str, port: int) -> None:
     probe = Probe(7, protocol, *ends, *MACS, port)
-    assert probe.read(sent(probe)) == Passed("small", "", *ends)
-    assert probe.read(sent(probe, 1442)) == Passed("large", "", *ends)
-    assert len(probe.frame(1442)) == 1442 + 14
-    assert len(probe.frame()) < 80
-    assert probe._replace(number=8).read(sent(probe)) is None, "another test"
+    assert probe.read(probe.packet(0)) == Passed("first", 0, "request")
+    assert probe.read(probe.packet(20)._replace(source=ends[1], destination=ends[1] + "1")) == Passed("small", 20, "request"), "after NAT"
+    assert len(probe.frame(0)) < 90
+    assert probe._replace(number=1000).read(probe.packet(0)).role == "attempt", "another test"
+    if protocol != "sctp":
+        assert probe.read(probe.packet(5, 1442)) == Passed("large", 5, "request")
+        assert len(probe.frame(5, 1442)) == 1442 + 14
 
 
 @ENDS
 def test_replies_of_tcp(ends: tuple[str, str]) -> None:
     probe = Probe(7, "tcp", *ends, *MACS, 80)
-    for size, mtu in (("small", 0), ("large", 1442)):
-        request_ = sent(probe, mtu)
-        (number,) = struct.unpack("!I", request_.payload[4:8])
-        data = len(request_.payload) - 20
-        accepted = bytearray(tcp((80, probe.port), 99, number + 1, _SYN | _ACK, struct.pack("!BBBH", 1, 2, 4, 1360)))
+    for role, index, size in (("first", 0, 0), ("large", 5, 1442)):
+        data, ports = len(probe.packet(index, size).payload) - 20, (80, probe.ports[index])
+        accepted = bytearray(tcp(ports, 99, 7 + index + 1, _SYN | _ACK, struct.pack("!BBBH", 1, 2, 4, 1360)))
         accepted[12] = 7 << 4  # the length of the header with these options
         headers = 60 if ":" in ends[0] else 40
-        assert probe.read(Packet(*ends[::-1], TCP, bytes(accepted))) == Passed(size, "answered", *ends[::-1], 1360 + headers)
-        refused = tcp((80, probe.port), 0, number + 1 + data, _RST | _ACK)
-        assert probe.read(Packet(*ends[::-1], TCP, refused)) == Passed(size, "refused", *ends[::-1])
+        assert probe.read(Packet(*ends[::-1], TCP, bytes(accepted))) == Passed(role, index, "answered", 1360 + headers)
+        assert probe.read(Packet(*ends[::-1], TCP, tcp(ports, 0, 7 + index + 1 + data, _RST | _ACK))) == Passed(role, index, "refused")
+        assert probe.read(Frame.parse(probe.reset(index)).packet()) == Passed(role, index, "reset")
+
+
+def test_connections_of_the_workload_and_of_others() -> None:
+    probe = Probe(7, "tcp", *IPV4, *MACS, 80)
+    assert probe.read(Packet(*IPV4, TCP, tcp((probe.ports[8], 80), 123456, 0, _SYN))) == Passed("own", 8, "request")
+    assert probe.read(Packet(*IPV4, TCP, tcp((probe.ports[20], 80), 123456, 0, _SYN))) == Passed("attempt", probe.ports[20], "request")
+    assert probe.read(Packet(*IPV4[::-1], TCP, tcp((80, 40000), 1, 123457, _SYN | _ACK))) == Passed("attempt", 40000, "answered")
+    assert probe.read(Packet(*IPV4, TCP, tcp((40000, 443), 123456, 0, _SYN))) is None
 
 
 def test_errors_of_routers_and_hosts() -> None:
-    for protocol, port in (("tcp", 80), ("udp", 5000)):
+    for protocol, port in (("tcp", 80), ("udp", 5000), ("icmp", 0)):
         probe = Probe(7, protocol, *IPV4, *MACS, port)
-        start = sent(probe, 1442).pack()[:64]
-        for code, reply in ((4, "too_big"), (3, "refused")):
-            error = Packet("10.1.0.1", IPV4[0], ICMP, struct.pack("!BBxxxxxx", 3, code) + start)
-            assert probe.read(error) == Passed("large", reply, "10.1.0.1", IPV4[1] if reply == "too_big" else IPV4[0])
+        start = probe.packet(5, 1442).pack()[:28]
+        for kind, code, reply in ((3, 4, ("too_big", 1300)), (3, 3, ("refused",)), (11, 0, ("expired",))):
+            assert probe.read(Packet("10.1.0.1", IPV4[0], ICMP, struct.pack("!BBxxxxH", kind, code, 1300) + start)) == Passed("large", 5, *reply)
     probe = Probe(7, "tcp", *IPV6, *MACS, 80)
-    error = Packet("fd00::1", IPV6[0], ICMPV6, struct.pack("!BBxxI", 2, 0, 1280) + sent(probe, 1442).pack()[:80])
-    assert probe.read(error) == Passed("large", "too_big", "fd00::1", IPV6[1])
+    error = Packet("fd00::1", IPV6[0], ICMPV6, struct.pack("!BBxxI", 2, 0, 1280) + probe.packet(5, 1442).pack()[:80])
+    assert probe.read(error) == Passed("large", 5, "too_big", 1280)
 
 
 def test_service_that_answers_in_its_own_words() -> None:
     probe = Probe(7, "udp", *IPV4, *MACS, 5000)
-    assert probe.read(Packet(*IPV4[::-1], UDP, udp((5000, probe.port), b"what?"))) == Passed("small", "answered", *IPV4[::-1])
-    assert probe.read(Packet(*IPV4[::-1], UDP, udp((5000, probe.port - 1), b"what?"))) is None
+    assert probe.read(Packet(*IPV4[::-1], UDP, udp((5000, probe.ports[0]), b"what?"))) == Passed("first", 0, "answered")
+    assert probe.read(Packet(*IPV4[::-1], UDP, udp((5001, probe.ports[0] - 1), b"what?"))) is None
 
 
 @pytest.mark.parametrize(
     ("change", "words"),
     [
-        ({"protocol": "sctp"}, "protocol must be one of tcp, udp, icmp, not sctp"),
+        ({"protocol": "gre"}, "protocol must be one of tcp, udp, icmp, sctp, not gre"),
         ({"destination_port": None}, "does not suit the protocol tcp"),
         ({"source": "fd00::1"}, "different IP versions"),
         ({"source_mac": "x,actions=drop"}, "x,actions=drop"),
@@ -90,29 +91,39 @@ def test_packets_of_tasks(change: dict[str, str], words: str) -> None:
     assert words in error.value.message
 
 
-@ENDS
-@pytest.mark.parametrize("vlan", [None, 5])
-def test_filter_of_the_kernel(ends: tuple[str, str], vlan: int | None) -> None:
+def is_kept(program: list, data: bytes) -> bool:
     """A socket between processes filters as one for a network device does."""
     here, there = socket.socketpair(socket.AF_UNIX, socket.SOCK_DGRAM)
     with here, there:
-        there.setblocking(False)
-        probe = Probe(7, "tcp", *ends, *MACS, 80, vlan)
-        attach_filter(there, probe.port)
-        other = probe._replace(number=8)
-        reply = Packet(*ends[::-1], TCP, tcp((80, probe.port), 0, 1, _RST)).frame(*MACS, vlan)
-        ping = probe._replace(protocol="icmp", destination_port=0, number=8)
-        for frame, is_wanted in (
-            (probe.frame(), True),
-            (other.frame(), False),
-            (reply.pack(), True),
-            (ping.frame(), True),
-            (request(MACS[0], *ends).frame(vlan).pack(), True),
-            (Frame(*MACS, 0x88CC, bytes(60), vlan).pack(), False),
-        ):
-            here.send(frame)
-            if is_wanted:
-                assert there.recv(2000) == frame
-            else:
-                with pytest.raises(BlockingIOError):
-                    there.recv(2000)
+        attach(there, program)
+        here.send(data)
+        return bool(select.select([there], [], [], 0)[0])
+
+
+@ENDS
+@pytest.mark.parametrize("vlan", [None, 5])
+def test_filter_of_the_kernel(ends: tuple[str, str], vlan: int | None) -> None:
+    probe = Probe(7, "tcp", *ends, *MACS, 80, vlan)
+    other = probe._replace(number=1000)
+    for frame, is_wanted in (
+        (probe.frame(0), True),
+        (probe.frame(len(probe.ports) - 1), True),
+        (other.frame(0), True),
+        (other._replace(destination_port=81).frame(0), False),
+        (Packet(*ends[::-1], TCP, tcp((81, probe.ports[0]), 0, 1, _RST)).frame(*MACS, vlan).pack(), True),
+        (Packet(*ends[::-1], TCP, tcp((80, probe.ports[0]), 0, 1, _ACK)).frame(*MACS, vlan).pack(), False),
+        (other.ping.frame(0), True),
+        (request(MACS[0], *ends).frame(vlan).pack(), True),
+        (Frame(*MACS, 0x88CC, bytes(60), vlan).pack(), False),
+    ):
+        assert is_kept(for_frames(probe.ports, 80), frame) is is_wanted, frame
+
+
+@ENDS
+@pytest.mark.parametrize("underlay", [IPV4, IPV6])
+@pytest.mark.parametrize(("port", "header"), [(6081, 16), (4789, 8)])
+def test_filter_for_tunnels(ends: tuple[str, str], underlay: tuple[str, str], port: int, header: int) -> None:
+    probe = Probe(7, "tcp", *ends, *MACS, 80)
+    for number, outer, is_wanted in ((7, port, True), (1000, port, False), (7, 53, False)):
+        packet = Packet(*underlay, UDP, udp((50000, outer), bytes(header) + probe._replace(number=number).frame(0)))
+        assert is_kept(for_tunnels(probe.ports), packet.pack()) is is_wanted

@@ -14,7 +14,7 @@ from ._frames import ICMP, ICMPV6, SCTP, TCP, UDP, Packet, crc32c
 from ._message import Message, Said, Step
 from ._services import read_bfd, read_dhcp, read_dhcp6, read_dns, write_bfd, write_dhcp, write_dhcp6, write_dns
 
-_SYN, _RST, _PSH, _ACK = 2, 4, 8, 16
+_SYN, RST, _PSH, _ACK = 2, 4, 8, 16
 _INIT, _INIT_ACK, _COOKIE_ECHO = 1, 2, 10
 _CHUNKS = {_INIT: Step.OPEN, _INIT_ACK: Step.OPENED, _COOKIE_ECHO: Step.REQUEST, 11: Step.REPLY, 6: Step.REJECTED}  # of SCTP
 _ECHO = {8: Step.REQUEST, 0: Step.REPLY, 128: Step.REQUEST, 129: Step.REPLY}
@@ -111,7 +111,7 @@ def _write_tcp(ports: Ports, said: Said) -> bytes:
 
 def _read_tcp(data: bytes) -> Optional[Said]:
     sequence, acknowledged, flags = struct.unpack("!IIxB", data[4:14])
-    if flags & _RST:
+    if flags & RST:
         return Said(Step.REJECTED, (acknowledged or sequence) - 1)
     if flags & _SYN:
         return Said(Step.OPENED, acknowledged - 1) if flags & _ACK else Said(Step.OPEN, sequence)

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The messages of OpenFlow 1.3, with extensions of Open vSwitch, by which a bridge reports packets and changes flows and groups."""
+"""The messages of OpenFlow 1.3, with extensions of Open vSwitch, by which a bridge sends and reports packets, and changes flows and groups."""
 
 from __future__ import annotations
 
@@ -27,10 +27,24 @@ def _padded(length: int) -> int:
     return (length + 7) // 8 * 8
 
 
+HELLO = message(0)
+TABLE, CONTROLLER = 0xFFFFFFF9, 0xFFFFFFFD  # ports: the first flow table, and the origin of a packet that no interface has received
+
+
+def _port(number: int) -> int:
+    """Return a port as OpenFlow 1.3 numbers it. The database has the numbers of OpenFlow 1.0, which differ for the bridge's own port."""
+    return number | 0xFFFF0000 if number >= 0xFF00 else number
+
+
+def packet_out(origin: int, output: int, frame: bytes) -> bytes:
+    """Return the message that sends a frame to a port, as if it came from another one."""
+    return message(13, struct.pack("!IIH6xHHI8x", _ANY, _port(origin), 16, 0, 16, _port(output)) + frame)
+
+
 # Hello; send whole packets; in the format with metadata and user data; for this controller.
 SUBSCRIBE = b"".join(
     (
-        message(0),
+        HELLO,
         message(9, struct.pack("!HH", 0, 0xFFFF)),
         message(EXTENSION, struct.pack("!III", _NICIRA, 16, 2)),
         message(EXTENSION, struct.pack("!II6xH", _NICIRA, 20, _READER)),

@@ -10,6 +10,9 @@ from typing import Any, NamedTuple, Optional
 
 from .._ovsdb._errors import printable
 
+# These codes only tell where packets end, since nothing has shown why.
+LOCATED = ("lost", "lost_between", "answer_lost", "no_answer", "outside_silent", "sender_blocked", "not_forwarded")
+
 
 class Cause(NamedTuple):
     """Why a connection fails.
@@ -34,12 +37,21 @@ def capitalized(text: str) -> str:
 
 
 def lines(question: str, connects: Optional[bool], cause: Optional[Mapping[str, Any]], fine: Iterable[str], notes: Iterable[str] = ()) -> list[str]:
-    """Return the report.
+    """Return the report of what the databases show.
 
     :param connects: C<None> if nothing is wrong, but no packets have shown that the connection works.
     :param notes: what can stop other packets.
     """
     verdict = "does not connect" if cause else "connects" if connects else "no cause found"
-    parts = [("Cause", cause["text"]), ("Seen", cause["seen"]), ("Do", cause["remedy"])] if cause else []
-    found = [f"{name:<7} {text}" for name, text in [*parts, ("Fine", "; ".join(fine)), ("Note", "; ".join(notes))] if text]
-    return [printable(" ".join(line.splitlines())) for line in [f"{question}: {verdict}.", *found]]
+    return labeled(f"{question}: {verdict}.", [*parts_of(cause), ("Fine", "; ".join(fine)), ("Note", "; ".join(notes))])
+
+
+def parts_of(cause: Optional[Mapping[str, Any]]) -> list[tuple[str, str]]:
+    """Return the texts of a cause, each with its label."""
+    labels = ("Where", "Seen", "Try") if cause and cause["code"] in LOCATED else ("Cause", "Seen", "Do")
+    return list(zip(labels, (cause["text"], cause["seen"], cause["remedy"]))) if cause else []
+
+
+def labeled(headline: str, parts: Iterable[tuple[str, str]]) -> list[str]:
+    """Return the lines of a report, without the empty parts."""
+    return [printable(" ".join(line.splitlines())) for line in [headline, *(f"{label:<7} {text}" for label, text in parts if text)]]

@@ -1,0 +1,165 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Test packets that look as if a workload sent them. All hosts recognize them, and their replies, by numbers that NAT does not change."""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Mapping
+from typing import Any, NamedTuple, Optional
+
+from .._ovsdb._errors import InvalidValue
+from .._packets._formats import RST, mark, read, tcp, write
+from .._packets._frames import ICMP, ICMPV6, TCP, UDP, Packet
+from .._packets._message import Message, Said, Step
+from .._vswitch import _controller_values as values
+
+MOST = 100  # small packets
+# The packets of a test by their purpose. Each has its own index, and with it its own source port and number.
+ROLES = {
+    "first": range(5),  # lets routers and hosts find MAC addresses, so its loss does not count
+    "large": range(5, 8),
+    "own": range(8, 11),  # the workload itself sends it
+    "ping": range(11, 12),
+    "large_ping": range(12, 14),  # has a large reply
+    "far": range(14, 15),  # a ping to a workload, with the address of the other end
+    "near": range(15, 16),  # the same with the address of its gateway
+    "small": range(16, 16 + MOST),
+}
+ATTEMPT = "attempt"  # the role of packets that others send to the same service
+SPAN = ROLES["small"].stop
+_HEADERS = {"tcp": 20, "udp": 8, "icmp": 8, "sctp": 32}
+_FIRST_PORT, _PORTS = 61000, 4400  # Linux uses none of them for its own connections
+_NUMBERS = 1 << 32
+_ERRORS = {ICMP: {3: "refused", 11: "expired"}, ICMPV6: {1: "refused", 2: "too_big", 3: "expired"}}  # by their type
+_TOO_BIG = (ICMP, 3, 4)
+_LARGEST_SEGMENT = 2  # an option of TCP
+_ACK = 16
+
+
+class Passed(NamedTuple):
+    """A packet of the test.
+
+    :param number: the index of the request to which it belongs; for an attempt, its source port.
+    :param kind: `request`; the replies `answered`, `refused`, `too_big` and `expired`; or `reset`, with which the sender ends a connection.
+    :param mtu: what the host that replied can receive; 0 if it does not tell.
+    """
+
+    role: str
+    number: int
+    kind: str
+    mtu: int = 0
+
+
+class Probe(NamedTuple):
+    """The addresses of the test packets."""
+
+    number: int
+    protocol: str
+    source: str
+    destination: str
+    source_mac: str
+    destination_mac: str
+    destination_port: int = 0
+    vlan: Optional[int] = None
+
+    @property
+    def ports(self) -> range:
+        """The source ports, which NAT rarely changes."""
+        first = _FIRST_PORT + self.number % _PORTS
+        return range(first, first + SPAN)
+
+    @property
+    def ping(self) -> Probe:
+        """The same test with ICMP."""
+        return self._replace(protocol="icmp", destination_port=0)
+
+    def packet(self, index: int, size: int = 0) -> Packet:
+        """Return a request, which has at least a size."""
+        said = Said(Step.OPEN if self.protocol in ("tcp", "sctp") else Step.REQUEST, (self.number + index) % _NUMBERS)
+        data = b"" if said.step == Step.OPEN else mark(said)
+        data += bytes(max(size - (40 if ":" in self.source else 20) - _HEADERS[self.protocol] - len(data), 0))
+        name, ports = self.protocol, (self.ports[index], self.destination_port)
+        if name == "icmp":
+            name, ports, data = "icmp6" if ":" in self.source else name, (0, 0), struct.pack("!HH", self.ports[index], 1) + data
+        return write(Message(name, self.source, self.destination, ports, said._replace(data=data)))
+
+    def frame(self, index: int, size: int = 0) -> bytes:
+        """Return a request as the sender would send it."""
+        return self._framed(self.packet(index, size))
+
+    def reset(self, index: int) -> bytes:
+        """Return the frame that ends a TCP connection, so that the receiver does not wait for it."""
+        return self._framed(Packet(self.source, self.destination, TCP, tcp((self.ports[index], self.destination_port), self.number + index + 1, 0, RST)))
+
+    def _framed(self, packet: Packet) -> bytes:
+        return packet.frame(self.destination_mac, self.source_mac, self.vlan).pack()
+
+    def read(self, packet: Packet) -> Optional[Passed]:
+        """Return what a packet is in this test, or `None` if it has nothing to do with it."""
+        data = packet.payload
+        error = "too_big" if (packet.protocol, *data[:2]) == _TOO_BIG else _ERRORS.get(packet.protocol, {}).get(data[0])
+        if error:  # it can have as few as 8 bytes of the request
+            request = Packet.parse(data[8:])
+            port = int.from_bytes(request.payload[4:6] if request.protocol in _ERRORS else request.payload[:2], "big")
+            return _passed(port - self.ports.start, error, int.from_bytes(data[6:8], "big")) if self._concerns(request) else None
+        message = read(packet)
+        if packet.protocol == UDP:  # a service answers in its own words
+            kind = "answered" if int.from_bytes(data[:2], "big") == self.destination_port or packet.destination == self.source else "request"
+        elif not message:
+            return None
+        elif message.said.step == Step.REJECTED:
+            kind = "reset" if packet.protocol == TCP and not data[13] & _ACK else "refused"
+        else:
+            kind = "request" if message.is_question else "answered"
+        found = _passed((message.said.number - self.number) % _NUMBERS, kind, _mtu(packet)) if message else None
+        return found or self._by_port(packet, kind)
+
+    def _concerns(self, packet: Packet) -> bool:
+        return bool({packet.source, packet.destination} & {self.source, self.destination})
+
+    def _by_port(self, packet: Packet, kind: str) -> Optional[Passed]:
+        """Recognize what lacks the number: connections of the workload itself, replies of UDP, refusals of large packets, and attempts of others."""
+        is_ping, is_forward = packet.protocol in _ERRORS, kind in ("request", "reset")
+        ports = (int.from_bytes(packet.payload[4:6], "big"), 0) if is_ping else struct.unpack("!HH", packet.payload[:4])[:: 1 if is_forward else -1]
+        found = _passed(ports[0] - self.ports.start, kind, _mtu(packet))
+        if found and self._concerns(packet) and (found.role in ("own", "large") or (packet.protocol == UDP and not is_forward)):
+            return found
+        server = packet.destination if is_forward else packet.source
+        is_same = (server, ports[1]) == (self.destination, self.destination_port) and packet.protocol == self.packet(0).protocol
+        return Passed(ATTEMPT, ports[0], kind) if is_same else None
+
+
+def _passed(index: int, kind: str, mtu: int) -> Optional[Passed]:
+    return next((Passed(role, index, kind, mtu if kind in ("answered", "too_big") else 0) for role, indexes in ROLES.items() if index in indexes), None)
+
+
+def of_options(number: int, packet: Mapping[str, Any]) -> Probe:
+    """Return the test packet that a task describes.
+
+    :raises InvalidValue: a value is missing or not valid.
+    """
+    checks = {"source": values.ip, "destination": values.ip, "source_mac": values.mac, "destination_mac": values.mac}
+    try:
+        addresses = {name: check(str(packet.get(name) or "")) for name, check in checks.items()}
+        protocol, port, vlan = packet.get("protocol"), int(packet.get("destination_port") or 0), packet.get("vlan")
+        if protocol not in _HEADERS:
+            raise ValueError(f"protocol must be one of {', '.join(_HEADERS)}, not {protocol}")
+        if (protocol == "icmp") is bool(port) or not 0 <= port < 65536:
+            raise ValueError(f"destination_port {port} does not suit the protocol {protocol}")
+        if (":" in addresses["source"]) is not (":" in addresses["destination"]):
+            raise ValueError("source and destination have different IP versions")
+        return Probe(number % _NUMBERS, protocol, **addresses, destination_port=port, vlan=None if vlan is None else int(vlan) & 0xFFF)
+    except ValueError as e:
+        raise InvalidValue(f"packet: {e}; use the packet in the result of northbound.ovn.path_info") from e
+
+
+def _mtu(packet: Packet) -> int:
+    """Return the MTU of the host that accepts a TCP connection."""
+    if packet.protocol != TCP:
+        return 0
+    options = packet.payload[20 : (packet.payload[12] >> 4) * 4]
+    while len(options) > 1 and options[0] != _LARGEST_SEGMENT:
+        options = options[1 if options[0] == 1 else max(options[1], 1) :]
+    return int.from_bytes(options[2:4], "big") + (60 if ":" in packet.source else 40) if len(options) > 3 else 0

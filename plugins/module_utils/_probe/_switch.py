@@ -1,0 +1,139 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Give packets to Open vSwitch, and ask it what it does with them."""
+
+from __future__ import annotations
+
+import os
+import re
+import socket
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import ExitStack, suppress
+from typing import Any, Optional
+
+from .._ovsdb._errors import NotFound
+from .._packets import _openflow as openflow
+from .._packets._frames import ICMP, ICMPV6, TCP, UDP
+from .._program._run import Run
+from .._vswitch._tunnels import peer
+
+Row = Mapping[str, Any]
+_PATIENCE = 5  # seconds
+_TUNNEL_TYPES = {6081: "geneve", 4789: "vxlan"}
+_PROTOCOLS = {TCP: ("tcp", "tcp6"), UDP: ("udp", "udp6"), ICMP: ("icmp", ""), ICMPV6: ("", "icmp6")}
+_FLOW = re.compile(r" *(\d+)\. (.*)")
+_REMARK = re.compile(r">>+ *(.*)|-+> (.*(?:failed|cache miss).*)")
+_CONNECTIONS = 12  # how often a packet can pass the connection tracking on one chassis
+
+
+class Bridges(ExitStack):
+    """OpenFlow connections to the bridges of this host. A program for each packet would take longer than the packet."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._connections: dict[str, socket.socket] = {}
+
+    def receive(self, interface: Row, frame: bytes) -> None:
+        """Let the bridge of an interface handle a frame as if it came from there."""
+        self._send(interface["bridge"], openflow.packet_out(interface["ofport"], openflow.TABLE, frame))
+
+    def transmit(self, interface: Row, frame: bytes) -> None:
+        """Send a frame through an interface, past all flows."""
+        self._send(interface["bridge"], openflow.packet_out(openflow.CONTROLLER, interface["ofport"], frame))
+
+    def _send(self, bridge: str, message: bytes) -> None:
+        """Send a message, and wait until the bridge has handled it."""
+        try:
+            if bridge not in self._connections:
+                self._connections[bridge] = self.enter_context(socket.socket(socket.AF_UNIX))
+                self._connections[bridge].settimeout(_PATIENCE)
+                self._connections[bridge].connect(os.path.join(os.environ.get("OVS_RUNDIR", "/var/run/openvswitch"), f"{os.path.basename(bridge)}.mgmt"))
+                message = openflow.HELLO + message
+            connection, kind = self._connections[bridge], None
+            connection.sendall(message + openflow.FINISH)
+            while kind != openflow.BARRIER:
+                dummy, kind, length, dummy = openflow.HEADER.unpack(_read(connection, openflow.HEADER.size))
+                body = _read(connection, length - openflow.HEADER.size)
+                if kind == openflow.ERROR:
+                    raise OSError(f"OpenFlow error {body[:4].hex()}")
+        except OSError as e:
+            raise NotFound(f"Open vSwitch does not accept packets for {bridge}: {e}; check ovs-vswitchd, and that the bridge allows OpenFlow13") from e
+
+
+def _read(connection: socket.socket, size: int) -> bytes:
+    data = b""
+    while len(data) < size:
+        data += (part := connection.recv(size - len(data)))
+        if not part:
+            raise ConnectionResetError("the connection was closed")
+    return data
+
+
+def trace(run: Run, interfaces: Sequence[Row], interface: Row, packet: Row) -> Optional[dict[str, Any]]:
+    """Return what the flows do with a packet that has passed a place; `None` if Open vSwitch does not tell. It changes no counter.
+
+    :param interface: that of the place.
+    """
+    tunnel, fields = packet["tunnel"], []
+    if tunnel:
+        ends = (one for one in interfaces if one["type"] == _TUNNEL_TYPES[tunnel["port"]] and one["options"].get("remote_ip") == tunnel["source"])
+        interface = next(ends, {})
+        if not interface:
+            return {"bridge": None, "drops": True, "table": None, "flow": None, "tunnel": None, "remark": f"no tunnel has remote_ip={tunnel['source']}"}
+        fields = [f"tun_id={tunnel['key']}", *([f"tun_metadata0=0x{tunnel['option']}"] if tunnel["option"] else [])]
+    is_request = packet["kind"] == "request"
+    states = ["--ct-next", "trk,new" if is_request else "trk,est,rpl"] * _CONNECTIONS
+    flow = ",".join([f"in_port={interface['ofport']}", *fields, *_fields(packet)])
+    code, out, _error = run(["ovs-appctl", f"--timeout={_PATIENCE}", "ofproto/trace", interface["bridge"], flow, *states])
+    return None if code else read_trace(out, interfaces)
+
+
+def _fields(packet: Row) -> list[str]:
+    is_ipv6, is_request = ":" in packet["source"], packet["kind"] == "request"
+    name, prefix = _PROTOCOLS.get(packet["protocol"], ("sctp", "sctp6"))[is_ipv6], "ipv6" if is_ipv6 else "nw"
+    fields = [name, f"dl_src={packet['source_mac']}", f"dl_dst={packet['destination_mac']}", f"{prefix}_src={packet['source']}"]
+    fields += [f"{prefix}_dst={packet['destination']}", "nw_ttl=64", *([] if packet["vlan"] is None else [f"dl_vlan={packet['vlan']}"])]
+    if packet["ports"]:
+        fields += [f"{name[:3]}_src={packet['ports'][0]}", f"{name[:3]}_dst={packet['ports'][1]}"]
+    more = {TCP: ("tcp_flags=syn|ack", "tcp_flags=syn"), ICMP: ("icmp_type=0", "icmp_type=8"), ICMPV6: ("icmpv6_type=129", "icmpv6_type=128")}
+    return [*fields, more[packet["protocol"]][is_request]] if packet["protocol"] in more else fields
+
+
+def read_trace(text: str, interfaces: Iterable[Row]) -> Optional[dict[str, Any]]:
+    """Return the last flow in the output of `ofproto/trace`, whether the packet is dropped there, and the chassis to which a tunnel takes it."""
+    peers = {f"output:{one['ofport']}": (one["bridge"], peer(one["port"])) for one in interfaces if peer(one["port"])}
+    found: dict[str, Any] = {"bridge": None, "drops": None, "table": None, "flow": None, "tunnel": None, "remark": None}
+    bridges: list[tuple[int, str]] = []  # a packet can enter one from another; each with its indentation
+    for line in filter(str.strip, text.splitlines()):
+        words, flow, remark, indent = line.strip(), _FLOW.fullmatch(line), _REMARK.search(line), len(line) - len(line.lstrip())
+        bridges = [one for one in bridges if one[0] <= indent and not (one[0] == indent and words.startswith('bridge("'))]
+        if words.startswith('bridge("'):
+            bridges.append((indent, words[8:-2]))
+        elif flow and bridges:
+            found.update(bridge=bridges[-1][1], table=int(flow[1]), flow=flow[2])
+        elif remark:
+            found["remark"] = remark[1] or remark[2]
+        elif words == "drop" and found["tunnel"] and len(bridges) > 1 and found["bridge"] != bridges[0][1] and found["table"] == 0:
+            found["remark"] = f"{found['bridge']} drops it with the flow {found['flow']}"
+        elif words in peers and bridges and peers[words][0] == bridges[-1][1]:
+            found["tunnel"] = peers[words][1]
+        elif words.startswith("Datapath actions: "):
+            found["drops"] = words.removeprefix("Datapath actions: ").startswith("drop")
+    return None if found["drops"] is None else found
+
+
+def limited(run: Run, interfaces: Iterable[Row]) -> int:
+    """Return how many packets the rate limits of OVN have dropped so far."""
+    bridges = {one["bridge"] for one in interfaces if "iface-id" in one["external_ids"] or peer(one["port"])}
+    texts = [run(["ovs-ofctl", f"--timeout={_PATIENCE}", "-OOpenFlow13", "meter-stats", bridge])[1] for bridge in bridges]
+    return sum(int(count) for text in texts for count in re.findall(r"^\d+: packet_count:(\d+)", text, re.MULTILINE))
+
+
+def rejects_checksums(run: Run) -> bool:
+    """Return whether the userspace datapath has tracked packets with wrong checksums in the last minute."""
+    text = run(["ovs-appctl", f"--timeout={_PATIENCE}", "coverage/show"])[1]
+    rates = re.search(r"^conntrack_l4csum_err +([\d.]+)/sec +([\d.]+)/sec", text, re.MULTILINE)
+    with suppress(ValueError):
+        return bool(rates and float(rates[1]) + float(rates[2]))
+    return False

@@ -1,0 +1,76 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What controller_info has found on the chassis of a path. The playbook health reports the same findings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, Optional
+
+from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._interface_findings import wrong_address
+
+from ._options import needs
+
+Row = Mapping[str, Any]
+_SUBJECTS = {"port": "ports", "network": "networks", "peer": "peers"}
+_CODES = {"no_uplink": "no_link", "uplink_down": "no_link", "no_bridge": "no_bridge_mapping"}  # the codes of causes for those of findings
+
+
+class Findings:
+    """The findings that concern a path.
+
+    :param answers: the results of controller_info, by chassis.
+    """
+
+    def __init__(self, path: Row, answers: Mapping[str, Row]) -> None:
+        self._path, self._answers = path, answers
+        self._found: list[tuple[str, Row]] = []
+        self.others: dict[str, int] = {}  # how many findings of each chassis concern other ports, networks and chassis
+        for chassis in path["chassis"]:
+            name, needed = chassis["name"], needs(path, chassis)
+            for finding in answers.get(name, {}).get("findings", ()):
+                if all(finding[subject] in (None, *needed[option]) for subject, option in _SUBJECTS.items()):
+                    self._found.append((name, finding))
+                else:
+                    self.others[name] = self.others.get(name, 0) + 1
+
+    def of(self, chassis: Optional[str], *stops: str) -> list[Cause]:
+        """Return the findings of one chassis, or of all, that stop this much."""
+        return [_cause(name, one) for name, one in self._found if chassis in (None, name) and one["stops"] in stops]
+
+    def inside(self, chassis: str) -> list[Cause]:
+        """Return the findings that can stop a packet inside a chassis."""
+        return [one for one in self.of(chassis, "packets", "some") if one.code != "spare_down"]
+
+    def between(self, chassis: str, other: str) -> Iterator[Cause]:
+        """Yield the findings that explain why no packet crosses the tunnel between two chassis."""
+        found = [_cause(name, one) for name, one in self._found if {name, one["peer"]} == {chassis, other}]
+        yield from (one for one in found if one.code != "tunnel_down")
+        for name in (chassis, other):
+            state = self._answers.get(name, {}).get("chassis") or {}
+            if state.get("encaps") and state["mtu"] is None:  # by itself, this is no fault: NAT can translate the address
+                yield _cause(name, wrong_address([one["ip"] for one in state["encaps"]])._asdict())
+        yield from found
+
+    def unreachable(self, chassis: str, seen: str = "") -> Iterator[Cause]:
+        """Yield a cause if a chassis of the inventory has not answered."""
+        answer = self._answers.get(chassis)
+        if answer is not None and "findings" not in answer:
+            text = f"{chassis} is unreachable." if answer.get("unreachable") else f"The check of {chassis} failed."
+            yield Cause("host_failed", text, f"{seen} {answer.get('msg', '')}".strip(), f"Check whether {chassis} is running, and its network.", chassis)
+
+    def fine(self) -> Iterator[str]:
+        """Yield what was checked on each chassis, and works."""
+        yield from (f"checked on {name}: {', '.join(answer['checked'])}" for name, answer in self._answers.items() if answer.get("checked"))
+
+    def unknown(self) -> Iterator[str]:
+        """Yield the chassis that were not checked."""
+        for name in (chassis["name"] for chassis in self._path["chassis"]):
+            if name not in self._answers:
+                yield f"the state of {name}, which is not in the inventory or in this run"
+
+
+def _cause(chassis: str, finding: Row) -> Cause:
+    return Cause(_CODES.get(finding["code"]) or finding["code"], f"{chassis}: {finding['text']}", finding["seen"], finding["remedy"], chassis)

@@ -1,0 +1,140 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Name where a packet ends, and why if an observation shows it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Optional
+
+from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
+
+from . import _physical, _workloads
+from ._findings import Findings
+from ._sightings import SMALL, TUNNELS, Observed, Sighting
+
+Row = Mapping[str, Any]
+_PORTS = "6081/udp for Geneve or 4789/udp for VXLAN"
+
+
+def cause_at(seen: Observed, findings: Findings, end: Sighting, is_total: bool) -> Optional[Cause]:
+    """Return why a packet was last seen at a place; `None` if nothing is wrong with that, as with UDP.
+
+    :param is_total: whether no packet passes. Otherwise the flows, which are the same for all, explain nothing.
+    """
+    return next(_causes(seen, findings, end, is_total), None)
+
+
+def _causes(seen: Observed, findings: Findings, end: Sighting, is_total: bool) -> Iterator[Cause]:
+    packet, kind = end.packet, end.place["kind"]
+    if packet["kind"] == "refused":
+        yield _workloads.refused(seen, end)
+    if packet["kind"] == "expired":
+        evidence, remedy = f"{packet['source']} reports that its TTL has expired.", "Correct the routes that point at each other."
+        yield Cause("wrong_route", "The packet is routed in a loop.", evidence, remedy)
+    yield from checksums(seen, seen.journey(packet["number"]))
+    if packet["inbound"]:
+        yield from _in_chassis(seen, findings, end, is_total)
+    elif kind in TUNNELS:
+        yield from _between(seen, findings, end, _peer(seen, end), is_total)
+    elif kind == "physical":
+        for link in _links(seen, end.chassis):
+            yield from _physical.link_faults(seen, link)
+            yield from [_physical.silent_outside(seen, link, end)] if seen.packet["protocol"] != "udp" else []
+    else:
+        yield from _workloads.silent_receiver(seen, end)
+
+
+def checksums(seen: Observed, sightings: Sequence[Sighting]) -> Iterator[Cause]:
+    """Yield a cause if a host has sent a packet whose checksum is wrong, or which the userspace datapath does not complete."""
+    for one in sightings:
+        packet, place = one.packet, one.place
+        is_bad = packet["checksum"] == "wrong" or (packet["checksum"] == "missing" and seen.tests[one.chassis]["userspace"])
+        if is_bad and packet["inbound"] and place["kind"] not in TUNNELS:
+            name = place["port"] or packet["source"]
+            text = f"{name} leaves checksums to its network card, and nothing computes them, so its TCP and UDP packets are dropped."
+            evidence = f"They arrive on {place['interface']} of {one.chassis} without a valid checksum."
+            yield Cause("checksum", text, evidence, f"Turn this off in {name}: ethtool -K INTERFACE tx off", one.chassis)
+
+
+def _links(seen: Observed, chassis: str) -> list[Row]:
+    return [link for link in (*seen.path["exits"], *seen.path["entrances"]) if link["chassis"] == chassis]
+
+
+def _peer(seen: Observed, end: Sighting) -> str:
+    """Return the chassis to which a packet was sent, or its address."""
+    tunnel = end.packet["tunnel"]
+    if not tunnel:
+        traces = (_trace(seen, one) for one in seen.journey(end.packet["number"]) if one.chassis == end.chassis and one.is_request is end.is_request)
+        return next((str(trace["tunnel"]) for trace in traces if trace and trace["tunnel"]), "the next chassis")
+    known = (one["name"] for one in seen.path["chassis"] if any(encap["ip"] == tunnel["destination"] for encap in one["encaps"]))
+    return str(next(known, tunnel["destination"]))
+
+
+def _trace(seen: Observed, entered: Sighting) -> Optional[Row]:
+    """Return what Open vSwitch does with a packet that has entered it."""
+    places = seen.tests[entered.chassis]["tunnels"] if entered.place["kind"] in TUNNELS else [entered.place]
+    return next(filter(None, (place["traces"].get(entered.packet["kind"]) for place in places)), None) if entered.packet["inbound"] else None
+
+
+def _in_chassis(seen: Observed, findings: Findings, end: Sighting, is_total: bool) -> Iterator[Cause]:
+    """Yield why a packet that has reached a chassis does not leave it."""
+    chassis, test, trace = end.chassis, seen.tests[end.chassis], _trace(seen, end)
+    entered = f"It has reached {chassis} through {end.where}, and has left through no observed interface."
+    if end.place["kind"] == "underlay" and not test["userspace"] and any(place["kind"] == "tunnel" and place["observed"] for place in test["tunnels"]):
+        text = f"The {end.noun} arrives at {chassis} through {end.where}, but the kernel does not pass it to Open vSwitch."
+        yield Cause("lost_between", text, "The tunnel device does not receive it.", f"Check whether the firewall of {chassis} allows {_PORTS}.", chassis)
+    yield from _misdirected(seen, end)
+    limits = [rule["text"] for rule in seen.path["qos"] if rule["rate"]]
+    if limits and test["limited"]:
+        evidence = f"{entered} Rate limits have dropped {test['limited']} packets there meanwhile."
+        yield Cause("qos", f"Packets exceed {' or '.join(limits)}.", evidence, "Raise its rate or burst: northbound.ovn.qos.", chassis)
+    if trace and trace["tunnel"]:
+        yield from _between(seen, findings, end, trace["tunnel"], is_total)
+    yield from findings.inside(chassis)
+    for link in _links(seen, chassis) if end.is_request is not bool(seen.entrance) else ():
+        yield from _physical.link_faults(seen, link)
+    yield from findings.of(chassis, "changes") if is_total else ()
+    # The trace does not know which backend a connection has, nor the addresses that the reply of a translated one gets back.
+    is_exact = is_total and not seen.path["balancer"] and (end.is_request or not seen.path["trace"]["nat"])
+    if trace and trace["drops"] and is_exact:
+        flow = f"its last flow is in table {trace['table']} of {trace['bridge']}: {trace['flow']}" if trace["flow"] else ""
+        evidence = f"{entered} ofproto/trace drops it; {'; '.join(filter(None, (flow, trace['remark'])))}."
+        remedy = "Remove the flow or port setting if OVN has not made it. A restart of ovn-controller installs the flows of br-int again."
+        yield Cause("flow_drops", f"Open vSwitch on {chassis} drops the {end.noun}.", evidence, remedy, chassis)
+    is_blind = not all(place["observed"] for place in test["places"])
+    if not is_blind or seen.packet["protocol"] != "udp":
+        evidence = entered + (" ofproto/trace does not drop it." if trace and is_exact else "") + (" Some interfaces cannot be observed." if is_blind else "")
+        remedy = f"Check the logs of ovs-vswitchd and ovn-controller on {chassis}, and the drop counters and queues of its interfaces."
+        yield Cause("lost" if end.is_request else "answer_lost", f"The {end.noun} is last seen on {chassis}.", evidence, remedy, chassis)
+
+
+def _misdirected(seen: Observed, end: Sighting) -> Iterator[Cause]:
+    """Yield a cause if the receiver has sent its answer to a MAC address that OVN does not expect."""
+    for link in _links(seen, end.chassis) if not end.is_request and end.place["kind"] == "physical" else ():
+        yield from _physical.misaddressed(link, end)
+    for request in seen.find(SMALL, ("request",), False, [end.place])[-1:] if not end.is_request and end.place["port"] else ():
+        host = _workloads.receiver(seen, request)
+        yield from host.misdirected(end.packet, (request.packet["source_mac"], host.known.get("gateway_mac")))
+
+
+def _between(seen: Observed, findings: Findings, end: Sighting, peer: str, is_total: bool) -> Iterator[Cause]:
+    """Yield why a packet that is sent to another chassis does not arrive there."""
+    chassis, has_left = end.chassis, end.place["kind"] == "underlay" and not end.packet["inbound"]
+    yield from findings.of(peer, "packets")
+    yield from findings.between(chassis, peer) if is_total else ()
+    trace = _trace(seen, end) or {}
+    if has_left:
+        evidence = f"It has left {chassis} through {end.where}"
+    else:
+        evidence = f"Open vSwitch on {chassis} sends it into the tunnel, but it is not seen on a device of {chassis}"
+        evidence += f" ({trace['remark']})" if trace.get("remark") else ""
+    if peer in seen.tests:
+        evidence += f", and no device of {peer} has received it."
+    else:
+        evidence += f". {peer} could not be observed."
+        yield from findings.unreachable(peer, evidence)
+    checks = f"the firewalls ({_PORTS}), links and routes" if is_total else "the error counters, load and filters of the links"
+    remedy = f"Check {checks} between the tunnel addresses of both, starting at {f'the network and {peer}' if has_left else chassis}."
+    yield Cause("lost_between", f"The {end.noun} gets lost between {chassis} and {peer}.", evidence, remedy, chassis)

@@ -1,0 +1,97 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find why packets get lost in a physical network, on their way out of OVN or into it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
+from ansible_collections.northbound.ovn.plugins.module_utils._path._ends import OUTSIDE
+
+from ._sightings import SMALL, Observed, Sighting, unanswered
+
+Row = Mapping[str, Any]
+WATCH = "-e ovn_explain_watch=30"
+_LATE = 1  # seconds; the answer to a later attempt can have come after the test
+
+
+def _in(vlan: Any) -> str:
+    return f"in VLAN {vlan}" if vlan else "without a VLAN tag"
+
+
+def link_faults(seen: Observed, link: Row) -> Iterator[Cause]:
+    """Yield what the answers to ARP or neighbor discovery show at an exit or entrance."""
+    places, chassis, hop = seen.at_link(link), link["chassis"], link["next_hop"]
+    heard = [one for place in places for one in place["resolutions"] if one["inbound"]]
+    asked = [one for place in places for one in place["resolutions"] if not one["inbound"] and one["request"] and one["address"] == hop]
+    left = seen.find(SMALL, ("request", "answered"), False, places)
+    if not places or not (asked or left):
+        return
+    vlan, through = (left[0].packet if left else asked[0])["vlan"], " and ".join(place["interface"] for place in places)
+    macs = [one["mac"] for one in heard if one["sender"] == hop and one["vlan"] == vlan]
+    elsewhere = [one["vlan"] for one in heard if one["sender"] == hop and one["vlan"] != vlan]
+    for rival in (one for one in heard if not one["request"] and one["address"] == link["source"] and one["vlan"] == vlan and one["mac"] != link["mac"]):
+        text = f'Another host in the physical network "{link["network"]}" has the address {link["source"]}.'
+        evidence = f"{rival['mac']} answers for it on {through} of {chassis}, and OVN uses {link['mac']}."
+        yield Cause("duplicate_address", text, evidence, "Remove the address from that host, or choose another one in OVN.", chassis)
+    if asked and not macs and not is_called_back(seen):
+        text = f'{hop}, the next hop in the physical network "{link["network"]}", does not answer {_in(vlan)}.'
+        evidence = f"{chassis} has asked for its MAC address through {through}" + (f"; it answers {_in(elsewhere[0])}." if elsewhere else ".")
+        remedy = "Check the address of the next hop, its host, and the VLAN of the switch port."
+        yield Cause("next_hop_silent", text, evidence, f"Correct the tag of {link['port']}, or the VLAN of the switch port." if elsewhere else remedy, chassis)
+    if left and macs and (used := left[-1].packet["destination_mac"]) not in macs:
+        remedy = f"Remove the row of MAC_Binding with ip={hop}, and set options:mac_binding_age_threshold of the router, so that such rows expire."
+        remedy = "Correct or remove the row with northbound.ovn.static_mac_binding." if link["static"] else remedy
+        evidence = f"The packets leave {chassis} for {used}, and {hop} answers with {macs[0]}."
+        yield Cause("stale_mac", f"OVN has a wrong MAC address for the next hop {hop}.", evidence, remedy if link["router_port"] else "", chassis)
+    if link["source"] in [address for place in places for address in unanswered(place)]:
+        text, evidence = f"OVN does not answer requests for the MAC address of {link['source']}.", f"They arrive on {through} of {chassis}."
+        yield Cause("no_resolution", text, evidence, f"Check the flows of {link['bridge']}, and the VLAN tag of {link['port']}.", chassis)
+
+
+def misaddressed(link: Row, arrived: Sighting) -> Iterator[Cause]:
+    """Yield a cause if a packet from a physical network has a MAC address or VLAN with which OVN does not accept it."""
+    packet, chassis = arrived.packet, arrived.chassis
+    evidence = f"A packet of {packet['source']} has arrived on {arrived.place['interface']} of {chassis} for {packet['destination_mac']} {_in(packet['vlan'])}."
+    if link["mac"] and packet["destination_mac"] != link["mac"]:
+        text = f"The physical network sends packets for {link['source']} to {packet['destination_mac']}, and OVN has {link['mac']}."
+        yield Cause("stale_mac", text, evidence, f"Remove the neighbor entry for {link['source']} on {link['next_hop']}, or correct its route.", chassis)
+    elif (packet["vlan"] or None) != link["vlan"]:
+        text = f"Packets for {link['source']} arrive {_in(packet['vlan'])}, and OVN expects them {_in(link['vlan'])}."
+        yield Cause("wrong_vlan", text, evidence, f"Correct the tag of {link['port']}, or the VLAN of the switch port.", chassis)
+
+
+def silent_outside(seen: Observed, link: Row, left: Sighting) -> Cause:
+    """Return where a packet ends that has left OVN."""
+    packet = left.packet
+    evidence = f"It has left {left.chassis} through {left.place['interface']} {_in(packet['vlan'])} from {packet['source']}, and no answer came back."
+    evidence += f" The next hop {link['next_hop']} answers for its MAC address." if left.place["neighbors"].get(link["next_hop"]) else ""
+    if seen.answers(("ping",)):
+        evidence += f" {packet['destination']} answers pings, so the routes work."
+        remedy = "Check the firewalls on the way and of the destination for this port."
+    else:
+        remedy = f"Check whether the network has a route back to {packet['source']}, whether the destination is running, and the firewalls on the way."
+        remedy += " No SNAT rule translates this address." if packet["source"] == seen.packet["source"] and link["router_port"] else ""
+    return Cause("outside_silent", f'The packet ends in the physical network "{link["network"]}", or behind it.', evidence, remedy, left.chassis)
+
+
+def call_backs(seen: Observed) -> list[Sighting]:
+    """Return what a sender outside OVN has sent in reaction to the test."""
+    return seen.find((*SMALL, "far"), ("reset", "answered"), True, seen.own) if seen.entrance else []
+
+
+def is_called_back(seen: Observed) -> bool:
+    """Return whether packets of a sender outside OVN have arrived."""
+    return bool(call_backs(seen))
+
+
+def attempts(seen: Observed) -> tuple[list[Sighting], list[Sighting]]:
+    """Return the packets that the sender itself has sent to the service meanwhile: those with an answer, and those without."""
+    is_anyone = seen.entrance and seen.packet["source"] in OUTSIDE.values()
+    sent = [one for one in seen.find(("attempt",), ("request",), True, seen.own) if is_anyone or one.packet["source"] == seen.packet["source"]]
+    answered = seen.answers(("attempt",))
+    failed = [one for one in sent if one.packet["number"] not in answered and one.packet["time"] < seen.sent["ended"] - _LATE]
+    return [one for one in sent if one.packet["number"] in answered], failed
