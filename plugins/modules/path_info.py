@@ -68,9 +68,10 @@ options:
       - With V(packets), real packets verify the result in a copy of the network, in a temporary directory. M(northbound.ovn.trace_info) has its requirements.
       - With V(simulation), C(ovn-trace) alone computes the way of the packet.
       - V(auto) means V(packets) if a copy is possible, as in O(northbound.ovn.trace_info#module:answer_by). Otherwise it means V(simulation), with a warning.
+      - V(drops) means V(auto) if C(ovn-trace) drops the packet, and otherwise V(simulation). This saves seconds if the caller sends real packets itself.
       - If RV(via) has workloads, C(ovn-trace) alone answers, since a copy does not know how they forward packets.
     type: str
-    choices: [auto, packets, simulation]
+    choices: [auto, packets, simulation, drops]
     default: auto
   without_quorum:
     description:
@@ -132,8 +133,8 @@ cause:
     code:
       description:
         - Kind of the cause, for programs. The ends have V(not_found), V(ambiguous), V(no_address) and V(host_failed), ports V(port_disabled),
-          V(port_unbound) and V(port_down), gateways V(gateway_unbound) and V(no_gateway), physical networks V(no_bridge_mapping), and C(ovn-northd)
-          V(northd_late) if the Southbound lacks a port or has an outdated rule.
+          V(port_unbound), V(port_down) and V(port_unconnected), gateways V(gateway_unbound) and V(no_gateway), physical networks V(no_bridge_mapping),
+          and C(ovn-northd) V(northd_late) if the Southbound lacks a port or has an outdated rule.
         - Rules have V(router_disabled), V(port_security), V(acl), V(no_route), V(wrong_route), V(bfd_down), V(policy), V(no_backend),
           V(no_service), V(balancer_bypassed), V(duplicate_address), V(no_neighbor) and V(dropped). V(lost) is any other loss of packets.
       type: str
@@ -147,6 +148,7 @@ faults:
     - Faults that need not stop this packet, with the keys of RV(cause).
     - The databases have V(no_quorum), and daemons V(northd_late) and V(chassis_late). V(name_unknown) means that the switch of the sender lacks the DNS record.
     - Backends have V(backend_offline) if a health check has removed them, and otherwise V(backend_down). One of several equal routes has V(next_hop_down).
+    - V(no_snat) is a private source address on the way to the internet, and V(rule_ignored) a match that OVN cannot parse.
     - V(duplicate_address), V(no_bridge_mapping), V(no_service) and V(balancer_bypassed) are faults if they are not the cause.
   returned: success
   type: list
@@ -288,7 +290,7 @@ simulated_because:
 from contextlib import ExitStack
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, AUTO, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, NORTHBOUND, SB_SPEC, SOUTHBOUND, TRACE_SPEC, start, tls
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
@@ -305,7 +307,7 @@ SPEC: dict[str, Any] = {
     "gateway": {"type": "str"},
     "source": {"type": "str"},
     "source_mac": {"type": "str"},
-    "answer_by": ANSWER_SPEC["answer_by"],
+    "answer_by": {**ANSWER_SPEC["answer_by"], "choices": ["auto", "packets", "simulation", "drops"]},
     "without_quorum": {"type": "bool", "default": False},
 }
 
@@ -315,6 +317,8 @@ def main() -> None:
     module = start({**SB_SPEC, **TRACE_SPEC, **SPEC})
     params = module.params
     params.update(dict.fromkeys(COPY_SPEC), without=[])  # the question is about the running network
+    only_drops = params["answer_by"] == "drops"
+    params.update(answer_by=AUTO if only_drops else params["answer_by"])
     port = params["destination_port"]
     protocol = params["protocol"] or ("icmp" if port is None else "tcp")
     given = {name: params[name] for name in ("gateway", "source", "source_mac")}
@@ -328,7 +332,7 @@ def main() -> None:
                 remotes, faults = readable(stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"])
                 params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
             obstacle = "a copy of the network needs databases with a quorum" if faults else ""
-            return {"changed": False, **answer(module, lambda tools: explain(tools, request, params["containers"], faults), obstacle)}
+            return {"changed": False, **answer(module, lambda tools: explain(tools, request, params["containers"], faults, only_drops), obstacle)}
 
     guarded(module, result)
 

@@ -13,9 +13,10 @@ from .._network._ports import Network
 from . import _duplicates as duplicates
 from ._balancers import bypassed, unused
 from ._cause import Cause, capitalized
-from ._drops import dropped
+from ._drops import dropped, without_unknown
 from ._hops import Crossing, Row, Way
-from ._routes import detours, inactive_snat, without_neighbor, wrong_routes
+from ._routes import dead_end, detour, inactive_snat, without_neighbor, wrong_routes
+from ._steps import destination
 
 _RULES = ("acl", "port_sec", "policy")  # parts of the names of tables that drop a packet whatever its receiver is
 
@@ -34,6 +35,7 @@ def causes(network: Network, way: Way) -> Iterator[Cause]:
         yield from bypassed(way)
         yield from (cause for cause in unused(way) if not is_ruled and (cause.code == "no_service" or not way.exits))
         yield from wrong_routes(network, way)
+        yield from dead_end(way)
     yield from inactive_snat(network, way)  # the copy of a network routes private addresses back, but the internet does not
     receivers = [cause for port in way.needed for cause in _port(way, port)]
     if ended and last:
@@ -46,13 +48,18 @@ def causes(network: Network, way: Way) -> Iterator[Cause]:
             yield dropped(ended, last)
     for place in () if way.connects else way.exits:
         yield from _network(way, *place)
+        if way.traced["verdict"] == "unresolved" and "unknown" not in (physical := network.port(place[0]["port"], "to"))["mac"]:
+            yield without_unknown(physical)
+    for place in way.returns:
+        yield from _network(way, *place, "enters")
     yield from () if way.meant.receivers[1:] else duplicates.of_ends(way)
     yield from receivers
     for crossing in () if way.meant.receivers[1:] else way.crossings:
         yield from crossing_causes(way, crossing)
     if way.traced["verdict"] == "unresolved" and not way.exits and not way.connects:
         yield from without_neighbor(way)
-    yield from () if way.connects else detours(way)
+    for one in () if way.connects else way.meant.receivers:
+        yield from detour(network, way.traced, one.owner) if one.owner and one.address == destination(way.traced) else ()
     if way.connects is False:
         remedy = "Follow the steps of the packet with northbound.ovn.trace_info."
         yield Cause("lost", f"{capitalized(way.answered['reason'])}.", "Packets in a copy of the network have shown this.", remedy)
@@ -66,7 +73,7 @@ def stopped(way: Way) -> Optional[Way]:
 def _port(way: Way, port: Row) -> Iterator[Cause]:
     name = port["logical_port"]
     if name in way.disabled:
-        remedy = "Set enabled to true with northbound.ovn.logical_switch_port."
+        remedy = "If it should be in use, set enabled to true with northbound.ovn.logical_switch_port."
         yield Cause("port_disabled", f"The port {name} is disabled.", "Its column enabled is false in the Northbound.", remedy)
     if not port["bindable"] or (port["chassis"] and port["up"] is not False):
         return

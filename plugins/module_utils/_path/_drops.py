@@ -7,14 +7,17 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from .._network._ports import SECURED
+from .._network._routers import localnet
 from .._ovsdb._client import Select
+from .._ovsdb._errors import few
 from .._questions._explanation import disabled_routers
-from .._southbound._read import native_rows
+from .._southbound._read import native_rows, where
 from .._trace._verdict import drops_untranslated
 from ._balancers import without_backend
 from ._cause import Cause, capitalized
 from ._hops import Row, Way
-from ._steps import destination
+from ._steps import destination, destination_mac, next_hop
 from ._sync import northd_late
 
 Rule = Callable[[Way, Row], Cause]
@@ -23,6 +26,9 @@ _OPTIONS = Select("NB_Global", (), ("options",))
 
 def dropped(way: Way, last: Row) -> Cause:
     """Return the cause for a packet that a logical flow drops."""
+    name = last["outport"] if last["pipeline"] == "egress" else last["inport"]
+    if name in way.disabled:
+        return _disabled(way, name, last["datapath_type"])
     rule = next((rule for piece, rule in _RULES if piece in last["stage"]), _other)
     return rule(way, last)
 
@@ -58,9 +64,11 @@ def _port_security(way: Way, last: Row) -> Cause:
     if "port security" not in way.traced["summary"]:
         return _other(way, last)
     name, packet = last["outport"] if last["pipeline"] == "egress" else last["inport"], way.traced["packet"]
-    used = f"{packet['source_mac']} {packet['source']}" if last["pipeline"] == "ingress" else destination(way.traced)
-    text = f"Port security of {name} does not allow the address {used}."
-    return Cause("port_security", text, way.traced["summary"], "If the port may use this address, add it to port_security. Otherwise correct its addresses.")
+    used = f"{packet['source_mac']} {packet['source']}" if last["pipeline"] == "ingress" else f"{destination_mac(way.traced)} {destination(way.traced)}"
+    rows = native_rows(way.network.northbound, where(SECURED, "name", name))[0] if way.network.northbound else []
+    seen = f"It allows {few(rows[0]['port_security'])}." if rows and rows[0]["port_security"] else way.traced["summary"]
+    text = f"Port security of {name} does not allow the address {used.strip()}."
+    return Cause("port_security", text, seen, "If the port may use this address, add it to port_security. Otherwise correct its addresses.")
 
 
 def _route(way: Way, last: Row) -> Cause:
@@ -93,23 +101,49 @@ def _unknown(way: Way, last: Row) -> Cause:
     if routers := disabled_routers(way.network, last["stage"], last["inport"]):
         remedy = "Set enabled to true with northbound.ovn.logical_router."
         return Cause("router_disabled", f"The router {' and '.join(routers)} is disabled.", way.traced["summary"], remedy)
-    if "MAC address" not in (way.traced["reason"] or ""):
+    return _without_port(way, last) if "MAC address" in (way.traced["reason"] or "") else _other(way, last)
+
+
+def _disabled(way: Way, name: str, kind: str = "switch") -> Cause:
+    text = f"The {'router port' if kind == 'router' else 'port'} {name} is disabled."
+    return Cause("port_disabled", text, way.traced["summary"], f"If it should be in use, set enabled to true with northbound.ovn.logical_{kind}_port.")
+
+
+def without_unknown(physical: Row) -> Cause:
+    """Return the cause if a port of type localnet only gets broadcasts."""
+    text = f"The port {physical['logical_port']} gets no packets for hosts of the physical network."
+    return Cause("no_neighbor", text, "Its column addresses lacks the value unknown.", "Set its addresses to unknown: northbound.ovn.logical_switch_port.")
+
+
+def _without_port(way: Way, last: Row) -> Cause:
+    """Return the cause if no port of a switch takes the packet, or the router's request for the MAC address of the next hop."""
+    network, hop = way.network, next_hop(way.traced)
+    port = network.find(last["inport"]) if last["datapath_type"] == "switch" else None
+    switch = port["datapath"] if port else way.meant.owners.switch_of(hop)
+    if switch is None:
         return _other(way, last)
-    text = f"Nothing behind the {last['datapath_type']} {last['datapath']} has the MAC address of the next hop."
-    remedy = "Add the port of this host. If the host is outside OVN, the switch needs a port of type localnet, which connects it to a physical network."
+    mac, physical = destination_mac(way.traced), localnet(network, switch)
+    links = [router["options"].get("peer", "") for router, own in network.routers(switch) if any(one.mac == mac for one in own)] if port else []
+    for name in links or ([physical["logical_port"]] if physical else []):
+        if name in way.disabled:
+            return _disabled(way, name)
+        if links:
+            text = f"The port {name} does not have {mac}, the MAC address of its router port."
+            return Cause("no_neighbor", text, way.traced["summary"], f"Set addresses of {name} to router: northbound.ovn.logical_switch_port.")
+    if physical and "unknown" not in physical["mac"]:
+        return without_unknown(physical)
+    if port is None:
+        return _other(way, last)
+    text = f"No port of the switch {last['datapath']} has {mac}, the MAC address of the next hop."
+    remedy = "Compare it with the addresses of the ports, and with the MAC bindings of the router. A host outside OVN needs a port of type localnet."
     return Cause("no_neighbor", text, way.traced["summary"], remedy)
-
-
-def _router_port(way: Way, last: Row) -> Cause:
-    name = last["outport"] if last["pipeline"] == "egress" else last["inport"]
-    if name not in way.disabled:
-        return _other(way, last)
-    remedy = "Set enabled to true with northbound.ovn.logical_router_port."
-    return Cause("port_disabled", f"The router port {name} is disabled.", way.traced["summary"], remedy)
 
 
 def _other(way: Way, last: Row) -> Cause:
     reason = str(way.traced["reason"])
+    if "an address of the router itself" in way.traced["summary"]:
+        text = f"{destination(way.traced)} is an address of the router {last['datapath']}, which only answers ping."
+        return Cause("no_service", text, way.traced["summary"], "Ask without a port to test the router, or use the address of the service.")
     return Cause("dropped", f"{last['datapath']} drops the packet: {reason}.", way.traced["summary"], "Follow its steps with northbound.ovn.trace_info.")
 
 
@@ -119,8 +153,6 @@ _RULES: tuple[tuple[str, Rule], ...] = (
     ("acl", _acl),
     ("ip_routing", _route),
     ("lr_in_policy", _policy),
-    ("lr_in_admission", _router_port),
-    ("lr_out_delivery", _router_port),
     ("l2_", _unknown),
     ("arp_re", _unknown),
     ("lb", _balancer),

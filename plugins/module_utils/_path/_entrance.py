@@ -14,13 +14,25 @@ with contextlib.suppress(ImportError):  # the module reports a missing library w
 
 from .._network._ports import Network, Row, is_address
 from .._network._routers import Router, Routers, Uplink, is_distributed, is_gateway, localnet
+from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, few
+from .._southbound._read import native_rows, where
+from .._trace._causes import unannounced
+
+_NAT = Select("NAT", (), ("_uuid",))
+_ROUTERS = Select("Logical_Router", (), ("name", "enabled"))
 
 
 class NoAddress(NotFound):
     """Hosts outside OVN have no address for the receiver."""
 
     code = "no_address"
+
+
+class RouterDisabled(NotFound):
+    """The router with the address of the receiver is disabled."""
+
+    code = "router_disabled"
 
 
 class Entrance(NamedTuple):
@@ -92,9 +104,21 @@ class _ThroughRouters:
         if owners:
             return self._through(self._uplinks(owners), address, [nat for router in owners for nat in router.nat if nat["external_ip"] == address])
         if not ports:
-            text = f"to: no port, router, NAT rule or load balancer has the address {self._name}; check it, or add a floating IP with northbound.ovn.nat"
-            raise NotFound(text, object=self._name)
+            raise self._unannounced(self._network.northbound, address)
         return self._behind(address, ports)
+
+    def _unannounced(self, northbound: Client, address: str) -> NotFound:
+        """Return why no connected router has an address."""
+        rules = native_rows(northbound, where(_NAT, "external_ip", address))[0]
+        selects = [_ROUTERS._replace(where=(("nat", "includes", ["uuid", rule["_uuid"]]),)) for rule in rules]
+        for router in (row for rows in native_rows(northbound, *selects) for row in rows):
+            if router["enabled"] is False:
+                return RouterDisabled(f"to: the router {router['name']} is disabled; enable it with northbound.ovn.logical_router", object=address)
+            return NoAddress(f"to: the router {router['name']} has {address}, but is connected to no switch; check its ports", object=address)
+        if why := unannounced(northbound, address):
+            return NoAddress(f"to: {why}; add it to the router in the physical network with northbound.ovn.load_balancer", object=self._name)
+        text = f"to: no port, router, NAT rule or load balancer has the address {self._name}; check it, or add a floating IP with northbound.ovn.nat"
+        return NotFound(text, object=self._name)
 
     def _behind(self, address: str, ports: Sequence[Row]) -> Entrance:
         """Return where packets enter for a host behind a router: with its floating IP, or by a route in the physical network."""

@@ -67,12 +67,9 @@ def _waiting_port(traced: Row) -> Optional[str]:
     return next(requests, None)
 
 
-def exits(southbound: Client, way: Way, traced: Row) -> list[Row]:
-    """Return where the packet leaves OVN.
-
-    :param traced: its resolved trace.
-    """
-    found = []
+def exits(southbound: Client, way: Way) -> list[Row]:
+    """Return where the packet leaves OVN."""
+    traced, found = way.resolved, []
     for output, chassis in way.exits:
         switch = way.network.port(output["port"], "to")["datapath"]
         peer = next((port["options"].get("peer") for port in reversed(entered(way.network, traced, "switch")) if port["datapath"] == switch), None)

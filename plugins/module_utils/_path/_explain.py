@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from .._network._ports import Network, is_address
 from .._ovsdb._client import Client
-from .._ovsdb._errors import Ambiguous, NotFound, OvsdbError
+from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, OvsdbError, few
 from .._questions._one_packet import OnePacket
 from .._questions._outcomes import BEHIND, Tools
 from .._trace._addressing import Request
@@ -30,13 +31,21 @@ from ._fine import fine
 from ._hops import Way, read_way
 from ._platforms import in_words_of_owner
 from ._receivers import meant
-from ._reply import reply_causes, seen_reply_cause
+from ._reply import Trace, reply_causes, seen_reply_cause
 from ._results import NOTHING, results
-from ._route_back import route_back_causes
+from ._routes import without_snat
 from ._sync import Sync, northd_late
 
 _PARTIAL = ("backend_down", "next_hop_down")  # with these faults, some connections fail
-_REMEDY = "Correct the address, or set the column addresses of the port to those that its host uses."
+_DIFFERS = "A copy of the Northbound treats the packet differently from the Southbound."
+# Remedies for errors of the trace, whose own remedies name options of another module; by a part of the message.
+_REMEDIES = (
+    ("not connected to a router", "Check the address. If it is in another subnet, check the port of type router of the switch, or add one."),
+    ("no parent of the virtual port", "Check which parent should hold the address, and the service that moves it, such as keepalived."),
+    ("which OVN only announces", "Add the load balancer to a router of the switch, or give it an address outside the subnet."),
+    ("address in the Southbound; set", "Both hosts need an address of the same IP version in the column addresses of their ports."),
+    ("set destination_mac", "Correct the address, or set the column addresses of the port to those that its host uses."),
+)
 
 
 class _Asked(NamedTuple):
@@ -47,12 +56,13 @@ class _Asked(NamedTuple):
     faults: Sequence[Cause]
 
 
-def explain(tools: Tools, request: Request, hosts: Hosts, no_quorum: Sequence[Cause] = ()) -> dict[str, Any]:
+def explain(tools: Tools, request: Request, hosts: Hosts, no_quorum: Sequence[Cause], only_drops: bool) -> dict[str, Any]:
     """Return the result of the module.
 
     :param request: the packet. Its ends have the names that people use.
     :param hosts: those whose containers can be ends.
     :param no_quorum: the fault if a database has no quorum. Then no daemon can apply changes, and none is blamed for it.
+    :param only_drops: whether a copy of the network only verifies packets that the trace drops.
     """
     request.check()
     question = f"{request.sender} -> {request.to}, {request.protocol}" + (f" {request.destination_port}" if request.destination_port else "")
@@ -62,17 +72,21 @@ def explain(tools: Tools, request: Request, hosts: Hosts, no_quorum: Sequence[Ca
     try:
         asked = _ask(tools.southbound, network, request, hosts)
         faults += asked.faults
-        way = _way(tools, network, asked)
+        way = _way(tools, network, asked, only_drops)
+    except InvalidValue as e:
+        if not e.message.startswith(("source: missing", "source_mac")):
+            raise
+        text = f"from: OVN does not know the address that {request.sender} uses for this packet; add it to addresses of the port, or set source and source_mac"
+        raise InvalidValue(text, object=request.sender) from e
     except (Ambiguous, NotFound) as e:
         if e.message.startswith("gateway: "):  # the question is incomplete
             raise
         cause: Optional[Cause] = next(chain(() if no_quorum else sync.missing(e.object), [_of_error(e)]))
     else:
-        traced = resolved(tools.southbound, way, lambda view: _follow(tools._replace(southbound=view), network, asked.packet).result())
-        found = results(tools.southbound, way, traced, lambda reply: _follow(tools, network, reply, "est,rpl").result())
-        cause = next(_causes(tools, network, way), None)
-        faults += [*duplicates.of_ends(way), *duplicates.of_routers(way), *partial_faults(way), *unused(way)]
-        faults += [fault for crossing in way.crossings for fault in crossing_causes(way, crossing)]
+        trace = cache(lambda reply: _follow(tools, network, reply, "est,rpl").result())
+        found = results(tools.southbound, way, trace)
+        cause = next(_causes(way, trace), None)
+        faults += _faults(way, cause)
     faults += [] if no_quorum else _late(sync, way)
     faults = [fault for fault in dict.fromkeys(faults) if not cause or (fault != cause and not fault.code == cause.code == "northd_late")]
     works = fine(way, cause) if way else []
@@ -117,7 +131,7 @@ def _follow(tools: Tools, network: Network, packet: Request, state: str = "new",
         return OnePacket(tools, replace(packet, destination_mac=STRANGER), [state], backend)
 
 
-def _way(tools: Tools, network: Network, asked: _Asked) -> Way:
+def _way(tools: Tools, network: Network, asked: _Asked, only_drops: bool) -> Way:
     """Return the way of the packet; with a load balancer, to a backend that can receive it, if there is one."""
 
     def read(backend: Optional[str]) -> tuple[OnePacket, Way]:
@@ -130,37 +144,47 @@ def _way(tools: Tools, network: Network, asked: _Asked) -> Way:
     usable = [backend for entry in way.traced["load_balancing"][:1] for backend in entry["backends"] if backend not in broken]
     if usable and way.traced["load_balancing"][0]["backend"] in broken:
         followed, way = read(usable[0])
-    if not tools.observe or any(one.port for one in way.meant.via):  # the hosts of a copy do not forward packets
+    way = replace(way, resolved=resolved(tools.southbound, way, lambda view: _follow(tools._replace(southbound=view), network, asked.packet).result()))
+    is_forwarded = any(one.port for one in way.meant.via)  # the hosts of a copy do not forward packets
+    if not tools.observe or is_forwarded or (only_drops and not stopped(way)):
         return way
     return replace(way, answered=followed.result(followed.worst([*broken, None] if usable and broken else ())))
 
 
-def _causes(tools: Tools, network: Network, way: Way) -> Iterator[Cause]:
-    first = next(causes(network, way), None)
-    if first and way.answered["simulated_because"] == BEHIND and stopped(way) and first.code not in ("port_disabled", "port_unbound", "port_down"):
-        yield northd_late(f"A copy of the Northbound treats the packet differently from the Southbound: {way.traced['summary']}")
+def _causes(way: Way, trace: Trace) -> Iterator[Cause]:
+    first = next(causes(way.network, way), None)
+    if first and way.answered["simulated_because"] == BEHIND and stopped(way) and not first.code.startswith("port_"):
+        yield northd_late(_DIFFERS)
     if not way.connects and (first is None or first.code == "lost"):
         seen = seen_reply_cause(way)
-        for search in (reply_causes, route_back_causes):
-            simulated = search(way, lambda reply: _follow(tools, network, reply, "est,rpl").result())
-            yield from (cause for cause in simulated if not seen or (cause.code == seen.code != "acl"))  # ovn-trace knows more about routes
+        yield from (cause for cause in reply_causes(way, trace) if not seen or (cause.code == seen.code != "acl"))  # ovn-trace knows more about routes
         yield from filter(None, [seen])
     if first:
         yield in_words_of_owner(stopped(way) or way, first)
+
+
+def _faults(way: Way, cause: Optional[Cause]) -> Iterator[Cause]:
+    """Yield what is wrong on the way, and need not stop this packet."""
+    yield from chain(duplicates.of_ends(way), duplicates.of_routers(way), partial_faults(way), unused(way), () if cause else without_snat(way))
+    for crossing in way.crossings:
+        yield from crossing_causes(way, crossing)
+    if cause and cause.code in ("acl", "policy") and (complaints := way.traced["complaints"]):
+        text = f"OVN ignores rules that it cannot parse, and one of them may be meant to allow the packet: {complaints[0]:.200}"
+        yield Cause("rule_ignored", text, few(f"{one:.200}" for one in complaints), "Correct these matches, or add the address sets and port groups they name.")
 
 
 def _late(sync: Sync, way: Optional[Way]) -> list[Cause]:
     """Return the daemons that do not apply changes. The flows that they have installed keep working."""
     northd = [*sync.northd()]
     if way and not northd and way.answered["simulated_because"] == BEHIND:
-        northd = [northd_late("A copy of the Northbound treats the packet differently from the Southbound.")]
+        northd = [northd_late(_DIFFERS)]
     return [*northd, *(cause for chassis in (way.chassis.values() if way else ()) for cause in sync.controller(chassis))]
 
 
 def _of_error(error: OvsdbError) -> Cause:
     """Return the cause if an end does not exist, or is not unique. The message names the option, the problem and the remedy."""
     text, dummy, remedy = error.message.partition(": ")[2].partition("; ")
-    remedy = _REMEDY if "set " in remedy and error.code != Ambiguous.code else remedy
+    remedy = next((own for words, own in _REMEDIES if words in error.message and error.code == NotFound.code), remedy)
     begins_with_name = error.object and text.startswith(error.object)
     seen = str(error.details) if isinstance(error, HostFailed) else ""
     return Cause(error.code, f"{text if begins_with_name else capitalized(text)}.", seen, capitalized(remedy))

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple, Optional
 
 from .._network._ports import Network
+from .._network._routers import localnet
 from .._ovsdb._client import Client, Select
 from .._southbound._chassis import chassis_info
 from .._southbound._port_reasons import port_results
@@ -35,7 +36,7 @@ class Crossing(NamedTuple):
 class Way:
     """The way of a packet.
 
-    :param traced: the result of the trace.
+    :param traced: the result of the trace, and `resolved` the same up to the physical network if it waits for the next hop there.
     :param ports: the sender, the gateways and the receivers in this order, as port_binding_info returns them, by name.
     :param gateway_names: the names of the gateways.
     :param ends: the ports of workloads at which the trace ends, or would end if the packet was not dropped before them.
@@ -49,6 +50,7 @@ class Way:
 
     sender: str
     traced: Row
+    resolved: Row
     ports: dict[str, Row]
     gateway_names: list[str]
     ends: list[str]
@@ -78,6 +80,12 @@ class Way:
         return [name for name in dict.fromkeys(port["chassis"] for port in self.ports.values()) if name in self.chassis]
 
     @property
+    def returns(self) -> list[tuple[Row, Optional[str]]]:
+        """Where a packet that has left OVN enters it again, since its receiver is in a physical network."""
+        own = [(localnet(self.network, one.owner["datapath"]), one.chassis) for one in self.meant.receivers if one.owner and not one.backend and self.exits]
+        return [({"port": port["logical_port"], "network_name": port["options"].get("network_name")}, chassis) for port, chassis in own if port]
+
+    @property
     def needed(self) -> list[Row]:
         """The ports that this packet needs after its sender. Among several backends, these are only the ones that the trace has chosen."""
         own = [one.owner["logical_port"] for one in self.meant.receivers if one.owner and (not one.backend or one.address == destination(self.traced))]
@@ -104,9 +112,9 @@ def read_way(southbound: Client, network: Network, sender: str, traced: Row, mea
     entrances = [({"port": sender, "network_name": ports[sender]["options"].get("network_name")}, ports[first]["chassis"])] if first else []
     known = chassis_info(southbound, sorted({port["chassis"] for port in ports.values() if port["chassis"]}))["chassis"]
     nowhere = _nowhere(southbound, {str(port["network_name"]) for port, dummy in [*exits, *entrances]}, known)
-    crossings = [*_crossings(southbound, network, last, [ports[name] for name in dict.fromkeys([*ends, *workloads])])]
+    crossings = [] if exits else [*_crossings(southbound, network, last, [ports[name] for name in dict.fromkeys([*ends, *workloads])])]
     chassis = {one["name"]: one for one in known}
-    return Way(sender, traced, ports, gateways, ends, meant, disabled, exits, entrances, crossings, chassis, nowhere, traced, network)
+    return Way(sender, traced, traced, ports, gateways, ends, meant, disabled, exits, entrances, crossings, chassis, nowhere, traced, network)
 
 
 def _first_port(network: Network, sender: str, traced: Row, receivers: list[str]) -> Optional[str]:

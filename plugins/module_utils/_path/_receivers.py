@@ -75,7 +75,7 @@ def meant(southbound: Client, network: Network, traced: Row, named: Optional[str
     if balancer:
         receivers = [search.backend(backend, balancer) for backend in items(balancer.backends.replace(" ", ""))]
     else:
-        address = destination(traced) if destination(traced) != to or named or not floating else floating[0]["logical_ip"]
+        address = floating[0]["logical_ip"] if floating and destination(traced) == to else destination(traced)
         owner = network.find(named) if named else owners.anywhere(address) if is_inside or address != to else owners.near(address)
         one = search.receiver(owner or _unlisted(network, traced), address)._replace(destination_port=port)
         is_router = bool(owner and owner["type"] in ("patch", "l3gateway"))

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find rules that drop the reply to a packet that arrives."""
+"""Find rules that drop the reply to a packet that arrives, and routes that send it elsewhere."""
 
 from __future__ import annotations
 
@@ -11,41 +11,73 @@ from typing import Optional
 
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
 from .._trace._addressing import Request
+from .._trace._neighbors import STRANGER
+from .._trace._packet import EPHEMERAL
 from ._cause import Cause
 from ._drops import dropped
+from ._ends import OUTSIDE
 from ._hops import Row, Way
 from ._platforms import in_words_of_owner
-from ._steps import destination
+from ._routes import detour
+from ._steps import destination, entered, own_steps, source, source_mac
 
-_CLIENT = 49152  # any port of a client
+Trace = Callable[[Request], Row]  # traces a packet of an established connection
+_ROUTING = ("no_route", "bfd_down", "policy")
 
 
-def reply_causes(way: Way, trace: Callable[[Request], Row]) -> Iterator[Cause]:
-    """Yield the cause if a rule drops the reply. With NAT, its way depends on tracked connections, which a simulation does not know.
-
-    :param trace: traces a packet of an established connection.
-    """
-    traced, packet, outputs = way.traced, way.traced["packet"], way.traced["delivered_to"]
-    is_plain = traced["verdict"] == "delivered" and not traced["nat"] and not traced["load_balancing"]
-    if not is_plain or way.entrances or [output["type"] for output in outputs] != [""]:
-        return
-    port = packet["destination_port"]
-    client = packet["source_port"] or _CLIENT
+def traced_reply(trace: Trace, request: Request) -> Optional[Row]:
+    """Return the trace of a reply; `None` if the receiver can use several routers, or OVN does not know its addresses."""
     try:
-        reply = trace(
-            Request(
-                outputs[0]["port"],
-                packet["source"],
-                packet["protocol"],
-                source_port=port,
-                destination_port=client if port else None,
-                source=packet["destination"],
-            )
-        )
-    except (Ambiguous, InvalidValue, NotFound):  # the receiver can use several routers, or OVN does not know its addresses
+        return trace(request)
+    except (Ambiguous, InvalidValue, NotFound):
+        return None
+
+
+def replies(way: Way) -> Iterator[Request]:
+    """Yield the reply where it starts. A simulation cannot undo NAT, so it also starts the reply again in the switch of the sender."""
+    traced = way.resolved
+    packet, to = traced["packet"], destination(traced)
+
+    def reply(port: str, address: str, number: Optional[int], client: str, mac: Optional[str] = None, client_mac: Optional[str] = None) -> Request:
+        return Request(port, client, packet["protocol"], number, EPHEMERAL if number else None, source=address, source_mac=mac, destination_mac=client_mac)
+
+    for one in way.meant.receivers:
+        if one.port and one.address == to:
+            yield reply(one.port, to, one.destination_port, source(traced))
+    for output, _chassis in way.exits:
+        yield reply(output["port"], to, packet["destination_port"], source(traced), STRANGER, source_mac(traced))
+    for router in entered(way.network, traced, "router")[:1] if traced["nat"] or way.exits else ():
+        if peer := router["options"].get("peer"):
+            yield reply(peer, packet["destination"], packet["destination_port"], packet["source"], packet["destination_mac"], packet["source_mac"])
+
+
+def reply_causes(way: Way, trace: Trace) -> Iterator[Cause]:
+    """Yield the cause if the reply does not reach the sender."""
+    traced = way.traced
+    if traced["verdict"] not in ("delivered", "unresolved"):
         return
-    if reply["verdict"] in ("dropped", "rejected") and reply["decided_by"]:
-        yield _cause(way, reply)
+    is_plain = not (traced["nat"] or traced["load_balancing"] or way.exits or way.entrances or way.meant.via)
+    for request in replies(way):
+        is_needed = is_plain or (way.entrances and request.sender in way.ends) or _is_stateless(way, request.sender)
+        reply = traced_reply(trace, request) if is_needed else None
+        if reply and reply["verdict"] in ("dropped", "rejected") and (last := reply["decided_by"]):
+            cause = _cause(way, reply)
+            if is_plain or (cause.code == "acl" and last["datapath"] == reply["steps"][0]["datapath"]):  # later, the addresses depend on NAT
+                yield cause
+            elif way.entrances and request.sender in way.ends and cause.code in _ROUTING:  # routes do not depend on tracked connections
+                hint = " If no host of the internet must connect, ask with from=ADDRESS of one that must."
+                yield cause._replace(remedy=cause.remedy + hint) if cause.code == "no_route" and request.to in OUTSIDE.values() else cause
+        elif reply and is_plain and way.ports[way.sender]["type"] == "":
+            yield from detour(way.network, reply, way.network.port(way.sender, "from"), "reply")
+
+
+def _is_stateless(way: Way, port: str) -> bool:
+    """Return whether a port is on the switch of an end, and this switch has not tracked the request. Its ACLs then treat the reply as any other packet."""
+    switch = way.network.port(port, "from")["datapath"]
+    if port not in way.ends and switch != way.network.port(way.sender, "from")["datapath"]:
+        return False
+    steps = [step for step in own_steps(way.resolved) if (step["datapath"], step["datapath_type"]) == way.network.datapath(switch)[:2]]
+    return not any("ct_commit" in action or "ct_lb" in action for step in steps for action in step["actions"])
 
 
 def seen_reply_cause(way: Way) -> Optional[Cause]:
@@ -53,8 +85,8 @@ def seen_reply_cause(way: Way) -> Optional[Cause]:
     answered, sent = way.answered, way.traced["packet"]
     if answered["verdict"] != "delivered" or not answered["decided_by"]:
         return None
-    packet = {**sent, "source": destination(way.traced), "destination": sent["source"], "source_mac": "", "destination_port": None}
-    return _cause(way, {**answered, "verdict": "dropped", "packet": packet, "nat": [], "load_balancing": []})
+    packet = {**sent, "source": destination(way.traced), "destination": sent["source"], "source_mac": "", "destination_mac": "", "destination_port": None}
+    return _cause(way, {**answered, "verdict": "dropped", "packet": packet, "steps": [], "nat": [], "load_balancing": []})
 
 
 def _cause(way: Way, reply: Row) -> Cause:

@@ -5,13 +5,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from .._ovsdb._client import Client
-from .._trace._addressing import Request
 from ._exits import entrances, exits
 from ._hops import Row, Way
 from ._qos import qos
+from ._reply import Trace
 from ._workloads import hosts
 
 _SHOWN = ("verdict", "summary", "limits", "rows", "nat", "load_balancing", "packet", "command")
@@ -20,23 +18,19 @@ _LISTS = ("ports", "gateways", "chassis", "exits", "entrances", "crossings", "re
 NOTHING: Row = {**dict.fromkeys(_LISTS, ()), "hosts": {}, "balancer": None, "trace": None}  # if an end was not found
 
 
-def results(southbound: Client, way: Way, resolved: Row, trace: Callable[[Request], Row]) -> Row:
-    """Return the results.
-
-    :param resolved: the trace up to the physical network.
-    :param trace: traces a packet of an established connection.
-    """
-    leaves, meant = exits(southbound, way, resolved), way.meant
+def results(southbound: Client, way: Way, trace: Trace) -> Row:
+    """Return the results."""
+    meant = way.meant
     return {
         "ports": list(way.ports.values()),
         "gateways": way.gateway_names,
         "chassis": [_place(way, way.chassis[name]) for name in way.places],
-        "exits": leaves,
+        "exits": exits(southbound, way),
         "entrances": entrances(southbound, way),
         "crossings": _crossings(way),
         "receivers": [{name: getattr(one, name) for name in _RECEIVER} for one in meant.receivers if one.port or one.backend],
         "via": [{"port": one.port, "chassis": one.chassis, "because": one.because} for one in meant.via if one.port],
-        "qos": qos(way, resolved, leaves, trace),
+        "qos": qos(way, trace),
         "hosts": hosts(way),
         "balancer": meant.balancer.name if meant.balancer else None,
         "trace": {name: way.traced[name] for name in _SHOWN},
@@ -57,7 +51,7 @@ def _crossings(way: Way) -> list[Row]:
 def _place(way: Way, chassis: Row) -> Row:
     """Return what a chassis has on the way."""
     name = chassis["name"]
-    networks = {output["network_name"] for output, place in (*way.entrances, *way.exits) if place == name}
+    networks = {output["network_name"] for output, place in (*way.entrances, *way.exits, *way.returns) if place == name}
     networks |= {crossing["network"] for crossing in _crossings(way) if name in (crossing["from"], crossing["to"])}
     own = [port for port in way.ports.values() if port["chassis"] == name and port["type"] == ""]
     return {

@@ -10,11 +10,12 @@ from collections.abc import Iterator
 from typing import Optional
 
 from .._network._ports import Network
-from .._network._routers import Router, read_router
+from .._network._routers import Router, localnet, physical_switches, reachable, read_router
+from .._ovsdb._errors import few
 from ._cause import Cause, capitalized
 from ._hops import Row, Way
 from ._owners import WORKLOADS
-from ._steps import POLICY, ROUTE, contains, destination, is_private, last_steering, next_hop, own_steps, steering, title
+from ._steps import POLICY, ROUTE, contains, destination, entered, is_private, last_steering, next_hop, own_steps, source, steering, title
 
 _MODULES = {ROUTE: "northbound.ovn.logical_router_static_route", POLICY: "northbound.ovn.logical_router_policy"}
 
@@ -90,28 +91,59 @@ def without_neighbor(way: Way) -> Iterator[Cause]:
     yield Cause("no_neighbor", f"No port has the address {hop}{role}.", way.traced["summary"], remedy)
 
 
-def detours(way: Way) -> Iterator[Cause]:
-    """Yield the cause if a route or policy sends a packet for a workload out of OVN."""
-    row, to, hop = last_steering(way.traced), destination(way.traced), next_hop(way.traced)
-    receivers = [one.port for one in way.meant.receivers if one.port and one.address == to]
-    if row and hop != to and receivers and way.exits:
-        text = f"{capitalized(title(row))} sends the packet to {hop} instead of {receivers[0]}."
-        seen = f'The packet leaves OVN into the physical network "{way.exits[0][0]["network_name"]}", although {receivers[0]} is behind the router.'
-        remedy = f"If this path is intended, check that {hop} forwards the packet. Otherwise correct it: {_MODULES[row['table']]}."
-        yield Cause("wrong_route", text, seen, remedy)
+def detour(network: Network, traced: Row, port: Row, kind: str = "packet") -> Iterator[Cause]:
+    """Yield the cause if a route or policy sends a packet for the workload at a port out of OVN, and nothing shows that it returns."""
+    row, to, hop, name = last_steering(traced), destination(traced), next_hop(traced), port["logical_port"]
+    physical = next((output["network_name"] for output in traced["delivered_to"] if output["type"] == "localnet"), None)
+    if row is None or hop == to or physical is None:
+        return
+    switch, seen = network.datapath(port["datapath"])[0], f'The {kind} leaves OVN into the physical network "{physical}" by {title(row)}.'
+    routers = {router["datapath"] for router in entered(network, traced, "router")}
+    attached = [own for router, some in network.routers(port["datapath"]) if router["datapath"] in routers for own in some if not own.is_link_local]
+    if any(own.is_neighbor(to) for own in attached):
+        remedy = f"If this path is intended, check that {hop} forwards the {kind}. Otherwise correct it: {_MODULES[row['table']]}."
+        yield Cause("wrong_route", f"{capitalized(title(row))} sends the {kind} to {hop} instead of {name}.", seen, remedy)
+    elif attached:
+        text = f"The address {to} of {name} is in no subnet that the router has on the switch {switch}: {few(str(own.network.cidr) for own in attached)}."
+        yield Cause("no_route", text, seen, "Correct the address of the port, or the networks of the router port.")
+    elif not localnet(network, port["datapath"]):
+        outside = physical_switches(network)
+        connected = reachable(network, [port["datapath"]], stop_at=outside)
+        if not routers.isdisjoint(connected):
+            yield Cause("no_route", f"No route in OVN leads to {name} on the switch {switch}.", seen, f"Add a route to its subnet: {_MODULES[ROUTE]}.")
+        elif set(outside).isdisjoint(connected):
+            text = f"No router connects the switch {switch} of {name} to the path of the {kind}."
+            yield Cause("no_route", text, seen, f"If these networks should be connected, check the port of type router of {switch}, or add one.")
+
+
+def dead_end(way: Way) -> Iterator[Cause]:
+    """Yield the cause if a packet ends at a port between a switch and a router, because it has no peer."""
+    outputs = way.traced["delivered_to"]
+    port = way.network.find(outputs[0]["port"]) if len(outputs) == 1 and outputs[0]["type"] in ("patch", "l3gateway") else None
+    if port and not way.network.find(port["options"].get("peer", "")):
+        text = f"The port {port['logical_port']} of the {outputs[0]['datapath_type']} {outputs[0]['datapath']} is connected to nothing."
+        remedy = "Check that a switch port of type router has the name of the router port in options:router-port."
+        yield Cause("port_unconnected", text, "The packet ends there, and the Southbound has no peer for this port.", remedy)
+
+
+def without_snat(way: Way) -> Iterator[Cause]:
+    """Yield the fault if a router sends a packet with a private source address to the internet."""
+    if way.exits and way.gateways and is_private(source(way.resolved)) and not is_private(destination(way.traced)):
+        text = f"The packet leaves OVN with the private source address {source(way.resolved)}, so the physical network must route or translate it."
+        yield Cause("no_snat", text, "No SNAT rule has translated it.", "Unless this is intended, add an SNAT rule for the subnet: northbound.ovn.nat.")
 
 
 def inactive_snat(network: Network, way: Way) -> Iterator[Cause]:
     """Yield the cause if a packet to the internet keeps its private source address, because the router with its SNAT rule has no gateway."""
-    source, to = way.traced["packet"]["source"], destination(way.traced)
-    if not way.exits or any(change["type"] == "snat" for change in way.traced["nat"]) or not is_private(source) or is_private(to):
+    own, to = way.traced["packet"]["source"], destination(way.traced)
+    if not way.exits or source(way.resolved) != own or not is_private(own) or is_private(to):
         return
     router = _last_router(network, way)
     if router is None or router.gateways or router.port_to(to):
         return
     for nat in router.nat:
-        if nat["type"] != "dnat" and contains(nat["logical_ip"], source):
+        if nat["type"] != "dnat" and contains(nat["logical_ip"], own):
             text = f"SNAT to {nat['external_ip']} has no effect, because the router {router.name} has no gateway."
-            seen = f"The packet leaves OVN with the private source address {source}. OVN applies NAT rules only at a gateway chassis."
+            seen = f"The packet leaves OVN with the private source address {own}. OVN applies NAT rules only at a gateway chassis."
             port = router.port_to(next_hop(way.traced)) or "its port in the physical network"
             yield Cause("no_gateway", text, seen, f"Set gateway_chassis of {port} with northbound.ovn.logical_router_port.")

@@ -18,7 +18,8 @@ Row = dict[str, Any]
 ROUTE, POLICY = "Logical_Router_Static_Route", "Logical_Router_Policy"
 _ROUTING = ("lr_in_ip_routing", "lr_in_policy")
 _NEXT_HOP = re.compile(r"(?:xx)?reg0 = (ip[46]\.dst|[0-9a-f.:]+);")
-_SOURCE_MAC = re.compile(r"eth\.src = ([0-9a-f:]{17});")
+_NEW_MAC = re.compile(r"eth\.(src|dst) = ([0-9a-f:]{17});")
+_LEARNED = re.compile(r"/\* MAC binding to ([0-9a-f:]{17})")
 _PRIVATE = ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7")
 
 
@@ -56,8 +57,20 @@ def source(traced: Row) -> str:
 
 def source_mac(traced: Row) -> str:
     """Return the source MAC address that the packet has at last."""
-    written = [found[1] for step in own_steps(traced) for action in step["actions"] if (found := _SOURCE_MAC.fullmatch(action))]
-    return str([traced["packet"]["source_mac"], *written][-1])
+    return _mac(traced, "src", traced["packet"]["source_mac"])
+
+
+def destination_mac(traced: Row) -> str:
+    """Return the destination MAC address that the packet has at last."""
+    return _mac(traced, "dst", traced["packet"]["destination_mac"])
+
+
+def _mac(traced: Row, field: str, mac: str) -> str:
+    for step in own_steps(traced):
+        written = [found[2] for action in step["actions"] if (found := _NEW_MAC.fullmatch(action)) and found[1] == field]
+        learned = [found[1] for note in step["notes"] if field == "dst" and (found := _LEARNED.match(note))]
+        mac = [mac, *written, *learned][-1]
+    return mac
 
 
 def steering(traced: Row) -> list[Row]:
