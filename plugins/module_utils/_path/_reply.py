@@ -9,7 +9,9 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Optional
 
+from .._ovsdb._client import Select
 from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound
+from .._southbound._read import native_rows
 from .._trace._addressing import Request
 from .._trace._neighbors import STRANGER
 from .._trace._packet import EPHEMERAL
@@ -58,7 +60,7 @@ def reply_causes(way: Way, trace: Trace) -> Iterator[Cause]:
         return
     is_plain = not (traced["nat"] or traced["load_balancing"] or way.exits or way.entrances or way.meant.via)
     for request in replies(way):
-        is_needed = is_plain or (way.entrances and request.sender in way.ends) or _is_stateless(way, request.sender)
+        is_needed = is_plain or (way.entrances and request.sender in way.ends) or (_is_stateless(way, request.sender) and _has_dropping_acls(way))
         reply = traced_reply(trace, request) if is_needed else None
         if reply and reply["verdict"] in ("dropped", "rejected") and (last := reply["decided_by"]):
             cause = _cause(way, reply)
@@ -78,6 +80,14 @@ def _is_stateless(way: Way, port: str) -> bool:
         return False
     steps = [step for step in own_steps(way.resolved) if (step["datapath"], step["datapath_type"]) == way.network.datapath(switch)[:2]]
     return not any("ct_commit" in action or "ct_lb" in action for step in steps for action in step["actions"])
+
+
+def _has_dropping_acls(way: Way) -> bool:
+    """Return whether any ACL can drop a packet. This saves a trace, and the server returns equal rows only once."""
+    if way.network.northbound is None:
+        return True
+    acls, (row,) = native_rows(way.network.northbound, Select("ACL", (), ("action",)), Select("NB_Global", (), ("options",)))
+    return "default_acl_drop" in row["options"] or any(acl["action"] in ("drop", "reject") for acl in acls)
 
 
 def seen_reply_cause(way: Way) -> Optional[Cause]:
