@@ -60,6 +60,7 @@ action_groups:
     - topology_info
     - topology_preview
   sb:
+    - capture_point_info
     - chassis_info
     - failure_test
     - path_info

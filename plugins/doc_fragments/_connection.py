@@ -111,7 +111,7 @@ options:
     type: path
   archive:
     description:
-      - Path of an archive of the playbook C(collect), on the host that runs the module. Its databases replace O(remotes) and O(nb_remotes),
+      - Path of an archive of the playbook C(northbound.ovn.collect), on the host that runs the module. Its databases replace O(remotes) and O(nb_remotes),
         so the module opens no connection to a site.
       - The Southbound is used as it was, with its logical flows, chassis and port bindings. This needs C(ovsdb-server).
     type: path

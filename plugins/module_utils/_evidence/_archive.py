@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read the databases in an archive of the playbook collect.
+"""Read the databases in an archive of northbound.ovn.collect.
 
 An archive is a ZIP file that anyone can have written. Only members with fixed names are read, and none of its names becomes a path.
 """
@@ -25,7 +25,7 @@ from .._ovsdb._errors import InvalidValue
 FORMAT = 1
 CONTENTS = "contents.json"
 DATABASES = {name: f"databases/{name}.db" for name in ("OVN_Northbound", "OVN_Southbound")}
-LARGEST = 2 << 30  # bytes of a database
+LARGEST = 1 << 30  # bytes of a database
 _SMALL = 32 << 20  # bytes; a larger member must not be more repetitive than a database is
 _RATIO = 100
 _DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, LookupError, TypeError, RuntimeError, OverflowError)
@@ -55,7 +55,7 @@ def _opened(path: str) -> Iterator[tuple[zipfile.ZipFile, int]]:
     except OSError as e:
         raise InvalidValue(f"archive: cannot unpack {path}: {e.strerror or e}", object=path) from e
     except _DAMAGE as e:
-        text = f"archive: {path} is damaged, or is not an archive of the playbook collect ({e!s:.200}); copy it again, or collect a new one"
+        text = f"archive: {path} is damaged, or is not an archive of northbound.ovn.collect ({e!s:.200}); copy it again, or collect a new one"
         raise InvalidValue(text, object=path) from e
 
 

@@ -1,0 +1,100 @@
+---
+# Packs the health report, both databases, the logs and the state of the hosts into one archive on the controller, without keys and passwords.
+# It also succeeds if the deployment has problems: the table of contents in the archive lists what is missing, and why.
+#
+#   ansible-playbook northbound.ovn.collect
+#   ansible-playbook northbound.ovn.collect --limit ovn_central,hv7,gw1     contacts no other chassis
+#
+# docs/evidence.md describes the archive, and how to ask it questions on another machine.
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/inventory.yml
+  vars:
+    __ovn_run_on: [ovn_central]
+    __ovn_patterns: {ovn_collect_chassis: ovn_chassis}
+
+- name: Prepare the archive
+  hosts: &all ovn_central:ovn_chassis{{ __ovn_others }}
+  vars_files: [vars/hosts.yml]
+  become: false
+  gather_facts: false
+  tasks:
+    - name: Check the variables
+      northbound.ovn.plan:
+        name: collect_settings
+        refusal: Nothing was collected.
+        given:
+          file: "{{ ovn_collect_file | default('') }}"
+          size: "{{ ovn_collect_size | default(200) }}"
+          hosts: "{{ ansible_play_hosts_all }}"
+          selected: "{{ query('ansible.builtin.inventory_hostnames', ovn_collect_chassis | default('ovn_chassis', true)) }}"
+          servers: "{{ query('ansible.builtin.inventory_hostnames', 'ovn_central' ~ __ovn_others) }}"
+      register: __ovn_collect
+      run_once: true
+
+    - name: Forget an earlier health report
+      ansible.builtin.set_fact:
+        __ovn_health: {}
+      run_once: true
+
+# Ansible checks the condition for each task. So the check ends when it has its report, before it fails for the problems in it.
+- name: Check the health of the deployment
+  ansible.builtin.import_playbook: health.yml
+  when: __ovn_health | default({}) | length == 0 and not ansible_check_mode
+
+- name: Fetch the logs and the state of the hosts
+  hosts: *all
+  vars_files: [vars/hosts.yml]
+  become: true
+  gather_facts: false
+  ignore_unreachable: true
+  tasks:
+    - name: Fetch the logs and the state of the daemons
+      northbound.ovn.evidence_fetch:
+        roles: "{{ ['central', 'chassis'] | select('in', group_names | select('match', 'ovn_') | map('replace', 'ovn_', '', 1) | list) | list }}"
+        size: "{{ __ovn_collect.of_host }}"
+      register: __ovn_collect_state
+      timeout: 300
+      ignore_errors: true # the table of contents tells it
+      when: inventory_hostname in __ovn_collect.hosts and not ansible_check_mode
+
+- name: Write the archive
+  hosts: ovn_central
+  vars_files: [vars/hosts.yml]
+  become: true
+  gather_facts: false
+  ignore_unreachable: true
+  tasks:
+    - name: Choose the hosts with the newest databases
+      northbound.ovn.plan:
+        name: database_sources
+        reported: {found: __ovn_collect_state.databases}
+      register: __ovn_collect_databases
+      run_once: true
+
+    - name: Fetch each database from the first host that provides it
+      northbound.ovn.evidence_fetch:
+        database: "{{ item.database }}"
+        size: "{{ __ovn_collect.of_database }}"
+      loop: "{{ __ovn_collect_databases.sources }}"
+      loop_control:
+        label: "{{ item.database }}"
+      delegate_to: "{{ item.host }}"
+      register: __ovn_collect_copies
+      timeout: 900
+      ignore_errors: true # the table of contents tells it
+      run_once: true
+
+    - name: Write the archive on the controller
+      northbound.ovn.evidence_archive:
+        dest: "{{ __ovn_collect.dest }}"
+        size: "{{ __ovn_collect.size }}"
+        health: "{{ __ovn_health }}"
+        hosts: "{{ __ovn_collect.hosts }}"
+        left_out: "{{ query('ansible.builtin.inventory_hostnames', 'ovn_central:ovn_chassis' ~ __ovn_others) | difference(__ovn_collect.hosts) | sort }}"
+      register: __ovn_collected
+      run_once: true
+
+    - name: Show what the archive has and lacks
+      ansible.builtin.debug:
+        msg: "{{ __ovn_collected.summary }}"
+      run_once: true

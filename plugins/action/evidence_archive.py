@@ -1,0 +1,49 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Write the archive of the playbook collect. The module of the same name has the documentation."""
+
+from __future__ import annotations
+
+import os
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible_collections.northbound.ovn.plugins.module_utils._evidence._limits import ARCHIVE, MIB, limited
+from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._destination import destination, replacing
+from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._packing import pack, summary
+from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._store import clear
+
+SPEC = {
+    "dest": {"type": "path", "required": True},
+    "size": {"type": "int", "default": 200},
+    "health": {"type": "dict", "default": {}},
+    "hosts": {"type": "list", "elements": "str", "required": True},
+    "left_out": {"type": "list", "elements": "str", "default": []},
+}
+
+
+class ActionModule(ActionBase):
+    """What Ansible loads."""
+
+    _requires_connection = False
+
+    def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Write the archive, and forget what the hosts have sent."""
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        _validation, options = self.validate_argument_spec(SPEC)
+        try:
+            dest, size = destination("dest", options["dest"]), limited("size", options["size"], ARCHIVE)
+            if self._task.check_mode:
+                return {**result, "changed": True, "dest": dest, "summary": [f"Would write {dest} with the files of {len(options['hosts'])} hosts."]}
+            with replacing(dest) as file:
+                contents = pack(file, size * MIB, options["health"], options["hosts"], options["left_out"])
+        except InvalidValue as e:
+            return {**result, "failed": True, "msg": e.message, "failure": e.failure()}
+        finally:
+            clear()
+        first = f"{dest} has {len(contents['files'])} files in {os.path.getsize(dest) / MIB:.1f} MiB."
+        health = [f"The health report has {len(options['health'].get('problems', ()))} problems."] if options["health"] else []
+        return {**result, "changed": True, "dest": dest, "summary": [first, *health, *summary(contents)]}

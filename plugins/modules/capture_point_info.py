@@ -1,0 +1,116 @@
+#!/usr/bin/python
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find where the packets of a port or gateway can be captured."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: capture_point_info
+short_description: Find where to capture a port
+version_added: 1.0.0
+description:
+  - Finds the chassis that has a logical port or a gateway, and the place on it for M(northbound.ovn.packet_capture).
+  - If a database has no quorum, the module uses the last state of a member that responds.
+  - Fails if the port is not bound to a chassis, or has no interface. The playbook C(northbound.ovn.capture) uses both modules.
+author:
+  - The northbound.ovn authors (@northbound-ovn)
+extends_documentation_fragment:
+  - northbound.ovn._attributes
+  - northbound.ovn._attributes.info
+  - northbound.ovn._attributes.sb
+  - northbound.ovn._connection
+  - northbound.ovn._connection.sb
+options:
+  port:
+    description:
+      - A workload, by one of the names in O(northbound.ovn.path_info#module:from).
+      - Or a gateway, by the name of its router, the name or address of its router port, or the name of its port of type V(chassisredirect).
+    type: str
+    required: true
+  containers:
+    description: Results of M(northbound.ovn.container_info) by host. O(port) can then be V(HOST:CONTAINER).
+    type: dict
+    default: {}
+  nb_remotes:
+    description:
+      - Addresses of the Northbound database, which has floating IPs and dynamic addresses.
+      - If not given, the environment variable E(OVN_NB_DB) is used (comma-separated), as C(ovn-nbctl) does.
+    type: list
+    elements: str
+    default: ["unix:/var/run/ovn/ovnnb_db.sock"]
+"""
+
+EXAMPLES = r"""
+- name: Find the chassis of a web server
+  northbound.ovn.capture_point_info:
+    port: web-1
+  register: point
+"""
+
+RETURN = r"""
+port:
+  description: Name of the switch port or router port.
+  returned: success
+  type: str
+  sample: web-1
+chassis:
+  description: Name of the chassis that has it.
+  returned: success
+  type: str
+  sample: hv1
+place:
+  description: Value for O(northbound.ovn.packet_capture#module:place).
+  returned: success
+  type: dict
+  sample: {port: web-1, bridge: null, mac: null, vlan: null}
+notes:
+  description: Which packets a capture there has, if they are not only those of the port.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from contextlib import ExitStack, closing
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._evidence._point import capture_point
+from ansible_collections.northbound.ovn.plugins.module_utils._module import (
+    NORTHBOUND,
+    SB_SPEC,
+    SOUTHBOUND,
+    TRACE_SPEC,
+    southbound_queries,
+    start,
+    tls,
+    traced_northbound,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._path._quorum import readable
+
+SPEC: dict[str, Any] = {"port": {"type": "str", "required": True}, "containers": {"type": "dict", "default": {}}, "nb_remotes": TRACE_SPEC["nb_remotes"]}
+
+
+def main() -> None:
+    """Run the module."""
+    module = start({**SB_SPEC, **SPEC})
+    params = module.params
+
+    def work() -> dict[str, Any]:
+        with ExitStack() as stack:
+            given = {SOUTHBOUND: params["remotes"], NORTHBOUND: params["nb_remotes"]}
+            remotes, faults = readable(stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"])
+            params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
+            southbound, northbound = stack.enter_context(closing(southbound_queries(params))), traced_northbound(params)
+            if northbound:
+                stack.callback(northbound.close)
+            point = capture_point(southbound, Network(southbound, northbound), params["port"], params["containers"])
+        return {"changed": False, **point, "notes": [*point["notes"], *(f"{fault.text} The port may have moved since." for fault in faults)]}
+
+    guarded(module, work)
+
+
+if __name__ == "__main__":
+    main()
