@@ -149,7 +149,7 @@ def test_variables(name: str) -> None:
             assert yaml.safe_load(literal[1]) in playbook.defaults(variable), variable
 
 
-@pytest.mark.parametrize("name", PLAYBOOKS)
+@pytest.mark.parametrize("name", sorted(set(PLAYBOOKS) - {"capture", "collect"}))  # their file would vanish with the job
 def test_job_template(name: str) -> None:
     (play,) = yaml.safe_load((AWX / f"playbooks/{name}.yml").read_text())
     assert play["ansible.builtin.import_playbook"] == f"northbound.ovn.{name}"
