@@ -970,6 +970,9 @@ releases:
       - description: Show the BGP sessions of a gateway chassis
         name: bgp_info
         namespace: ''
+      - description: Find where to capture a port
+        name: capture_point_info
+        namespace: ''
       - description: Configure ovn\-controller
         name: chassis
         namespace: ''
@@ -1014,6 +1017,12 @@ releases:
         namespace: ''
       - description: Check a change of tunnel types
         name: encap_info
+        namespace: ''
+      - description: Write the archive of a deployment
+        name: evidence_archive
+        namespace: ''
+      - description: Fetch logs and state for an archive
+        name: evidence_fetch
         namespace: ''
       - description: Test which services survive a failure
         name: failure_test
@@ -1107,6 +1116,9 @@ releases:
         namespace: ''
       - description: Convert databases between schemas
         name: ovsdb_schema
+        namespace: ''
+      - description: Capture packets into a pcap file
+        name: packet_capture
         namespace: ''
       - description: Send a test packet as if a workload sent it
         name: packet_test
