@@ -110,7 +110,7 @@ def test_playbook(directory: Path, nb: Ovsdb, sb: Ovsdb, stack: ExitStack) -> No
     assert not (directory / "checked.zip").exists()
     assert refused[0] != 0
     assert "ovn_collect_size: 0 must be a whole number between 1 and 2000" in refused[1]
-    assert not list(directory.glob("ansible/tmp/**/northbound.ovn.evidence"))
+    assert not list(directory.glob("ansible/tmp/**/ovn-evidence"))
 
     stack.close()
     sb.stop()

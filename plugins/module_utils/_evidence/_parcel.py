@@ -6,34 +6,11 @@
 from __future__ import annotations
 
 import base64
-import os
 import zlib
-from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from .._ovsdb._errors import OvsdbError, Timeout
-from .._program._run import Run
-
-_BOUNDED = 'most=$1; shift; { timeout -k 1 "$@"; echo " $?" >&2; } | head -c "$most"'
-_TIMED_OUT, _NOT_FOUND = (b"124", b"137"), b"127"
-_REASON = 300  # characters
 TOO_LARGE = "the size limit leaves no room for it"
-
-
-def output(run: Run, command: Sequence[str], seconds: int, most: int) -> bytes:
-    """Return the output of a command. If it has more than `most` bytes, the result has one more.
-
-    :raises OvsdbError: the command has failed.
-    """
-    dummy, text, errors = run(["sh", "-c", _BOUNDED, "sh", str(most + 1), str(seconds), *command], encoding=None, expand_user_and_vars=False)
-    message, _space, code = os.fsencode(errors).rstrip().rpartition(b" ")
-    if code == b"0" or len(text) > most:
-        return os.fsencode(text)
-    if code in _TIMED_OUT:
-        raise Timeout(f"{command[0]} got no response in {seconds} seconds")
-    last = (message.decode(errors="replace").strip().splitlines() or [f"{command[0]} has failed"])[-1]
-    raise OvsdbError(f"{command[0]} is not installed" if code == _NOT_FOUND else last.rpartition("|")[2][:_REASON])
 
 
 def part_of(name: str, text: bytes, size: int) -> bytes:

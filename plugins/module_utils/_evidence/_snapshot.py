@@ -21,7 +21,8 @@ from .._program._run import Run
 from .._program._shell import Shell
 from ._archive import DATABASES, LARGEST
 from ._host_state import directory
-from ._parcel import Parcel, output
+from ._output import output
+from ._parcel import Parcel
 from ._secrets import clean_rows
 
 _PATIENCE = 5  # seconds until a server must tell its state
@@ -50,7 +51,7 @@ def snapshot(run: Run, name: str) -> Parcel:
     state, reasons = standing(run, name), []
     if state["responds"]:
         try:
-            parcel.files[member] = _cleaned(output(run, ["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name], _COPYING, LARGEST))
+            parcel.files[member] = _cleaned(output(["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name], _COPYING, LARGEST))
             parcel.notes.update({} if state["connected"] else {member: "its server had no quorum, so it may be outdated"})
             return parcel
         except OvsdbError as e:

@@ -31,7 +31,7 @@ class Sent(NamedTuple):
 
 
 def _directory() -> str:
-    return os.path.join(constants.DEFAULT_LOCAL_TMP, "northbound.ovn.evidence")
+    return os.path.join(constants.DEFAULT_LOCAL_TMP, "ovn-evidence")
 
 
 def _path(host: str, database: Optional[str]) -> str:
