@@ -39,7 +39,9 @@
   become: false
   tasks:
     - name: Stop the ping
-      ansible.builtin.command: systemctl stop lab-evidence
+      ansible.builtin.systemd_service:
+        name: lab-evidence
+        state: stopped
       changed_when: false # a ping changes nothing
       failed_when: false # it may have ended by itself
       delegate_to: h1
