@@ -66,3 +66,34 @@ def test_packets_age_while_the_module_runs(site: Site, monkeypatch: pytest.Monke
 
     wait_for(lambda: (found := check())["silent"] == [] and found["chassis"]["peers"] == 2, "packets cross all tunnels")
     assert "br-none does not exist" in check()["msg"]
+
+
+@pytest.mark.parametrize("encapsulation", ["geneve", "vxlan"])
+def test_counts(site: Site, monkeypatch: pytest.MonkeyPatch, encapsulation: str) -> None:
+    """Only the packets of the test count, the large ones are as large as those of workloads, and no flow remains."""
+    for one in site.chassis.values():
+        one.ovs.ctl("set", "Open_vSwitch", ".", f"external_ids:ovn-encap-type={encapsulation}")
+    wait_for(
+        lambda: sum(row["type"] == encapsulation and row["ofport"] != ["set", []] for one in site.chassis.values() for row in one.ovs.rows("Interface")) == 6,
+        "tunnels",
+    )
+
+    def step(what: str, number: int = 7, **args: object) -> dict[str, Result]:
+        return {name: on(site, name, "tunnel_test", monkeypatch, step=what, number=number, **args) for name in CHASSIS}
+
+    def test() -> dict[str, Result]:
+        step("listen")
+        step("send", number=8)  # other traffic
+        assert step("send", mtus=[1000, 1400])["h1"]["sent"] == {name: {"small": 100, "large": 20} for name in ("h2", "h3")}
+        return step("read")
+
+    everything = {"small": 100, "large": [20, 20]}
+    wait_for(lambda: test()["h2"]["arrived"] == {"h1": everything, "h3": everything}, "packets cross all tunnels")
+    wire, longer = f"unix:{site.directory}/underlay/wire.mgmt", 14 + 1400 + {"geneve": 58, "vxlan": 50}[encapsulation]
+    ofctl = [program("ovs-ofctl"), "add-flow", wire]
+    run(*ofctl, "priority=9,udp,nw_src=192.168.0.3,nw_dst=192.168.0.2,actions=drop")
+    run(*ofctl, f"priority=9,udp,nw_src=192.168.0.1,nw_dst=192.168.0.2,actions=check_pkt_larger({longer - 1})->NXM_NX_REG0[0],resubmit(,1)")
+    run(*ofctl, "table=1,reg0=0,actions=normal")
+    wait_for(lambda: (found := test()["h2"])["silent"] == ["h3"] and found["arrived"]["h1"] == {"small": 100, "large": [20, 0]}, "the faults are found")
+    assert step("read")["h2"]["counted"] == 0
+    assert "must be between" in run_module("tunnel_test", {"step": "send", "number": 7, "mtus": [5]}, fails=True)["msg"]
