@@ -117,9 +117,10 @@ chassis:
       description:
         - MTU of the C(underlay), which is the network between the chassis, bytes that the C(encapsulation) adds, and the largest MTU for C(workloads).
         - C(too_large) lists interfaces of workloads with a larger MTU. Large packets from these to other chassis can be lost.
+        - C(largest) is the largest MTU that an interface of a workload has.
         - V(null) if no interface of the host has the tunnel address.
       type: dict
-      sample: {underlay: 1500, encapsulation: 58, workloads: 1442, too_large: []}
+      sample: {underlay: 1500, encapsulation: 58, workloads: 1442, largest: 1442, too_large: []}
     no_link:
       description: Interfaces of physical networks that are up but have no link, for instance because of a cable.
       type: list
@@ -128,6 +129,10 @@ chassis:
       description: Physical networks of which no interface has a link.
       type: list
       elements: str
+    unclaimed:
+      description: The C(iface-id) of each interface that ovn-controller has not connected, or of all if the chassis is not known to be registered.
+      type: dict
+      sample: {tap7: web-7}
     missing_addresses:
       description: The tunnel addresses, if no interface of the host has one of them. This is correct behind NAT.
       type: list

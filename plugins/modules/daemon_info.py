@@ -71,6 +71,10 @@ daemons:
       type: dict
       contains:
         running: {description: Whether the daemon responds., type: bool, sample: true}
+        fault:
+          description: Why a daemon that has a process does not respond. It is V(suspended) by a signal, V(frozen), V(busy), or V(stopped) without a socket.
+          returned: if the daemon has a process, but does not respond
+          type: str
         release: {description: Release of the daemon., type: str, sample: 25.03.0}
         replaced: {description: Whether the program was replaced after the start. The daemon runs the old one until it is restarted., type: bool, sample: false}
         status:
@@ -164,7 +168,7 @@ def daemon(module: AnsibleModule, name: str) -> dict[str, Any]:
     directory = os.environ.get(variable, directory)
     found = _daemons.daemon(module.run_command, directory, name)
     if not found.get("release"):
-        return {"running": False, "release": None, "replaced": False, "status": None}
+        return {"running": False, "release": None, "replaced": False, "status": None, **({"fault": found["fault"]} if "fault" in found else {})}
     status = None
     for command in commands:
         status = module.run_command(["ovn-appctl", "--timeout=5", "-t", name, command])[1].strip().rpartition("Status: ")[2]

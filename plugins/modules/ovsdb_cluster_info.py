@@ -19,6 +19,16 @@ description:
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
+  data_directory:
+    description: Directory of the database files.
+    type: path
+    default: /var/lib/ovn
+  check_file:
+    description:
+      - Whether to read the whole database file also if the server seems to work. RV(file) has the result.
+      - A follower whose file a full disk has damaged reports no fault itself. Only the leader misses it.
+    type: bool
+    default: false
   schema:
     description:
       - Schema file to compare the database with. By default the one that the OVN packages install, if it exists.
@@ -136,6 +146,18 @@ cluster:
           sample:
             - {sid: ac8f, address: "ssl:192.0.2.1:6643", self: true, silent_ms: null, alive: true}
             - {sid: 0db3, address: "ssl:192.0.2.2:6643", self: false, silent_ms: 1215, alive: true}
+fault:
+  description: Why the server does not respond. It is V(stopped), V(suspended) by a signal, V(frozen) or V(busy). V(null) if it responds.
+  returned: success
+  type: str
+  sample: stopped
+file:
+  description:
+    - State of the database file, which is V(ok), V(missing) or V(damaged). A full disk can damage the file of a member, and no server starts with it.
+    - V(null) if the file was not read, because the server works or is only frozen.
+  returned: success
+  type: str
+  sample: damaged
 members:
   description: State that each member at O(remotes) reports, by remote.
   returned: success
@@ -166,7 +188,7 @@ import re
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database, replication
+from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database, file_state, replication
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._problems import member_differences, member_problems
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import (
     SERVER_SPEC,
@@ -176,10 +198,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server im
     member_status,
     served_schema,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status import ghosts, parse_status
+from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status import gave_up, ghosts, parse_status
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._program._run import Run
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _liveness
 
 
 def look(run: Run, db: Database, params: dict[str, Any]) -> dict[str, Any]:
@@ -234,18 +257,26 @@ def gather(run: Run, db: Database, params: dict[str, Any]) -> dict[str, dict[str
 def report(module: AnsibleModule) -> dict[str, Any]:
     """The state of the server on this host, of the members at C<remotes>, and their problems."""
     params = module.params
-    db = database(params["database"], run_directory=params["run_directory"])
+    db = database(params["database"], params["data_directory"], params["run_directory"])
     if params["schema"] and not os.path.exists(params["schema"]):
         raise InvalidValue(f"schema: the file {params['schema']} does not exist")
     cluster: dict[str, Any]
+    alive = _liveness.at_socket(module.run_command, f"{db.run_directory}/{db.stem}_db.pid", db.control, params["timeout"])
     try:
+        if alive.fault not in ("", _liveness.STOPPED):
+            raise ClusterError(f"{db.name}: the server at unix:{db.socket} does not respond. {alive.text}")
         cluster = look(module.run_command, db, params)
         problems = member_problems(db.name, cluster)
     except ClusterError as error:
         cluster, problems = {"running": False, "status": None}, [str(error)]
+    status, file = cluster["status"], None
+    if (alive.fault == _liveness.STOPPED and not cluster["running"]) or gave_up(status) or params["check_file"]:
+        file, damage = file_state(module.run_command, db)
+        problems += [f"{db.name}: {db.file} is damaged: {damage}. Run northbound.ovn.replace_member, or restore a standalone database."] if damage else []
     members = gather(module.run_command, db, params)
     problems += member_differences(db.name, cluster["status"], members)
     result: dict[str, Any] = {"changed": False, "cluster": cluster, "members": members, "problems": problems}
+    result.update(fault=None if cluster["running"] else alive.fault or _liveness.FROZEN, file=file)
     if problems:
         result["msg"] = " ".join(problems)
     return result
@@ -255,6 +286,8 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **SERVER_SPEC,
+            "data_directory": {"type": "path", "default": "/var/lib/ovn"},
+            "check_file": {"type": "bool", "default": False},
             "schema": {"type": "path"},
             "remotes": {"type": "list", "elements": "str", "default": []},
             "private_key": {"type": "path"},

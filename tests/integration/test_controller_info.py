@@ -67,7 +67,7 @@ def test_healthy(host: Sandbox) -> None:
     assert chassis["encaps"] == [{"type": "geneve", "ip": ADDRESS}]
     assert chassis["bridges"] == host.run("ovs-vsctl", f"--db={host.ovs.unix}", "list-br").split()
     assert chassis["release"] in host.run("ovn-controller", "--version")
-    assert chassis["mtu"] == {"underlay": 65536, "encapsulation": 58, "workloads": 65478, "too_large": []}
+    assert chassis["mtu"] == {"underlay": 65536, "encapsulation": 58, "workloads": 65478, "largest": None, "too_large": []}
     assert (chassis["hostname"], chassis["peers"], chassis["no_link"]) == (host.run("hostname").strip(), 0, [])
     assert chassis["controllers"] > 0
     assert chassis["flows"] > 0

@@ -181,6 +181,17 @@ def _read_clustered(run: Run, db: Database, member: dict[str, Any], gone: bool) 
         member["failed"] = gone
 
 
+def file_state(run: Run, db: Database) -> tuple[str, str]:
+    """Whether the file is `ok`, `missing` or `damaged`, and the damage. This reads the whole file."""
+    if not os.path.exists(db.file):
+        return "missing", ""
+    code, dummy, error = run(["ovsdb-tool", "db-is-clustered", db.file])
+    if code == 0:
+        error = run(["ovsdb-tool", "check-cluster", db.file])[2]
+    damaged = _DAMAGED.search(error) if code == 0 else code != 2
+    return ("damaged", error.strip().removeprefix(f"ovsdb-tool: {db.file}: ")) if damaged else ("ok", "")
+
+
 def _has_content(run: Run, db: Database) -> bool:
     for table in db.content:
         query = f'["{db.name}",{{"op":"select","table":"{table}","where":[],"columns":["_uuid"]}}]'

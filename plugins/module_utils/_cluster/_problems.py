@@ -57,10 +57,17 @@ def schema_problems(name: str, cluster: Cluster) -> list[str]:
 
 def status_problems(name: str, status: Status) -> list[str]:
     """Problems of the cluster as one member sees it."""
-    found = []
+    found = [_no_leader(name, "this member", status)] if not status["quorate"] and not gave_up(status) else []
+    found += server_problems(name, status)
     running = [server for server in status["servers"] if server["alive"]]
-    if not status["quorate"] and not gave_up(status):
-        found.append(_no_leader(name, "this member", status))
+    if len(running) == quorum(len(status["servers"])) and len(status["servers"]) > 2:
+        found.append(f"{name}: only {len(running)} of {len(status['servers'])} servers are running. If one more stops, nothing can be written.")
+    return found
+
+
+def server_problems(name: str, status: Status) -> list[str]:
+    """The other servers that one member misses."""
+    found = []
     left_behind = ghosts(status)
     for server in status["servers"]:
         if server["sid"] in left_behind:
@@ -68,10 +75,8 @@ def status_problems(name: str, status: Status) -> list[str]:
         elif not server["alive"]:
             last = f"was last heard from {server['silent_ms']} ms ago" if server["silent_ms"] is not None else "does not respond"
             # A server that is still joining looks like one that has just stopped.
-            remedy = "Start it, or remove it with ovsdb_cluster_member." if server["alive"] is False else "It may still be starting; check again."
+            remedy = "Start it, or remove it with northbound.ovn.remove_member." if server["alive"] is False else "It may still be starting; check again."
             found.append(f"{name}: the server {server['sid']} at {server['address']} {last}. {remedy}")
-    if len(running) == quorum(len(status["servers"])) and len(status["servers"]) > 2:
-        found.append(f"{name}: only {len(running)} of {len(status['servers'])} servers are running. If one more stops, nothing can be written.")
     return found
 
 

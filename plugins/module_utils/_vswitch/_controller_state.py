@@ -165,4 +165,5 @@ def mtu(run: Run, status: Mapping[str, Any]) -> dict[str, Any] | None:
     ips = {encap["ip"] for encap in encaps}
     found = _mtu.limits(addresses, [encap["type"] for encap in encaps], ips, _tunnels.encrypted(status["interfaces"]))
     workloads = [one for one in status["interfaces"] if "iface-id" in one["external_ids"] and one["mtu"]]
-    return found and {**found, "too_large": sorted(one["name"] for one in workloads if one["mtu"] > found["workloads"])}
+    largest = max((one["mtu"] for one in workloads), default=None)
+    return found and {**found, "largest": largest, "too_large": sorted(one["name"] for one in workloads if one["mtu"] > found["workloads"])}

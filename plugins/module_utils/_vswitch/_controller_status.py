@@ -89,7 +89,14 @@ def shown(status: Status) -> Status:
         "encrypted": _tunnels.encrypted(status["interfaces"]),
         "no_link": [one["name"] for one in physical(status) if _has_no_link(one)],
         "cut_off": _cut_off(status),
+        "unclaimed": _unclaimed(status),
     }
+
+
+def _unclaimed(status: Status) -> dict[str, str]:
+    """Return the iface-id of each interface that ovn-controller has not connected, or cannot keep connected."""
+    workloads = {one["name"]: one["external_ids"] for one in status["interfaces"] if "iface-id" in one["external_ids"]}
+    return {name: ids["iface-id"] for name, ids in workloads.items() if ids.get("ovn-installed") != "true" or not status.get("registered")}
 
 
 def _has_no_link(interface: Mapping[str, Any]) -> bool:

@@ -15,7 +15,7 @@ _LOG = "/var/log/ovn/ovn-controller.log"
 _NEW_CERTIFICATE = f"Run {DEPLOY}, which replaces a wrong or expired certificate. If the certificate is valid, check the clocks."
 
 
-def silent(name: str, answer: _liveness.Answer, unit: str = "") -> tuple[str, str]:
+def silent(name: str, fault: str, unit: str = "") -> tuple[str, str]:
     """Return what is wrong with a daemon that does not reply, and the remedy."""
     unit = unit or name
     return {
@@ -23,19 +23,19 @@ def silent(name: str, answer: _liveness.Answer, unit: str = "") -> tuple[str, st
         _liveness.SUSPENDED: (f"{name} is frozen", f"Let it continue: systemctl kill --signal=CONT {unit}"),
         _liveness.FROZEN: (f"{name} is frozen", f"Restart it: systemctl restart {unit}"),
         _liveness.BUSY: (f"{name} is too busy to respond", f"Check the CPU load and its log. If it does not recover, restart it: systemctl restart {unit}"),
-    }[answer.fault]
+    }[fault]
 
 
 def check(status: Status) -> Results:
     """Yield the faults, the most fundamental first, and what is fine."""
     vswitchd, ovsdb, controller = (status["daemons"][name] for name in ("ovs-vswitchd", "ovsdb-server", "ovn-controller"))
     if vswitchd.fault:
-        text, remedy = silent("ovs-vswitchd", vswitchd)
+        text, remedy = silent("ovs-vswitchd", vswitchd.fault)
         yield Finding("vswitchd_off", f"{text}, so the chassis forwards no new connections.", vswitchd.text, remedy, PACKETS)
     else:
         yield "ovs-vswitchd"
     if ovsdb.fault and not ovsdb.fault == vswitchd.fault == _liveness.STOPPED:  # the unit of ovs-vswitchd starts both
-        text, remedy = silent("The ovsdb-server of Open vSwitch", ovsdb, "ovsdb-server")
+        text, remedy = silent("The ovsdb-server of Open vSwitch", ovsdb.fault, "ovsdb-server")
         yield Finding("ovsdb_off", f"{text}, so the chassis cannot connect new workloads.", ovsdb.text, remedy, CHANGES)
     off = _controller(status) if controller.fault or not ovsdb.fault else None
     lost = None if vswitchd.fault or ovsdb.fault else _flows(status)
@@ -72,7 +72,7 @@ def _off(text: str, seen: str, remedy: str) -> Finding:
 def _controller(status: Status) -> Optional[Finding]:
     answer, error = status["daemons"]["ovn-controller"], status["southbound_error"]
     if answer.fault:
-        text, remedy = silent("ovn-controller", answer)
+        text, remedy = silent("ovn-controller", answer.fault)
         return _off(f"{text}, so the chassis receives no changes.", answer.text, remedy)
     registration = _registration(status) if "registered" in status else None
     if status["paused"] and not registration:

@@ -14,6 +14,7 @@ from typing import Any
 
 from .._foreign import read_process, read_text
 from .._program._run import Run
+from . import _liveness
 
 
 def daemons(run: Run, directories: Iterable[str]) -> dict[str, dict[str, Any]]:
@@ -30,7 +31,7 @@ def daemons(run: Run, directories: Iterable[str]) -> dict[str, dict[str, Any]]:
 def daemon(run: Run, directory: str, name: str) -> dict[str, Any]:
     """Return the release of a daemon and whether its program file has been replaced.
 
-    The release is C<None> if the daemon does not respond. The result is empty if the daemon does not run.
+    If the daemon does not respond, the release is `None`, and `fault` tells why. The result is empty if the daemon does not run.
     """
     try:
         pid = int(read_text(f"{directory}/{name}.pid"))
@@ -39,10 +40,10 @@ def daemon(run: Run, directory: str, name: str) -> dict[str, Any]:
         return {}  # the daemon has exited without removing its pidfile
     # The socket names of the OVN database servers have no process id, all others do.
     control = next((path for path in (f"{directory}/{name}.ctl", f"{directory}/{name}.{pid}.ctl") if os.path.exists(path)), "")
-    out = run(["ovs-appctl", "-T", "10", "-t", control, "version"])[1] if control else ""
-    release = re.search(r"\d+\.\d+(\.\d+)*", out)
+    answer = _liveness.at_socket(run, f"{directory}/{name}.pid", control) if control else _liveness.Answer(_liveness.STOPPED, "")
+    release = None if answer.fault else re.search(r"\d+\.\d+(\.\d+)*", answer.text)
     # After a package upgrade, a daemon that has not been restarted runs a program file that has been deleted.
-    return {"release": release[0] if release else None, "replaced": program.endswith(" (deleted)")}
+    return {"release": release[0] if release else None, "replaced": program.endswith(" (deleted)"), **({"fault": answer.fault} if answer.fault else {})}
 
 
 def other_options(pidfile: str, wanted: Iterable[str], pattern: str = "") -> list[str]:

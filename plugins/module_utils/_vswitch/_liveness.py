@@ -51,7 +51,7 @@ def _process(pidfile: str) -> Optional[_Process]:
     return _Process(pid, stat[0], (*stat[11:13], *re.findall(r"ctxt_switches:\t(\d+)", status)))
 
 
-def ask(pidfile: str, question: Callable[[int], Answer]) -> Answer:
+def ask(pidfile: str, question: Callable[[int], Answer], long: int = LONG) -> Answer:
     """Ask a daemon. Only one that is working gets a second question, with more time.
 
     :param question: takes the seconds to wait. Any fault in its result means that there was no reply.
@@ -59,7 +59,7 @@ def ask(pidfile: str, question: Callable[[int], Answer]) -> Answer:
     before = _process(pidfile)
     if before and before.state == "T":
         return Answer(SUSPENDED, f"Its process {before.pid} has the state T: a signal has suspended it.")
-    for seconds in (SHORT, LONG):
+    for seconds in (SHORT, long):
         began = time.monotonic()
         answer = question(seconds)
         if not answer.fault:
@@ -67,20 +67,29 @@ def ask(pidfile: str, question: Callable[[int], Answer]) -> Answer:
         after = _process(pidfile)
         if time.monotonic() - began < seconds / 2:
             return Answer(STOPPED, f"It accepts no connection: {answer.text}." if after else f"It has no process: {answer.text}.")
-        if after and before and after.state != "R" and after.progress == before.progress:
+        waits_for_disk = after and after.state == "D" and seconds == SHORT
+        if after and before and after.state != "R" and not waits_for_disk and after.progress == before.progress:
             return Answer(FROZEN, f"It did not reply in {seconds} seconds, and its process {after.pid} did not run in this time (state {after.state}).")
         if not after:
             return Answer(FROZEN, f"It accepts connections, but did not reply in {seconds} seconds.")
         before = after
-    return Answer(BUSY, f"It did not reply in {SHORT + LONG} seconds, although its process was running.")
+    return Answer(BUSY, f"It did not reply in {SHORT + long} seconds, although its process was running.")
+
+
+def _appctl(run: Run, program: str, target: str, command: str) -> Callable[[int], Answer]:
+    def question(seconds: int) -> Answer:
+        code, out, error = run([program, f"--timeout={seconds}", "-t", target, command])
+        refused = "server returned an error" in error  # an older release does not have every command
+        return Answer("", out.strip()) if code == 0 or refused else Answer(STOPPED, error.strip().rpartition("\n")[2])
+
+    return question
 
 
 def control(run: Run, name: str, command: str) -> Answer:
     """Send a command to the control socket of a daemon."""
+    return ask(f"{directory(name)}/{name}.pid", _appctl(run, "ovn-appctl" if name.startswith("ovn") else "ovs-appctl", name, command))
 
-    def question(seconds: int) -> Answer:
-        code, out, error = run(["ovn-appctl" if name.startswith("ovn") else "ovs-appctl", f"--timeout={seconds}", "-t", name, command])
-        refused = "server returned an error" in error  # an older release does not have every command
-        return Answer("", out.strip()) if code == 0 or refused else Answer(STOPPED, error.strip().rpartition("\n")[2])
 
-    return ask(f"{directory(name)}/{name}.pid", question)
+def at_socket(run: Run, pidfile: str, socket: str, long: int = LONG) -> Answer:
+    """Ask the daemon at a control socket for its version."""
+    return ask(pidfile, _appctl(run, "ovs-appctl", socket, "version"), long)
