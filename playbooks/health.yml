@@ -20,15 +20,14 @@
     northbound.ovn.tls_info: "{{ __ovn_names_identity }}"
     northbound.ovn.controller_info: "{{ __ovn_names_identity }}"
   tasks:
-    - name: Record when the first chassis begins to send packets through its tunnels
+    - name: Choose the number by which chassis recognize the test packets of this run
       ansible.builtin.set_fact:
-        __ovn_health_begin: "{{ now(utc=true).timestamp() }}"
+        __ovn_health_number: "{{ 4294967295 | random }}"
       run_once: true
 
     - name: Read the state of the daemons
       northbound.ovn.daemon_info:
         now: "{{ now(utc=true, fmt='%Y-%m-%dT%H:%M:%S.%f') }}"
-        probe_tunnels: "{{ inventory_hostname in groups['ovn_chassis'] | default([]) }}"
       register: __ovn_health_daemons
       failed_when: false # the report tells it
 
@@ -41,16 +40,44 @@
         - __ovn_names_tls
         - __ovn_health_daemons is not unreachable
 
-    # Every chassis has sent its packets by now.
-    - name: Check the chassis, and which packets arrived through its tunnels
+    - name: Check the chassis
       northbound.ovn.controller_info:
-        probed: "{{ (now(utc=true).timestamp() - __ovn_health_begin | float) | int + 1 }}"
         timeout: 10
       register: __ovn_health_controller
       failed_when: false # the report tells it
       when:
         - inventory_hostname in groups['ovn_chassis'] | default([])
         - __ovn_health_daemons is not unreachable
+
+    - name: Test the tunnels of the chassis that forward packets
+      when:
+        - __ovn_health_controller.chassis.peers | default(0) > 0
+        - "'flows' in __ovn_health_controller.checked"
+      module_defaults:
+        northbound.ovn.tunnel_test:
+          number: "{{ __ovn_health_number }}"
+      block:
+        - name: Prepare to count test packets in the tunnels
+          northbound.ovn.tunnel_test:
+            step: listen
+            seconds: "{{ 300 + 3 * groups['ovn_chassis'] | length }}"
+          failed_when: false # the report tells that nothing was counted
+
+        # The smaller size is for chassis whose underlay has no jumbo frames.
+        - name: Send test packets through the tunnels
+          northbound.ovn.tunnel_test:
+            step: send
+            mtus: "{{ [[1500 - __ovn_mtu.encapsulation, __ovn_mtu.workloads] | min, [__ovn_mtu.workloads, 9000] | min] | unique if __ovn_mtu else [] }}"
+          register: __ovn_health_sent
+          failed_when: false # the report tells it
+          vars:
+            __ovn_mtu: "{{ __ovn_health_controller.chassis.mtu }}"
+
+        - name: Count the test packets that arrived
+          northbound.ovn.tunnel_test:
+            step: read
+          register: __ovn_health_arrived
+          failed_when: false # the report tells it
 
 # In a play of its own, because a thousand chassis would skip each of these tasks.
 - name: Check the databases
@@ -62,6 +89,11 @@
   module_defaults: # each host reads from its own server, which may be cut off from the others
     group/northbound.ovn.sb: {timeout: 10}
     group/northbound.ovn.nb: {timeout: 10, leader_only: false}
+  vars:
+    # Each query would wait in vain for a server that is frozen or has no quorum.
+    __ovn_serves: >-
+      {{ __ovn_health_databases.results | default([]) | selectattr('cluster.connected', 'defined') | selectattr('cluster.connected') | list | length == 2
+         and not __ovn_health_files.results | default([]) | selectattr('file', 'defined') | selectattr('file', 'eq', 'damaged') | list }}
   tasks:
     - name: Check the certificates of switches with hardware VTEPs
       northbound.ovn.tls_info:
@@ -82,7 +114,7 @@
       register: __ovn_health_databases
       failed_when: false # the report tells it
       loop: [OVN_Northbound, OVN_Southbound]
-      when: &central
+      when:
         - inventory_hostname in groups['ovn_central']
         - __ovn_health_daemons is not unreachable
 
@@ -107,6 +139,25 @@
         - inventory_hostname in groups['ovn_interconnect'] | default([])
         - __ovn_health_daemons is not unreachable
 
+    # A follower whose file a full disk has damaged reports no fault itself.
+    - name: Check the files of the members that their cluster misses, or whose disk is full
+      northbound.ovn.ovsdb_cluster_info:
+        database: "{{ item }}"
+        check_file: true
+      register: __ovn_health_files
+      failed_when: false # the report tells it
+      loop: "{{ (__ovn_own if __ovn_is_full | bool else __ovn_own | selectattr('cluster.status.address', 'in', __ovn_missed)) | map(attribute='item') | list }}"
+      vars:
+        __ovn_is_full: "{{ __ovn_health_daemons.disk_free | default(none) == 0 }}"
+        __ovn_own: >-
+          {{ (__ovn_health_databases.results | default([]) + __ovn_health_interconnect.results | default([]))
+             | selectattr('cluster.status.address', 'defined') | list }}
+        __ovn_missed: >-
+          {{ (ansible_play_hosts | map('extract', hostvars, '__ovn_health_databases') | list
+              + ansible_play_hosts | map('extract', hostvars, '__ovn_health_interconnect') | list)
+             | map(attribute='results', default=[]) | flatten | selectattr('cluster.status.servers', 'defined') | map(attribute='cluster.status.servers')
+             | flatten | selectattr('alive', 'false') | map(attribute='address') | list }}
+
     # After a change, every chassis needs a moment until it is up to date.
     - name: Read the sync state of the chassis
       northbound.ovn.chassis_info:
@@ -115,7 +166,7 @@
       until: __ovn_health_chassis.chassis | default([]) | selectattr('late') | length == 0
       retries: 5
       delay: 2
-      when: *central
+      when: __ovn_serves | bool
 
     # Central hosts have read their copies by now, so that of a relay must be as new.
     - name: Read the Southbound's number of the configuration from the relay
@@ -140,7 +191,13 @@
         timeout: 30
       register: __ovn_health_changes
       failed_when: false # the report tells it
-      when: *central
+      when:
+        - __ovn_serves | bool
+        - __ovn_northds | length < groups['ovn_central'] | length or 'active' in __ovn_northds
+      vars:
+        __ovn_northds: >-
+          {{ groups['ovn_central'] | map('extract', hostvars) | selectattr('__ovn_health_daemons.daemons', 'defined')
+             | map(attribute='__ovn_health_daemons.daemons.ovn-northd.status') | list }}
 
     - name: Find recent backups of the databases, and the timers of new hosts, which have made none yet
       ansible.builtin.find:
@@ -162,7 +219,7 @@
         down: true
       register: __ovn_health_ports
       failed_when: false # the report tells it
-      when: *central
+      when: __ovn_serves | bool
 
     - name: List disabled ports, routers that learn routes, and the priorities of gateways
       northbound.ovn.nb_info:
@@ -178,7 +235,7 @@
           HA_Chassis: *priorities
       register: __ovn_health_disabled
       failed_when: false # the report tells it
-      when: *central
+      when: __ovn_serves | bool
 
     - name: List ports of physical networks
       northbound.ovn.nb_info:
@@ -188,7 +245,7 @@
             columns: [name, options]
       register: __ovn_health_networks
       failed_when: false # the report tells it
-      when: *central
+      when: __ovn_serves | bool
 
     # It reads all ports, so only the first host whose server responds does it.
     - name: Find address conflicts
@@ -212,8 +269,7 @@
       register: __ovn_health_advertised
       failed_when: false # without them, old routes are not found
       when:
-        - inventory_hostname in groups['ovn_central']
-        - __ovn_health_daemons is not unreachable
+        - __ovn_serves | bool
         - __ovn_speakers | length > 0
 
 - name: Check the BGP sessions

@@ -1,16 +1,16 @@
 ---
-# Debian 13 (OVN 25.03): one central host and two chassis, on which one thing after another breaks.
+# Debian 13 (OVN 25.03): three central hosts and two chassis, on which one thing after another breaks.
 all:
   vars:
     lab_prefix: ovn-faults
     lab_suite: trixie
     lab_net: "10.209"
 
-    ovn_databases_mode: standalone
-
 ovn_central:
   hosts:
     c1: {ansible_host: "{{ lab_prefix }}-c1"}
+    c2: {ansible_host: "{{ lab_prefix }}-c2"}
+    c3: {ansible_host: "{{ lab_prefix }}-c3"}
 ovn_chassis:
   hosts:
     h1: {ansible_host: "{{ lab_prefix }}-h1"}
@@ -28,7 +28,8 @@ lab:
           static_configs:
             - targets: "{{ groups['lab'] | map('extract', hostvars, 'ovn_address') | map('regex_replace', '$', ':9100') | list }}"
 
-    # Each fault: its host, the command that causes it, what the report says about it, the alerts that fire, and the repair.
+    # Each fault: its hosts, the logical port that it needs, the command that causes it, what the report says about it, the alerts that fire (null: not
+    # checked), and the command or playbook that repairs it.
     lab_faults:
       - name: firewall
         host: h2
@@ -36,8 +37,62 @@ lab:
           nft add table netdev lab
           nft 'add chain netdev lab out { type filter hook egress device phy0 priority 0; }'
           nft add rule netdev lab out udp dport 6081 drop
-        says: ["PROBLEM  h1: no packet arrives from any other chassis. Open 6081/udp"]
+        says: ["PROBLEM  h2: no packet crosses the tunnels from h2 to h1. Open 6081/udp"]
         repair: nft delete table netdev lab
+
+      - name: loss
+        host: h2
+        cause: |
+          nft add table netdev lab
+          nft 'add chain netdev lab out { type filter hook egress device phy0 priority 0; }'
+          nft add rule netdev lab out udp dport 6081 numgen random mod 2 == 0 drop
+        says: ["PROBLEM  h2: tunnels lose packets: [3-6][0-9] % from h2 to h1. Check"]
+        repair: nft delete table netdev lab
+
+      # It drops packets of 1500 bytes, but not those of 1499.
+      - name: full size
+        host: h2
+        cause: |
+          nft add table netdev lab
+          nft 'add chain netdev lab out { type filter hook egress device phy0 priority 0; }'
+          nft add rule netdev lab out ip length 1500 drop
+        says: ["PROBLEM  h2: tunnels pass small packets, but drop those of full size: 1442 bytes from h2 to h1. Raise the MTU"]
+        repair: nft delete table netdev lab
+
+      - name: underlay
+        host: h2
+        cause: ip link set dev phy0 down
+        says: ["PROBLEM  h2: The underlay interface phy0 is down"]
+        repair: ip link set dev phy0 up
+
+      - name: frozen switch
+        host: h2
+        cause: kill -STOP $(cat /run/openvswitch/ovs-vswitchd.pid)
+        says: ["PROBLEM  h2: ovs-vswitchd is frozen, .* systemctl kill --signal=CONT ovs-vswitchd$"]
+        alerts: null
+        repair: systemctl kill --signal=CONT ovs-vswitchd
+
+      - name: deleted flows
+        host: h2
+        cause: ovs-ofctl -O OpenFlow15 del-flows br-int
+        says: ["PROBLEM  h2: Bridge br-int has (no|lost) flows, .* systemctl restart ovn-controller$"]
+        alerts: null
+        repair: systemctl restart ovn-controller
+
+      - name: port on two chassis
+        host: [h1, h2]
+        cause: ovs-vsctl add-port br-int twice0 -- set Interface twice0 type=internal mtu_request=1400 external_ids:iface-id=twice
+        port: twice
+        says: ["PROBLEM  h[12]: The port twice moves back and forth between this chassis and h[12]: .* remove the interface"]
+        alerts: null
+        repair: ovs-vsctl del-port br-int twice0
+
+      - name: misspelled iface-id
+        host: h2
+        cause: ovs-vsctl add-port br-int tap6 -- set Interface tap6 type=internal mtu_request=1400 external_ids:iface-id=B6
+        port: b6
+        says: ['warning  b6: No chassis has claimed it, and the interface tap6 on h2 has the iface-id "B6". If it is meant, set iface-id=b6']
+        repair: ovs-vsctl del-port br-int tap6
 
       # ovn-controller sets the interface up when it starts, as after a boot.
       - name: interface down
@@ -82,19 +137,25 @@ lab:
         cause: ovs-vsctl set Open_vSwitch . external_ids:hostname=h1.example.net
         says: ["PROBLEM  h1: The Southbound has the hostname h1 for chassis h1, .* ovn-sbctl --no-leader-only set Chassis h1 hostname=h1.example.net"]
         alerts: [OVNChassisBehind] # the Southbound also rejects what the chassis reports together with the hostname
-        deploy: [--limit=h1, --tags=ovn_controller_verify]
+        playbook: [deploy, --limit=h1, --tags=ovn_controller_verify]
 
       - name: certificate
         host: h2
         cause: |
           cp -a /etc/ovn/tls/cert.pem /etc/ovn/tls/cert.good
           openssl req -x509 -key /etc/ovn/tls/key.pem -subj /CN=h2 -not_before 20200101000000Z -not_after 20210101000000Z -out /etc/ovn/tls/cert.pem
-        says:
-          - "PROBLEM  h2: the check failed: TLS with ssl:"
-          - "PROBLEM  h2: certificate .* is not trusted by the CA certificate"
-          - "PROBLEM  h2: certificate .* has expired. Renew it"
+        says: ["PROBLEM  h2: certificate .* is not trusted by the CA certificate .* has expired. .* Run northbound.ovn.deploy"]
         alerts: [OVNCertificateExpires] # open connections remain
         repair: mv /etc/ovn/tls/cert.good /etc/ovn/tls/cert.pem
+
+      - name: refused certificate
+        host: h2
+        cause: |
+          openssl req -x509 -key /etc/ovn/tls/key.pem -subj /CN=h2 -days 300 -out /etc/ovn/tls/cert.pem
+          systemctl restart ovn-controller
+        says: ["PROBLEM  h2: certificate .* is not trusted by the CA certificate .* Run northbound.ovn.deploy"]
+        alerts: null
+        playbook: [deploy]
 
       - name: address of the Southbound
         host: h2
@@ -106,17 +167,49 @@ lab:
         repair: ovs-vsctl set Open_vSwitch . external_ids:ovn-remote="$(cat /run/remote)"
 
       - name: ovn-northd
-        host: c1
+        host: [c1, c2, c3]
         cause: systemctl stop ovn-northd
-        says: ["PROBLEM  c1: ovn-northd is not running. Start it", "PROBLEM  No ovn-northd is active, .* Start one"]
+        says: ["PROBLEM  c1, c2, c3: ovn-northd is not running, and no checked instance is active, .* systemctl start ovn-northd$"]
         alerts: [OVNDaemonDown, OVNNoActiveNorthd]
         repair: systemctl start ovn-northd
 
-      # This chassis never had an ovn-controller.
+      - name: frozen central host
+        host: c1
+        cause: kill -STOP $(cat /run/ovn/ovnnb_db.pid /run/ovn/ovnsb_db.pid)
+        says: ["PROBLEM  c1: the server of OVN_Northbound and OVN_Southbound is frozen .* --signal=CONT ovn-ovsdb-server-nb ovn-ovsdb-server-sb$"]
+        alerts: null
+        repair: systemctl kill --signal=CONT ovn-ovsdb-server-nb ovn-ovsdb-server-sb
+
+      - name: no quorum
+        host: [c1, c2]
+        cause: systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb
+        says: ["PROBLEM  OVN_Northbound and OVN_Southbound have no quorum, .* On c1, c2, .* systemctl start .* run northbound.ovn.recover_quorum"]
+        alerts: null
+        repair: systemctl start ovn-ovsdb-server-nb ovn-ovsdb-server-sb
+
+      # After a full disk, a file can have a record that commits an entry which was not written.
+      - name: damaged file
+        host: c2
+        cause: &damage |
+          systemctl stop ovn-ovsdb-server-nb
+          record='{"commit_index":99999}'
+          printf 'OVSDB CLUSTER 23 %s\n%s\n' $(echo "$record" | sha1sum | cut -c-40) "$record" >> /var/lib/ovn/ovnnb_db.db
+        says: ["PROBLEM  c2: the file of OVN_Northbound is damaged, .* Run northbound.ovn.replace_member -e ovn_host=c2"]
+        alerts: null
+        playbook: [replace_member, --extra-vars=ovn_host=c2]
+
+      - name: damaged majority
+        host: [c2, c3]
+        cause: *damage
+        says: ["PROBLEM  OVN_Northbound has no quorum, .* The files on c2, c3 are damaged or missing. Run northbound.ovn.recover_quorum"]
+        alerts: null
+        playbook: [recover_quorum]
+
+      # This chassis never had an ovn-controller. Its address is that of c3, since the tunnel test sends packets to it.
       - name: dead chassis
         host: c1
         cause: |
-          ovn-sbctl chassis-add ghost geneve 192.0.2.9
+          ovn-sbctl chassis-add ghost geneve {{ lab_net }}.1.13
           ovn-sbctl create Chassis_Private name=ghost chassis=$(ovn-sbctl --bare --columns=_uuid find Chassis name=ghost)
           ovn-nbctl --wait=sb sync
         says: ["PROBLEM  ghost: ovn-controller is behind", "warning  ghost: the chassis is not in the inventory. .* run northbound.ovn.remove_chassis"]

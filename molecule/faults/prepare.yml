@@ -19,13 +19,17 @@
   hosts: lab
   gather_facts: false
   vars:
-    lab_wanted: "{{ ['prometheus-node-exporter', 'prometheus' if inventory_hostname in groups['ovn_central'] else 'nftables'] }}"
+    lab_wanted: "{{ ['prometheus-node-exporter', 'prometheus' if inventory_hostname == groups['ovn_central'][0] else 'nftables'] }}"
   tasks:
     - name: Install the packages from the mirror
       ansible.builtin.shell: |
         rm -f /etc/apt/sources.list.d/*
         echo 'deb {{ lab_mirror }} {{ lab_suite }} main' > /etc/apt/sources.list
         apt-get update -q && apt-get install -qy --no-install-recommends {{ lab_wanted | join(' ') }}
+      changed_when: true
+
+    - name: Keep the test packets of the health check in the lab
+      ansible.builtin.command: ip route flush exact 0.0.0.0/0
       changed_when: true
 
     - name: Write the metrics

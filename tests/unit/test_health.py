@@ -12,6 +12,7 @@ import pytest
 from ansible.errors import AnsibleFilterError
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status import parse_status
 from ansible_collections.northbound.ovn.plugins.module_utils._tables._columns import DRAIN_KEY
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._finding import Finding
 from ansible_collections.northbound.ovn.plugins.plugin_utils._plans._health import health
 
 Row = dict[str, Any]
@@ -38,13 +39,13 @@ def daemons(host: str) -> Row:
     running = {"running": True, "release": "25.03.0", "replaced": False, "status": "connected"}
     northd = {**running, "status": "active" if host == "c1" else "standby"}
     all_of = {"ovn-northd": northd, "ovn-ic": dict(northd), "ovn-controller": silent, "ovs-vswitchd": silent}
-    if host in CHASSIS:
+    if host.startswith("h"):
         all_of = {"ovn-northd": silent, "ovn-controller": running, "ovs-vswitchd": {**running, "release": "3.5.0", "status": None}}
-    identity = {"system_id": host if host in CHASSIS else None, "encap_ips": [f"ip-{host}"], "probed": True}
+    identity = {"system_id": host if host.startswith("h") else None, "encap_ips": [f"ip-{host}"]}
     return {"daemons": all_of, **identity, "clock": 0.3, "disk_free": 80}
 
 
-def site() -> dict[str, Row]:
+def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
     """Return the results for all hosts of a healthy deployment."""
     authority = {"fingerprint": "f", "common_name": "OVN CA", "days_left": 3000}
     hosts: dict[str, Row] = {
@@ -52,11 +53,15 @@ def site() -> dict[str, Row]:
             "daemons": daemons(host),
             "tls": {"problems": [], "days_left": 300, "authority": "f", "authorities": [dict(authority)]},
         }
-        for host in [*CENTRAL, *CHASSIS]
+        for host in [*CENTRAL, *names]
     }
-    for host in CHASSIS:
+    for host in names:
         mtu = {"underlay": 1500, "encapsulation": 58, "workloads": 1442, "too_large": []}
-        hosts[host]["controller"] = {"chassis": {"no_link": [], "cut_off": [], "encrypted": False, "mtu": mtu}, "problems": [], "silent": []}
+        state = {"no_link": [], "cut_off": [], "encrypted": False, "mtu": mtu, "peers": 1, "connection": "connected", "missing_addresses": [], "unclaimed": {}}
+        hosts[host]["controller"] = {"chassis": state, "findings": [], "checked": ["flows"]}
+        others = [other for other in names if other != host]
+        hosts[host]["sent"] = {"sent": {other: {"small": 100, "large": 20} for other in others}, "mtus": [1442]}
+        hosts[host]["arrived"] = {"counted": len(others), "silent": [], "arrived": {other: {"small": 100, "large": [20, 0]} for other in others}}
     for host in CENTRAL:
         chassis = [
             {
@@ -70,7 +75,7 @@ def site() -> dict[str, Row]:
                 "bridge_mappings": {"public": "br-ex"},
                 "gateway_ports": [{"port": "cr-edge-public", "active": name == "h1"}],
             }
-            for name in CHASSIS
+            for name in names
         ]
         hosts[host]["databases"] = {"results": [member(name, host) for name in ("OVN_Northbound", "OVN_Southbound")]}
         hosts[host]["chassis"] = {"chassis": chassis, "stale": [], "nb_cfg": 7, "learned_routes": False}
@@ -97,16 +102,29 @@ def put(hosts: dict[str, Row], path: str, value: Any) -> None:
     place[last] = value
 
 
+def finding(code: str, stops: str = "some", **limits: str) -> Row:
+    """Return a finding of controller_info."""
+    return Finding(code, f"It has {code}.", "Seen.", "Mend it.", stops, **limits)._asdict()
+
+
+def problems(hosts: dict[str, Row], chassis: Sequence[str] = tuple(CHASSIS)) -> list[str]:
+    """Return the lines with problems."""
+    return [line.removeprefix("PROBLEM  ") for line in report(hosts, chassis)["lines"] if line.startswith("PROBLEM")]
+
+
 @pytest.mark.parametrize("fault", ["stopped", "unreachable"])
 def test_chassis_that_is_down(fault: str) -> None:
     """If nothing has changed since, the Southbound still calls it up to date."""
     hosts = site()
     if fault == "stopped":
-        put(hosts, f"{CHASSIS[0]}.daemons.daemons.ovn-controller", {"running": False, "release": None, "replaced": False, "status": None})
+        put(hosts, "h1.controller.findings", [finding("controller_off", "changes")])
     else:
         hosts[CHASSIS[0]] = {"daemons": {"unreachable": True, "msg": "Connection timed out"}}
+    put(hosts, "c1.chassis.chassis.0.late", True)
+    put(hosts, "c1.ports.ports", [{**PORT, "chassis": "h1"}])
+    put(hosts, "h2.controller.findings", [finding("tunnel_down", peer="h1")])
     found = report(hosts)
-    assert not found["healthy"]
+    assert ([one["where"] for one in found["problems"]], found["warnings"]) == ([["h1"]], [])
     assert "1 of 2 chassis are up to date" in found["state"]
 
 
@@ -114,14 +132,14 @@ def test_healthy_deployment() -> None:
     found = report(site())
     assert (found["healthy"], found["problems"], found["warnings"]) == (True, [], [])
     assert found["state"] == [
+        "the next certificate expires in 300 days, on c1",
         "OVN_Northbound: 3 of 3 servers respond, leader c1, schema 7.11.0",
         "OVN_Southbound: 3 of 3 servers respond, leader c1, schema 7.11.0",
         "ovn-northd is active on c1",
         "changes of the Northbound reach the Southbound",
         "OVN 25.03.0 on all checked hosts",
         "Open vSwitch 3.5.0 on all checked hosts",
-        "the next certificate expires in 300 days, on c1",
-        "packets cross the tunnels between 2 chassis",
+        "packets cross the tunnels between 2 chassis; 2 directions were measured for loss, also with 1442 bytes",
         "workloads can have an MTU of up to 1442: the underlay has 1500, and the encapsulation adds 58 bytes",
         "2 of 2 chassis are up to date",
     ]
@@ -162,20 +180,24 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         (f"c1.{NB}.status.not_committed", 5000, "problem", "5000 log entries"),
         (f"c1.{NB}.schema.needs_conversion", True, "warning", "Convert the database with ovsdb_schema"),
         (f"c2.{NB}.storage", "no space", "problem", "c2: OVN_Northbound: the server cannot write its file: no space"),
-        (f"c2.{NB}.status.status", "failed", "problem", "c2: OVN_Northbound: this member stopped after it failed to write its file"),
+        (f"c2.{NB}.status.status", "failed", "problem", "c2: the server of OVN_Northbound stopped working after it failed to write its file"),
         (f"c2.{NB}.cid", "2", "problem", "the members are in different clusters: 1: c1, c3; 2: c2"),
-        (f"c2.{NB}", {"running": False, "status": None}, "problem", "c2: OVN_Northbound: the server on this host does not respond"),
+        (f"c2.{NB}", {"running": False, "status": None}, "problem", "c2: the server of OVN_Northbound is not running. Start it"),
         ("c1.daemons.daemons.ovn-northd.status", "standby", "problem", "No ovn-northd is active"),
         ("c2.daemons.daemons.ovn-northd.status", "active", "problem", "ovn-northd is active on c1 and c2"),
         ("c2.daemons.daemons.ovn-northd.status", "paused", "problem", "c2: ovn-northd is paused"),
         ("c2.daemons.daemons.ovn-northd.running", False, "problem", "c2: ovn-northd is not running"),
         ("c2.daemons.daemons.ovn-northd.replaced", True, "warning", "c2: ovn-northd still runs release 25.03.0, although a new one is installed"),
-        ("h1.daemons.daemons.ovs-vswitchd.running", False, "problem", "h1: ovs-vswitchd is not running"),
-        ("h1.controller.problems", ["ovn-controller is not connected"], "problem", "h1: ovn-controller is not connected"),
+        ("h1.controller.findings", [finding("vswitchd_off", "packets")], "problem", "h1: It has vswitchd_off. Seen. Mend it."),
+        ("h2.controller.findings", [finding("no_link", network="public")], "warning", "h2: It has no_link."),
+        ("h1.controller.findings", [finding("tunnel_down", peer="h2")], "problem", "h1: It has tunnel_down."),
+        ("h1.arrived.arrived.h2.small", 52, "problem", "h2: tunnels lose packets: 48 % from h2 to h1."),
+        ("h1.arrived.arrived.h2.small", 97, "warning", "h2: tunnels lose packets: 3 % from h2 to h1."),
+        ("h1.arrived.arrived.h2.large", [0, 0], "problem", "h2: tunnels pass small packets, but drop those of full size: 1442 bytes from h2 to h1."),
         ("h1.controller", {"msg": "no route"}, "problem", "h1: the check failed: no route"),
-        ("h1.controller.silent", ["h2", "h9"], "problem", "h1: no packet arrives from any other chassis. Open 6081/udp"),
+        ("h1.arrived.silent", ["h2", "h9"], "problem", "h2: no packet crosses the tunnels from h2 to h1. Open 6081/udp"),
         ("h1.controller.chassis.no_link", ["eth2"], "warning", "h1: eth2 has no link. Check its cable"),
-        ("h1.controller.chassis.cut_off", ["public"], "problem", "h1: the physical network public is unreachable, and the gateway cr-edge-public is here"),
+        ("h1.controller.findings", [finding("no_link", network="public")], "problem", "move the gateway cr-edge-public: ansible-playbook northbound.ovn.drain"),
         ("h1.controller.chassis.mtu.too_large", ["tap1"], "warning", "h1: interfaces of workloads have an MTU above 1442"),
         ("c1.networks.tables.Logical_Switch_Port.0.options.network_name", "publik", "warning", 'outside: no chassis has the physical network "publik"'),
         ("c1.disabled.tables.Logical_Router", [{"name": "edge"}], "warning", "edge: the router learns no routes"),
@@ -205,8 +227,6 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
 )
 def test_single_problem(path: str, value: Any, severity: str, says: str) -> None:
     hosts = site()
-    if path == f"c2.{NB}":
-        put(hosts, "c2.databases.results.0.problems", ["OVN_Northbound: the server on this host does not respond"])
     put(hosts, path, value)
     found = report(hosts)
     word = {"problem": "PROBLEM  ", "warning": "warning  "}[severity]
@@ -216,15 +236,15 @@ def test_single_problem(path: str, value: Any, severity: str, says: str) -> None
 
 def test_silent_tunnel_with_ipsec() -> None:
     hosts = site()
-    put(hosts, "h1.controller.silent", ["h2"])
+    put(hosts, "h1.arrived.silent", ["h2"])
     put(hosts, "h1.controller.chassis.encrypted", True)
-    assert any(line.startswith("PROBLEM  h1: no packet arrives") and "500/udp" in line for line in report(hosts)["lines"])
+    assert any(line.startswith("PROBLEM  h2: no packet crosses") and "500/udp" in line for line in report(hosts)["lines"])
 
 
 def test_next_step_if_connections_can_fail() -> None:
     hosts = site()
     assert not [line for line in report(hosts)["lines"] if "explain" in line]
-    put(hosts, "h1.controller.silent", ["h2"])
+    put(hosts, "h1.arrived.silent", ["h2"])
     assert report(hosts)["lines"][-1].startswith("next     If a host cannot reach another")
 
 
@@ -233,7 +253,7 @@ def test_chassis_known_to_one_side_only() -> None:
     put(hosts, "c1.chassis.chassis.1.name", "h9")
     lines = report(hosts)["lines"]
     assert "PROBLEM  h2: the chassis is not registered in the Southbound. Start ovn-controller on the host, and check it with controller_info." in lines
-    assert "warning  h9: the chassis is not in the inventory. If it is gone for good, run northbound.ovn.remove_chassis with ovn_host=NAME." in lines
+    assert "warning  h9: the chassis is not in the inventory. If it is gone for good, run northbound.ovn.remove_chassis with ovn_host=h9." in lines
 
 
 def vtep_site() -> dict[str, Row]:
@@ -277,21 +297,101 @@ def test_problem_of_a_hardware_vtep(path: str, value: Any, says: str) -> None:
     assert problem.startswith(f"PROBLEM  {says}")
 
 
-def test_tunnels() -> None:
-    """A chassis that sent no packets, or is not in the inventory, is not missed."""
+def test_untested_tunnels_are_not_ok() -> None:
+    """A chassis that sent no packets is not missed, and one whose counters were removed has seen nothing."""
+    for path, value in (("h2.sent", {"msg": "no bridge"}), ("h2.arrived", {"counted": 0, "silent": [], "arrived": {}})):
+        hosts = site()
+        put(hosts, path, value)
+        put(hosts, "h1.arrived.silent", ["h2"] if "sent" in path else [])
+        found = report(hosts)
+        assert found["healthy"]
+        assert found["unknown"][0].startswith("the tunnels of h2 were not tested")
+        assert not [line for line in found["state"] if "tunnels" in line]
+
+
+def test_bad_tunnels_of_one_host_are_one_problem() -> None:
+    chassis = ["h1", "h2", "h3", "h4"]
+    hosts = site(chassis)
+    for host in chassis:
+        put(hosts, f"{host}.arrived.silent", ["h1", "h2", "h4"] if host == "h3" else ["h3"])
+        put(hosts, f"{host}.controller.findings", [] if host == "h3" else [finding("tunnel_down", peer="h3")])
+    (text,) = problems(hosts, chassis)
+    assert text.startswith("h3: no packet crosses the tunnels from h1 to h3, ")
+    put(hosts, "h3.controller.chassis.missing_addresses", ["ip-h3"])
+    (text,) = problems(hosts, chassis)
+    assert text.startswith("h3: No interface has the tunnel address ip-h3.")
+
+
+def test_large_packets_that_prove_nothing() -> None:
+    """Heavy loss can take all of them, and a chassis with a smaller underlay is not expected to receive them."""
     hosts = site()
-    put(hosts, "h1.controller.silent", ["h2"])
-    put(hosts, "h2.daemons.probed", False)
-    assert report(hosts)["healthy"] is True
-    stopped = site()
-    put(stopped, "h1.controller.silent", ["h2"])
-    put(stopped, "h2.controller.silent", ["h1"])
-    put(stopped, "h2.daemons.daemons.ovn-controller.running", False)
-    assert [problem["about"] for problem in report(stopped)["problems"]] == ["daemons"]
-    for name in ("h3", "h4"):
-        hosts[name] = {"daemons": {**daemons("h1"), "system_id": name, "encap_ips": [name]}, "controller": {**site()["h1"]["controller"], "silent": ["h1"]}}
-    found = report(hosts, [*CHASSIS, "h3", "h4"])
-    assert [problem["where"] for problem in found["problems"] if "no packet arrives from h1. Open" in problem["text"]] == [["h3", "h4"]]
+    put(hosts, "h1.arrived.arrived.h2", {"small": 5, "large": [0, 0]})
+    assert [text[:30] for text in problems(hosts)] == ["h2: tunnels lose packets: 95 %"]
+    hosts = site()
+    put(hosts, "h2.sent.mtus", [1442, 8942])
+    assert problems(hosts) == []
+
+
+def test_port_that_moves_is_one_problem() -> None:
+    hosts = site()
+    for host, other in (CHASSIS, CHASSIS[::-1]):
+        put(hosts, f"{host}.controller.findings", [finding("port_moves", port="web-1", peer=other)])
+    put(hosts, "c1.ports.ports", [PORT])
+    assert (len(problems(hosts)), report(hosts)["warnings"]) == (1, [])
+
+
+def stop(hosts: dict[str, Row], host: str, **more: str) -> None:
+    """Stop both servers of a host."""
+    for result in hosts[host]["databases"]["results"]:
+        result.update(cluster={"running": False, "status": None}, **more)
+    for result in hosts["c1"]["databases"]["results"]:
+        result["cluster"]["status"]["servers"][CENTRAL.index(host)]["alive"] = False
+
+
+def test_lost_member_is_one_problem() -> None:
+    hosts = site()
+    stop(hosts, "c2", file="damaged")
+    put(hosts, "c2.daemons.disk_free", 0)
+    (text,) = problems(hosts)
+    assert text.startswith("c2: only 0 % of the disk with /var/lib/ovn is free, and the file of OVN_Northbound and OVN_Southbound is damaged")
+    assert text.endswith("Free disk space, then run northbound.ovn.replace_member -e ovn_host=c2.")
+    hosts["c2"] = {"daemons": {"unreachable": True, "msg": "timed out"}}
+    assert problems(hosts) == ["c2: unreachable: timed out"]
+
+
+@pytest.mark.parametrize(("file", "remedy"), [("ok", "systemctl start ovn-ovsdb-server-nb ovn-ovsdb-server-sb"), ("damaged", "are damaged or missing")])
+def test_lost_quorum_is_one_problem(file: str, remedy: str) -> None:
+    """The last member still calls itself the leader."""
+    hosts = site()
+    for host in ("c2", "c3"):
+        stop(hosts, host, file=file)
+    put(hosts, "c1.daemons.daemons.ovn-northd.status", "standby")
+    put(hosts, "h1.controller.chassis.connection", "not connected")
+    put(hosts, "h1.controller.findings", [finding("controller_off", "changes")])
+    (text,) = problems(hosts)
+    assert text.startswith("OVN_Northbound and OVN_Southbound have no quorum")
+    assert remedy in text
+    assert "northbound.ovn.recover_quorum" in text
+    assert not [line for line in report(hosts)["state"] if "bound" in line or "up to date" in line]
+
+
+def test_wrong_certificate_is_one_problem() -> None:
+    hosts = site()
+    put(hosts, "h1.tls.problems", ["certificate x is not trusted. Put the CA there.", "certificate x has expired. Renew it."])
+    put(hosts, "h1.controller.findings", [finding("certificate_refused", "changes")])
+    put(hosts, "c1.chassis.chassis.0.late", True)
+    (text,) = problems(hosts)
+    assert text.startswith("h1: certificate x is not trusted; certificate x has expired. ")
+    assert "northbound.ovn.deploy" in text
+
+
+def test_check_mode_does_not_test_changes() -> None:
+    hosts = site()
+    for host in CENTRAL:
+        put(hosts, f"{host}.changes.nb_cfg", None)
+    found = report(hosts)
+    assert not [line for line in found["state"] if "reach the Southbound" in line]
+    assert "check mode" in found["unknown"][0]
 
 
 def test_disconnected_controller_without_details() -> None:
@@ -355,7 +455,7 @@ def test_hosts_excluded_from_the_run() -> None:
     hosts = {host: known if host in CENTRAL else {} for host, known in site().items()}
     found = report(hosts)
     assert found["healthy"] is True
-    assert found["state"][0] == "not checked, because this run excludes them: h1, h2"
+    assert found["unknown"][0] == "not checked, because this run excludes them: h1, h2"
 
 
 def test_limits() -> None:
@@ -369,6 +469,10 @@ def test_same_problem_of_many_ports_is_one_finding() -> None:
     down = [{**PORT, "logical_port": name, "reasons": [f"No interface has external_ids:iface-id={name}."]} for name in ("web-1", "web-2")]
     put(hosts, "c1.ports.ports", down)
     assert report(hosts)["warnings"] == [{"about": "ports", "where": ["web-1", "web-2"], "text": "No interface has external_ids:iface-id=NAME."}]
+    put(hosts, "c1.ports.ports", down[:1])
+    assert report(hosts)["warnings"][0]["text"] == "No interface has external_ids:iface-id=web-1."
+    put(hosts, "h2.controller.chassis.unclaimed", {"tap1": "WEB-1"})
+    assert 'tap1 on h2 has the iface-id "WEB-1"' in report(hosts)["warnings"][0]["text"]
 
 
 def test_failed_members_do_not_count() -> None:
@@ -377,8 +481,9 @@ def test_failed_members_do_not_count() -> None:
         put(hosts, f"{host}.{NB}.status", parse_status("Status: failed"))
         put(hosts, f"{host}.{NB}.role", None)
     found = report(hosts)
-    assert [problem["where"] for problem in found["problems"] if "this member stopped after" in problem["text"]] == [CENTRAL]
-    assert "OVN_Northbound: 3 of 3 servers respond, but none is in a cluster" in found["state"]
+    (problem,) = found["problems"]
+    assert "On c1, c2, c3, the server of OVN_Northbound stopped working" in problem["text"]
+    assert not [line for line in found["state"] if "Northbound" in line]
 
 
 @pytest.mark.parametrize(

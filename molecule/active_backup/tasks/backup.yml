@@ -36,8 +36,7 @@
     lab_says:
       - "warning  Pacemaker has no fencing"
       - "PROBLEM  h2: Pacemaker is not running"
-      - "PROBLEM  h2: OVN_Northbound: the server at .* does not respond"
-      - "PROBLEM  h2: OVN_Southbound: the server at .* does not respond"
+      - "PROBLEM  h2: the server of OVN_Northbound and OVN_Southbound does not respond"
 
 - name: Start Pacemaker
   ansible.builtin.systemd_service:

@@ -14,7 +14,7 @@
 
 - name: Check that the health report names all three
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
-  vars: {run: {playbook: health, refuses: "c3: OVN_IC_Northbound.* c4: OVN_IC_Southbound.* c1: ovn-ic is not running"}}
+  vars: {run: {playbook: health, refuses: "c3: the server of OVN_IC_Northbound.* c4: the server of OVN_IC_Southbound.* c1: ovn-ic is not running"}}
 
 - name: Start ovn-ic
   ansible.builtin.systemd_service:

@@ -29,14 +29,12 @@
     that: lab_lines is search(item)
     fail_msg: "{{ lab_lines }}"
   loop:
-    - "PROBLEM  c3: OVN_Northbound: .* does not respond"
-    - "PROBLEM  OVN_Northbound: the server .... at ssl:{{ hostvars['c3'].ovn_address }}:6643 (was last heard from|does not respond)"
-    - "PROBLEM  OVN_Northbound: only 2 of 3 servers are running. If one more stops"
+    - "PROBLEM  c3: the server of OVN_Northbound is not running"
+    - "OVN_Northbound: 2 of 3 servers respond, .* if one more stops"
     - "PROBLEM  c2: ovn-northd is not running"
     - "PROBLEM  h2: ovn-controller is not running"
     - "PROBLEM  h1: the certificate expires in 4 days"
     - "PROBLEM  h9: unreachable"
-    - "PROBLEM  h9: the chassis is not registered"
     - "warning  web-9: No chassis has claimed it"
   vars:
     lab_lines: "{{ (lookup('ansible.builtin.file', lab_cache ~ '/health.json') | from_json).lines | join('\n') }}"
@@ -69,7 +67,7 @@
     run:
       playbook: health
       options: [--limit=ovn_central]
-      refuses: "PROBLEM OVN_Southbound: this member has no leader.*Chassis and ports were not all checked"
+      refuses: "PROBLEM OVN_Southbound has no quorum.*northbound.ovn.recover_quorum"
 
 - name: Start the stopped daemons again
   ansible.builtin.systemd_service:

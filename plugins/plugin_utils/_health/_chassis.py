@@ -2,48 +2,49 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Check what keeps chassis from exchanging packets: physical interfaces, tunnels, and the size of packets."""
+"""Report the faults that chassis find themselves, and the size of packets."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._tables._priorities import Member
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._finding import Finding
 
 from ._report import PROBLEM, WARNING, Report
 
 Answers = Mapping[str, Mapping[str, Any]]  # the results of a module, by host
+_SUBJECTS = {"vswitchd_off": "daemons", "ovsdb_off": "daemons", "no_link": "interfaces", "tunnel_address": "tunnels", "port_moves": "ports"}
 
 
-def configuration(report: Report, answers: Answers, daemons: Answers) -> None:
-    """Report the problems that controller_info found where ovn-controller and ovs-vswitchd run.
-
-    :param answers: the results of controller_info.
-    :param daemons: the results of daemon_info.
-    """
-    for host, answer in answers.items():
-        running = host in daemons and all(daemons[host]["daemons"][name]["running"] for name in ("ovn-controller", "ovs-vswitchd"))
-        for text in answer["problems"] if running else ():
-            report.add(PROBLEM, "chassis", text, host)
-
-
-def links(report: Report, answers: Answers, gateways: Mapping[str, Sequence[str]]) -> None:
-    """Report interfaces of physical networks without a link. If a gateway depends on them, OVN does not notice it.
+def findings(report: Report, answers: Answers, gateways: Mapping[str, Sequence[str]], follows: Callable[[str, Mapping[str, Any]], bool]) -> set[str]:
+    """Report the findings of controller_info, and return the ports that move between chassis.
 
     :param gateways: the gateway ports that each host has at the moment.
+    :param follows: whether a finding of a host only follows from a fault that is reported already.
     """
+    moving: set[str] = set()
     for host, answer in answers.items():
-        ports, networks = gateways.get(host, ()), answer["chassis"]["cut_off"]
-        for name in answer["chassis"]["no_link"]:
+        for one in answer["findings"]:
+            code, text = one["code"], Finding(**one).message
+            if code == "tunnel_down" or follows(host, one) or one["port"] in moving:  # both chassis find a port that moves
+                continue
+            moving.update([one["port"]] if code == "port_moves" else [])
+            ports = gateways.get(host, ()) if code in ("no_link", "uplink_down") and one["network"] else ()
+            if ports:  # OVN does not notice that the gateway is cut off
+                text = f"{text.removesuffix('.')}. Until then, move the gateway {few(ports)}: ansible-playbook northbound.ovn.drain_chassis -e ovn_host={host}"
+            severity = WARNING if code == "no_link" and one["network"] and not ports else PROBLEM
+            report.add(severity, _SUBJECTS.get(code, "chassis"), text, host, cause=one["stops"] == "packets")
+        for name in answer["chassis"]["no_link"] if "flows" in answer["checked"] and not answer["chassis"]["cut_off"] else ():
             report.add(WARNING, "interfaces", f"{name} has no link. Check its cable and the port of the switch.", host)
-        if ports and networks:
-            text = (
-                f"the physical network {few(networks)} is unreachable, and the gateway {few(ports)} is here. Until the link is back, move it to another"
-                f" chassis: ansible-playbook northbound.ovn.drain_chassis -e ovn_host={host}"
-            )
-            report.add(PROBLEM, "interfaces", text, host)
+    return moving
+
+
+def broken(answers: Answers) -> set[str]:
+    """Return the hosts with a fault of a daemon."""
+    return {host for host, answer in answers.items() if any(one["stops"] != "some" for one in answer["findings"])}
 
 
 def drained(report: Report, rows: Sequence[Mapping[str, Any]]) -> None:
@@ -56,38 +57,25 @@ def drained(report: Report, rows: Sequence[Mapping[str, Any]]) -> None:
         report.state.append(f"drained: {few(sorted(names))}. northbound.ovn.undrain_chassis returns the gateways")
 
 
-def tunnels(report: Report, answers: Answers, daemons: Answers, names: Mapping[str, str]) -> None:
-    """Report tunnels through which no packet arrived, although the other chassis sent one and ovn-controller runs on both.
+def mtu(report: Report, answers: Answers, dropped: bool) -> None:
+    """Report the largest MTU of workloads, and where interfaces have a larger one.
 
-    :param names: the hosts of the inventory, by the name of their chassis.
+    :param dropped: whether tunnels drop packets of this size.
     """
-    running = {host for host, answer in daemons.items() if answer.get("probed") and answer["daemons"]["ovn-controller"]["running"]}
-    senders = {name for name, host in names.items() if host in answers and host in running}
-    open_ports = "Open 6081/udp for Geneve, or 4789/udp for VXLAN, between all chassis, in the firewalls of the hosts and of the network."
-    if any(answer["chassis"]["encrypted"] for answer in answers.values()):
-        open_ports += " For IPsec, open 500/udp and 4500/udp, and look at the output of: ipsec status."
-    silent = {host: senders.intersection(answer["silent"]) for host, answer in answers.items() if host in running}
-    for host, missing in silent.items():
-        if missing and missing == {name for name in senders if names[name] != host}:
-            report.add(PROBLEM, "tunnels", f"no packet arrives from any other chassis. {open_ports}", host)
-        elif missing:
-            report.add(PROBLEM, "tunnels", f"no packet arrives from {few(sorted(missing))}. {open_ports}", host)
-    if len(senders) > 1 and not any(silent.values()):
-        report.state.append(f"packets cross the tunnels between {len(senders)} chassis")
-
-
-def mtu(report: Report, answers: Answers) -> None:
-    """Report the largest MTU of workloads, and where interfaces have a larger one."""
     found = {host: answer["chassis"]["mtu"] for host, answer in answers.items() if answer["chassis"]["mtu"]}
     if not found:
         return
     least = min(found.values(), key=lambda one: int(one["workloads"]))
     reason = f"the underlay has {least['underlay']}, and the encapsulation adds {least['encapsulation']} bytes"
-    report.state.append(f"workloads can have an MTU of up to {least['workloads']}: {reason}")
+    report.state += [] if dropped else [f"workloads can have an MTU of up to {least['workloads']}: {reason}"]
     for host, one in found.items():
         if one["encapsulation"] and one["too_large"]:
             text = (
                 f"interfaces of workloads have an MTU above {one['workloads']}, so large packets to other chassis can be lost. Set the MTU of the workloads to"
                 f" {one['workloads']}, or that of the underlay to {1500 + one['encapsulation']} or more. controller_info lists the interfaces."
             )
+            report.add(WARNING, "mtu", text, host)
+        elif one["encapsulation"] and (one.get("largest") or 0) > least["workloads"]:
+            small = few(other for other, its in found.items() if its["underlay"] == least["underlay"])
+            text = f"workloads have an MTU above {least['workloads']}, so large packets to {small} can be lost. Give the underlay the same MTU on all chassis."
             report.add(WARNING, "mtu", text, host)

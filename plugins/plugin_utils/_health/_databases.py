@@ -6,19 +6,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._problems import (
     election_timer_problems,
     member_differences,
     schema_problems,
-    status_problems,
+    server_problems,
     write_problems,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status import gave_up
+from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status import ghosts, quorum
 
 from . import _pair
+from ._members import Database
 from ._report import PROBLEM, WARNING, Report
 
 
@@ -34,18 +35,12 @@ def backups(report: Report, name: str, answers: Mapping[str, Mapping[str, Any]])
     report.add(WARNING, "databases", text)
 
 
-def check(report: Report, name: str, answers: Mapping[str, Mapping[str, Any]], servers: int, election_timer: int) -> None:
-    """Check one database.
+def check(report: Report, name: str, database: Database, election_timer: int, explained: Collection[str]) -> None:
+    """Check a database that clients can use.
 
-    :param answers: the results of ovsdb_cluster_info, by central host.
-    :param servers: the expected number of servers.
+    :param explained: the hosts whose reported fault keeps their server out of the cluster.
     """
-    running = {host: answer["cluster"] for host, answer in answers.items() if answer["cluster"]["running"]}
-    for host, answer in answers.items():
-        if host not in running:
-            report.add(PROBLEM, "databases", f"{answer['problems'][0].rstrip('.')}. Start it, or check /var/log/ovn/ovsdb-server-*.log.", host)
-    if not running:
-        return report.add(PROBLEM, "databases", f"{name}: no server responds.")
+    running, servers = database.working, len(database.hosts)
     # The leader knows the state of all members, a follower only that of the leader.
     speaker = max(running.values(), key=lambda cluster: (cluster["role"] == "leader", bool(cluster["connected"])))
     for host, cluster in running.items():
@@ -59,13 +54,20 @@ def check(report: Report, name: str, answers: Mapping[str, Mapping[str, Any]], s
         return report.state.append(f"{name}: {len(running)} of {servers} servers respond, active on {active}, schema {speaker['schema']['version']}")
     if status is None:
         return report.state.append(f"{name}: standalone, schema {speaker['schema']['version']}")
-    if gave_up(status):
-        return report.state.append(f"{name}: {len(running)} of {servers} servers respond, but none is in a cluster")
+    apart = [host for host, cluster in running.items() if not cluster["connected"]]
+    for host in (host for host in apart if host not in explained):
+        text = "the server is disconnected from its cluster. Check that it reaches the other central hosts on the Raft ports, 6643/tcp and 6644/tcp."
+        report.add(PROBLEM, "databases", text, host)
     members = {
         host: {**cluster, "error": None, "leader": cluster["role"] == "leader", "schema_version": cluster["schema"]["version"]}
         for host, cluster in running.items()
+        if host not in apart
     }
-    for text in [*status_problems(name, status), *member_differences(name, status, members)]:
+    # The cluster misses the servers of hosts that have a finding already.
+    own = {cluster["sid"][:4] for cluster in members.values()}
+    dead = [server for server in status["servers"] if not server["alive"]]
+    known = len(dead) <= len({*apart, *database.faults, *explained}.intersection(database.hosts)) and not any(server["sid"] in own for server in dead)
+    for text in [*([] if known and not ghosts(status) else server_problems(name, status)), *member_differences(name, status, members)]:
         report.add(PROBLEM, "databases", text)
     if len(status["servers"]) != servers:
         report.add(PROBLEM, "databases", f"{name}: the cluster has {len(status['servers'])} servers, but the group ovn_central has {servers} hosts.")
@@ -78,8 +80,9 @@ def check(report: Report, name: str, answers: Mapping[str, Mapping[str, Any]], s
             "databases",
             f"{name}: {status['not_committed']} log entries are not committed. Check the disks of the members and the network between them.",
         )
-    leader = next((host for host, cluster in running.items() if cluster["role"] == "leader"), "none")
-    return report.state.append(f"{name}: {len(running)} of {servers} servers respond, leader {leader}, schema {speaker['schema']['version']}")
+    leader = next((host for host, cluster in running.items() if cluster["role"] == "leader"), "unknown")
+    last = "; if one more stops, nothing can be written" if dead and len(status["servers"]) - len(dead) == quorum(len(status["servers"])) else ""
+    return report.state.append(f"{name}: {len(members)} of {servers} servers respond, leader {leader}, schema {speaker['schema']['version']}{last}")
 
 
 def relays(report: Report, answers: Mapping[str, Optional[Mapping[str, Any]]], nb_cfg: int) -> None:

@@ -6,16 +6,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
 
-from . import _bgp, _chassis, _databases, _evpn, _hosts, _pair, _southbound
+from . import _bgp, _chassis, _databases, _evpn, _hosts, _members, _pair, _southbound, _tunnels
 from ._report import PROBLEM, WARNING, Report
 
 # The limits of a warning and of a problem.
-LIMITS = {"certificate_days": (30, 7), "authority_days": (180, 30), "disk_percent": (20, 10), "clock_seconds": (10, 60), "entries": (10, 1000)}
+LIMITS = {
+    "certificate_days": (30, 7),
+    "authority_days": (180, 30),
+    "disk_percent": (20, 10),
+    "clock_seconds": (10, 60),
+    "entries": (10, 1000),
+    "loss_percent": (1, 10),
+}
 DATABASES = ("OVN_Northbound", "OVN_Southbound")
 INTERCONNECTION = ("OVN_IC_Northbound", "OVN_IC_Southbound")
 # The queries of every central host to its own databases, each with a key of its result.
@@ -30,77 +37,145 @@ def check(hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[str]], limi
     :param limits: limits that replace those in LIMITS, by name.
     :param election_timer: the wanted election timer of the clusters, in milliseconds.
     """
-    central, chassis, relays, interconnect = (groups.get(name, []) for name in ("ovn_central", "ovn_chassis", "ovn_sb_relay", "ovn_interconnect"))
-    vtep = groups.get("ovn_vtep", [])
     report = Report({**LIMITS, **{name: (float(both[0]), float(both[1])) for name, both in limits.items()}})
-    hosts = {host: hostvars[host] for host in dict.fromkeys([*central, *chassis, *relays, *interconnect, *vtep])}
-    left_out = [host for host, known in hosts.items() if "__ovn_health_daemons" not in known]
-    if left_out:
-        report.state.append(f"not checked, because this run excludes them: {few(left_out)}")
-
-    for name, members in [(name, central) for name in DATABASES] + [(name, interconnect) for name in INTERCONNECTION if interconnect]:
-        answers = _results(report, {host: _item(hosts[host], name) for host in members}, "cluster")
-        if answers or not set(members) <= set(left_out):
-            _databases.check(report, name, answers, len(members), election_timer)
-        backups = {host: answer for host in members if "files" in (answer := hosts[host].get("__ovn_health_backups") or {})}
-        if len(backups) == len(members) > 0:
-            _databases.backups(report, name, backups)
-    _pair.pacemaker(report, {host: hosts[host].get("__ovn_health_pacemaker") for host in central})
-    daemons = _results(report, {host: known.get("__ovn_health_daemons") for host, known in hosts.items()}, "daemons")
-    controllers = _results(report, {host: hosts[host].get("__ovn_health_controller") for host in chassis}, "chassis")
-    connected = [host for host in central if hosts[host].get("ovn_interconnect_zone") and hosts[host].get("ovn_interconnect_state") != "absent"]
-    _hosts.instances(report, daemons, "ovn-northd", central, "changes to the Northbound have no effect")
-    if connected:
-        _hosts.instances(report, daemons, "ovn-ic", connected, "this site exchanges no changes with other sites")
-    runs = {"ovn-northd": central, "ovn-ic": connected, "ovn-controller": chassis, "ovs-vswitchd": chassis, "ovn-controller-vtep": vtep}
-    syncs = {host: hosts[host].get("__ovn_health_changes") or {} for host in central}
-    _southbound.changes(report, syncs, any(answer["daemons"]["ovn-northd"]["status"] == "active" for answer in daemons.values()))
-    _hosts.daemons(report, daemons, runs, controllers)
-    _hosts.identities(report, {host: answer for host, answer in daemons.items() if host in chassis})
-    _hosts.clocks(report, daemons)
-    _hosts.disks(report, {host: answer for host, answer in daemons.items() if host in (*central, *interconnect)})
-    switches = {str(hosts[host].get("ovn_vtep_switch", host)): host for host in vtep}
-    tls = {host: known.get("__ovn_health_tls") for host, known in hosts.items()}
-    tls |= {switch: hosts[host].get("__ovn_health_vtep") for switch, host in switches.items()}
-    _hosts.certificates(report, _results(report, tls, "days_left"))
-
-    speakers = _results(report, {host: hosts[host].get("__ovn_health_bgp") for host in chassis}, "sessions")
-    names = {str(hosts[host].get("ovn_system_id", host)): host for host in chassis}
-    _chassis.configuration(report, controllers, daemons)
-    _chassis.tunnels(report, controllers, daemons, names)
-    _chassis.mtu(report, controllers)
-    found = {name: _first([hosts[host].get(f"__ovn_health_{name}") for host in central], key) for name, key in QUERIES.items()}
-    for text in dict.fromkeys(answer for answer in found.values() if isinstance(answer, str)):
-        report.add(PROBLEM, "databases", f"Chassis and ports were not all checked: {text}")
-    registered = found["chassis"]["chassis"] if isinstance(found["chassis"], dict) else []
-    carried = {names.get(one["name"], ""): [port["port"] for port in one["gateway_ports"] if port["active"]] for one in registered}
-    _chassis.links(report, controllers, carried)
-    if isinstance(found["chassis"], dict):
-        running = {host for host, answer in daemons.items() if answer["daemons"]["ovn-controller"]["running"]}
-        _southbound.chassis(report, found["chassis"], names, {*chassis} - running - {*left_out})
-        _southbound.switches(report, found["chassis"]["chassis"], switches)
-        _databases.relays(report, {host: hosts[host].get("__ovn_health_relay") for host in relays}, found["chassis"]["nb_cfg"])
-    if isinstance(found["chassis"], dict) and isinstance(found["networks"], dict):
-        _southbound.networks(report, found["chassis"]["chassis"], found["networks"]["tables"]["Logical_Switch_Port"])
-    if isinstance(found["disabled"], dict):
-        _chassis.drained(report, [row for table in ("Gateway_Chassis", "HA_Chassis") for row in found["disabled"]["tables"][table]])
-    if isinstance(found["ports"], dict) and isinstance(found["disabled"], dict):
-        disabled = {row["name"] for row in found["disabled"]["tables"]["Logical_Switch_Port"]}
-        _southbound.ports(report, found["ports"]["ports"], disabled)
-    if isinstance(found["chassis"], dict) and isinstance(found["disabled"], dict) and found["chassis"]["learned_routes"] is False:
-        secure = hosts[central[0]].get("ovn_databases_rbac", hosts[central[0]].get("ovn_tls", True))
-        silent = {name for host in speakers for name, given in (hosts[host].get("ovn_bgp_routers") or {}).items() if not (given or {}).get("learn")}
-        learning = [row["name"] for row in found["disabled"]["tables"]["Logical_Router"] if row["name"] not in silent]
-        _southbound.routers(report, learning if secure else [])
-    _addresses(report, _first([hosts[host].get("__ovn_health_addresses") for host in central], "conflicts"))
-    if speakers:
-        by_evpn = {host: answer for host, answer in speakers.items() if "vnis" in answer}
-        announcing = {host: answer for host, answer in speakers.items() if host not in by_evpn}
-        _bgp.speakers(report, announcing, [hosts[host].get("__ovn_health_advertised") for host in central], len(registered or chassis))
-        _evpn.connections(report, by_evpn)
-        sessions = [session["established"] for answer in speakers.values() for session in answer["sessions"]]
-        report.state.append(f"{sum(sessions)} of {len(sessions)} BGP sessions are established")
+    site = _Site(report, hostvars, groups)
+    site.check_hosts()
+    site.check_databases(election_timer)
+    site.check_daemons()
+    site.check_chassis()
+    site.check_bgp()
     return report.result()
+
+
+class _Site:
+    """The checks, from causes to effects. Each one leaves out what only follows from a fault that an earlier one has reported."""
+
+    def __init__(self, report: Report, hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[str]]) -> None:
+        self.report = report
+        members = [groups.get(name, []) for name in ("ovn_central", "ovn_chassis", "ovn_sb_relay", "ovn_interconnect", "ovn_vtep")]
+        self.central, self.chassis, self.relays, self.interconnect, self.vtep = members
+        self.hosts = {host: hostvars[host] for group in members for host in group}
+        self.names = {str(self.hosts[host].get("ovn_system_id", host)): host for host in self.chassis}
+        self.switches = {str(self.hosts[host].get("ovn_vtep_switch", host)): host for host in self.vtep}
+        self.left_out = [host for host, known in self.hosts.items() if "__ovn_health_daemons" not in known]
+        self.daemons = _results(report, self.registered("daemons", self.hosts), "daemons")
+        self.unreachable = self.hosts.keys() - self.daemons.keys() - set(self.left_out)
+        self.controllers = _results(report, self.registered("controller", self.chassis), "chassis")
+        self.speakers = _results(report, self.registered("bgp", self.chassis), "sessions")
+        self.found = {name: _first(self.registered(name, self.central).values(), key) for name, key in QUERIES.items()}
+        self.untrusted: set[str] = set()  # the hosts with a wrong certificate
+        self.down: set[str] = set()  # the databases that clients cannot use
+
+    def registered(self, name: str, hosts: Iterable[str]) -> dict[str, Any]:
+        """Return the result of a task for each host."""
+        return {host: self.hosts[host].get(f"__ovn_health_{name}") for host in hosts}
+
+    def read(self, name: str) -> Mapping[str, Any]:
+        """Return the result of a query of the databases; empty if there is none."""
+        found = self.found[name]
+        return found if isinstance(found, Mapping) and not self.down.intersection(DATABASES) else {}
+
+    def check_hosts(self) -> None:
+        """Check clocks and certificates."""
+        if self.left_out:
+            self.report.unknown.append(f"not checked, because this run excludes them: {few(self.left_out)}")
+        _hosts.clocks(self.report, self.daemons)
+        tls = self.registered("tls", self.hosts) | {switch: self.hosts[host].get("__ovn_health_vtep") for switch, host in self.switches.items()}
+        certificates = _results(self.report, tls, "days_left")
+        _hosts.certificates(self.report, certificates)
+        self.untrusted = {host for host, answer in certificates.items() if answer["problems"]}
+
+    def check_databases(self, election_timer: int) -> None:
+        """Check the servers, their disks and their backups."""
+        report, databases = self.report, {}
+        for name, members in [(name, self.central) for name in DATABASES] + [(name, self.interconnect) for name in INTERCONNECTION]:
+            if not set(members) <= set(self.left_out):
+                databases[name] = _members.Database(members, _results(report, {host: _item(self.hosts[host], name) for host in members}, "cluster"))
+        free = {host: answer["disk_free"] for host, answer in self.daemons.items() if host in (*self.central, *self.interconnect)}
+        free = {host: percent for host, percent in free.items() if percent is not None}
+        full = {host: free[host] for one in databases.values() for host in one.faults if free.get(host) == 0}
+        _hosts.disks(report, {host: percent for host, percent in free.items() if host not in full})
+        mode = self.hosts[self.central[0]].get("ovn_databases_mode", "raft")
+        self.down = _members.check(report, databases, mode, full, self.untrusted)
+        for name, one in databases.items():
+            if name not in self.down:
+                _databases.check(report, name, one, election_timer, self.unreachable | self.untrusted)
+            backups = {host: answer for host, answer in self.registered("backups", one.hosts).items() if "files" in (answer or {})}
+            if len(backups) == len(one.hosts):
+                _databases.backups(report, name, backups)
+        _pair.pacemaker(report, self.registered("pacemaker", self.central))
+
+    def check_daemons(self) -> None:
+        """Check that the daemons run, and that changes reach the Southbound."""
+        report, daemons, served = self.report, self.daemons, not self.down.intersection(DATABASES)
+        zones = [host for host in self.central if self.hosts[host].get("ovn_interconnect_zone") and self.hosts[host].get("ovn_interconnect_state") != "absent"]
+        _hosts.instances(report, daemons, "ovn-northd", self.central, served and not self.untrusted.issuperset(self.central))
+        if zones:
+            _hosts.instances(report, daemons, "ovn-ic", zones, not self.down)
+        syncs = {host: answer or {} for host, answer in self.registered("changes", self.central).items() if served}
+        _southbound.changes(report, syncs, any(answer["daemons"]["ovn-northd"]["status"] == "active" for answer in daemons.values()))
+        runs = {"ovn-northd": self.central, "ovn-ic": zones, "ovn-controller": self.chassis, "ovs-vswitchd": self.chassis, "ovn-controller-vtep": self.vtep}
+        _hosts.daemons(report, daemons, runs, self.controllers, "OVN_Southbound" not in self.down)
+
+    def check_chassis(self) -> None:
+        """Check the chassis, their tunnels and their ports."""
+        report, controllers, names = self.report, self.controllers, self.names
+        twins = _hosts.identities(report, {host: answer for host, answer in self.daemons.items() if host in self.chassis})
+
+        def follows(host: str, finding: Mapping[str, Any]) -> bool:
+            connection = controllers[host]["chassis"]["connection"]
+            if finding["code"] in ("certificate_refused", "southbound_silent") or (finding["code"] == "controller_off" and connection == "not connected"):
+                return host in self.untrusted or self.untrusted.issuperset(self.central) or "OVN_Southbound" in self.down
+            return finding["code"] == "controller_off" and connection == "connected" and host in twins
+
+        registered = self.read("chassis").get("chassis", [])
+        carried = {names.get(one["name"], ""): [port["port"] for port in one["gateway_ports"] if port["active"]] for one in registered}
+        moving = _chassis.findings(report, controllers, carried, follows)
+        stopped = {host for host, answer in self.daemons.items() if not answer["daemons"]["ovn-controller"]["running"]}
+        faulty = (self.unreachable | stopped | twins | _chassis.broken(controllers)).intersection(self.chassis)
+        sent, read = ({host: answer for host, answer in self.registered(name, set(controllers) - twins).items() if answer} for name in ("sent", "arrived"))
+        _chassis.mtu(report, controllers, _tunnels.check(report, controllers, sent, read, names, faulty))
+        self._check_rows(faulty, moving)
+
+    def _check_rows(self, faulty: Collection[str], moving: Collection[str]) -> None:
+        report, chassis, northbound = self.report, self.read("chassis"), self.read("disabled").get("tables")
+        if self.down.intersection(DATABASES):
+            report.unknown.append("ports, addresses and the sync state of the chassis were not checked, because the databases do not work")
+            return
+        for text in dict.fromkeys(answer for answer in self.found.values() if isinstance(answer, str)):
+            report.add(PROBLEM, "databases", f"Chassis and ports were not all checked: {text}")
+        if chassis:
+            _southbound.chassis(report, chassis, self.names, faulty)
+            _southbound.switches(report, chassis["chassis"], self.switches)
+            _databases.relays(report, self.registered("relay", self.relays), chassis["nb_cfg"])
+        if chassis and self.read("networks"):
+            _southbound.networks(report, chassis["chassis"], self.read("networks")["tables"]["Logical_Switch_Port"])
+        if northbound:
+            _chassis.drained(report, [row for table in ("Gateway_Chassis", "HA_Chassis") for row in northbound[table]])
+        if northbound and self.read("ports"):
+            unclaimed = {host: answer["chassis"]["unclaimed"] for host, answer in self.controllers.items()}
+            known = {*moving, *(row["name"] for row in northbound["Logical_Switch_Port"])}
+            known.update(port for host in faulty for port in unclaimed.get(host, {}).values())
+            _southbound.ports(report, self.read("ports")["ports"], known, {name for name, host in self.names.items() if host in faulty}, unclaimed)
+        if chassis and northbound and chassis["learned_routes"] is False:
+            first = self.hosts[self.central[0]]
+            routers = [(name, given or {}) for host in self.speakers for name, given in (self.hosts[host].get("ovn_bgp_routers") or {}).items()]
+            silent = {name for name, given in routers if not given.get("learn")}
+            learning = [row["name"] for row in northbound["Logical_Router"] if row["name"] not in silent]
+            _southbound.routers(report, learning if first.get("ovn_databases_rbac", first.get("ovn_tls", True)) else [])
+        _addresses(report, _first(self.registered("addresses", self.central).values(), "conflicts"))
+
+    def check_bgp(self) -> None:
+        """Check the BGP sessions."""
+        if not self.speakers:
+            return
+        by_evpn = {host: answer for host, answer in self.speakers.items() if "vnis" in answer}
+        announcing = {host: answer for host, answer in self.speakers.items() if host not in by_evpn}
+        advertised = list(self.registered("advertised", self.central).values())
+        _bgp.speakers(self.report, announcing, advertised, len(self.read("chassis").get("chassis") or self.chassis))
+        _evpn.connections(self.report, by_evpn)
+        sessions = [session["established"] for answer in self.speakers.values() for session in answer["sessions"]]
+        self.report.state.append(f"{sum(sessions)} of {len(sessions)} BGP sessions are established")
 
 
 def _addresses(report: Report, result: Mapping[str, Any] | str | None) -> None:
@@ -121,7 +196,7 @@ def _first(results: Iterable[Optional[Mapping[str, Any]]], key: str) -> Mapping[
 
 def _item(known: Mapping[str, Any], name: str) -> Optional[Mapping[str, Any]]:
     """The result of one item of a loop."""
-    results = [result for part in ("databases", "interconnect") for result in (known.get(f"__ovn_health_{part}") or {}).get("results", [])]
+    results = [result for part in ("files", "databases", "interconnect") for result in (known.get(f"__ovn_health_{part}") or {}).get("results", [])]
     return next((result for result in results if result["item"] == name), None)
 
 
@@ -135,5 +210,5 @@ def _results(report: Report, results: Mapping[str, Optional[Mapping[str, Any]]],
             found[host] = result
         else:
             text = "unreachable" if result.get("unreachable") else "the check failed"
-            report.add(PROBLEM, "hosts", f"{text}: {result.get('msg', '')}", host)
+            report.add(PROBLEM, "hosts", f"{text}: {result.get('msg', '')}", host, cause=True)
     return found

@@ -11,30 +11,37 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemon_findings import silent
 
 from ._report import PROBLEM, WARNING, Report
 
 Answers = Mapping[str, Mapping[str, Any]]  # the results of a module, by host
+_EFFECTS = {"ovn-northd": "changes to the Northbound have no effect", "ovn-ic": "this site exchanges no changes with other sites"}
 
 
-def daemons(report: Report, answers: Answers, runs: Mapping[str, Collection[str]], checked: Collection[str]) -> None:
+def daemons(report: Report, answers: Answers, runs: Mapping[str, Collection[str]], checked: Collection[str], southbound: bool) -> None:
     """Whether the daemons run, and in which releases.
 
     :param runs: the hosts that run each daemon.
-    :param checked: the hosts for which controller_info tells why ovn-controller is not connected.
+    :param checked: the hosts for which controller_info tells what is wrong with ovn-controller and ovs-vswitchd.
+    :param southbound: whether clients can use the Southbound.
     """
     releases: dict[str, dict[str, list[str]]] = {"OVN": {}, "Open vSwitch": {}}
     for host, answer in answers.items():
         for name in (name for name, hosts in runs.items() if host in hosts):
             found = answer["daemons"][name]
             if not found["running"]:
-                # This daemon does not respond before it has been connected to both databases.
-                reason = "is not running, or has not reached its databases yet" if name == "ovn-controller-vtep" else "is not running"
-                report.add(PROBLEM, "daemons", f"{name} {reason}. Start it, or check its log.", host)
+                text, remedy = silent(name, found.get("fault", "stopped"))
+                if name == "ovn-controller-vtep":  # it does not respond before it has been connected to both databases
+                    text, remedy = f"{name} is not running, or has not reached its databases yet", "Start it, or check its log."
+                if name in _EFFECTS and not any(other["daemons"][name]["status"] == "active" for key, other in answers.items() if key in runs[name]):
+                    text += f", and no checked instance is active, so {_EFFECTS[name]}"
+                if host not in checked or name not in ("ovn-controller", "ovs-vswitchd"):
+                    report.add(PROBLEM, "daemons", f"{text}. {remedy}", host)
                 continue
             if found["replaced"]:
                 report.add(WARNING, "releases", f"{name} still runs release {found['release']}, although a new one is installed. Restart it.", host)
-            if name == "ovn-controller-vtep" and found["status"] == "not connected":
+            if name == "ovn-controller-vtep" and found["status"] == "not connected" and southbound:
                 report.add(PROBLEM, "daemons", f"{name} is not connected to the Southbound or to the switch. Check its log.", host)
             releases["Open vSwitch" if name == "ovs-vswitchd" else "OVN"].setdefault(found["release"], []).append(host)
         for unit, settings in answer.get("waiting", {}).items():
@@ -44,7 +51,7 @@ def daemons(report: Report, answers: Answers, runs: Mapping[str, Collection[str]
             text = "the rules that keep chassis away from the databases were deleted. Run systemctl restart northbound-ovn-guard."
             report.add(PROBLEM, "firewalls", text, host)
         controller = answer["daemons"]["ovn-controller"]
-        if host in runs["ovn-controller"] and host not in checked and controller["running"] and controller["status"] != "connected":
+        if southbound and host in runs["ovn-controller"] and host not in checked and controller["running"] and controller["status"] != "connected":
             report.add(PROBLEM, "daemons", "ovn-controller is not connected to the Southbound. Check it with controller_info.", host)
     for what, hosts in releases.items():
         if len(hosts) > 1:
@@ -54,25 +61,25 @@ def daemons(report: Report, answers: Answers, runs: Mapping[str, Collection[str]
             report.state.append(f"{what} {next(iter(hosts))} on all checked hosts")
 
 
-def instances(report: Report, answers: Answers, name: str, hosts: Collection[str], effect: str) -> None:
+def instances(report: Report, answers: Answers, name: str, hosts: Collection[str], served: bool) -> None:
     """Whether exactly one instance of ovn-northd or ovn-ic is active.
 
     :param hosts: the hosts that run the daemon.
-    :param effect: what does not work without it.
+    :param served: whether clients can use its databases.
     """
     states = {host: answers[host]["daemons"][name]["status"] for host in hosts if host in answers}
     active = [host for host, state in states.items() if state == "active"]
     if len(active) == 1:
-        report.state.append(f"{name} is active on {active[0]}")
+        report.state += [f"{name} is active on {active[0]}"] if served else []
     elif active:
         report.add(PROBLEM, name, f"{name} is active on {' and '.join(active)}. Connect all instances to the same Southbound.")
-    elif len(states) == len(hosts) and "not connected" not in states.values():
-        report.add(PROBLEM, name, f"No {name} is active, so {effect}. Start one.")
+    elif served and len(states) == len(hosts) and set(states.values()) == {"standby"}:
+        report.add(PROBLEM, name, f"No {name} is active, so {_EFFECTS[name]}. Check its connections to the databases in /var/log/ovn/{name}.log.")
     for host, state in states.items():
-        if state == "not connected":
+        if state == "not connected" and served:
             remedy = "Check them, then run northbound.ovn.interconnect, which also accepts restored ones"
             report.add(PROBLEM, name, f"{name} is not connected to the interconnection databases. {remedy}.", host)
-        elif state not in ("active", "standby", None):
+        elif state not in ("active", "standby", "not connected", None):
             report.add(PROBLEM, name, f"{name} is {state}. To end a pause, run ovn-appctl -t {name} resume.", host)
 
 
@@ -80,11 +87,14 @@ def certificates(report: Report, answers: Answers) -> None:
     """Whether certificates and their CAs are valid for long enough."""
     ends: dict[str, int] = {}
     for host, answer in answers.items():
-        for text in answer["problems"]:
-            report.add(PROBLEM, "certificates", text, host)
+        if answer["problems"]:
+            expired = any(one["days_left"] < 0 and one["fingerprint"] == answer["authority"] for one in answer["authorities"])
+            remedy = "northbound.ovn.rotate_certificates with a new CA" if expired else "northbound.ovn.deploy, which replaces the certificate"
+            text = "; ".join(text.partition(". ")[0].removesuffix(".") for text in answer["problems"])  # without the remedies for people who issue them
+            report.add(PROBLEM, "certificates", f"{text}. New TLS connections of this host can fail. Run {remedy}.", host, cause=True)
         if answer["days_left"] is None:
             continue
-        ends[host] = answer["days_left"]
+        ends.update({} if answer["problems"] else {host: answer["days_left"]})
         severity = report.compare("certificate_days", answer["days_left"])
         if severity and not answer["problems"]:
             report.add(
@@ -113,23 +123,35 @@ def clocks(report: Report, answers: Answers) -> None:
     for host, seconds in ahead.items():
         severity = report.compare("clock_seconds", abs(seconds - usual))
         if severity:
-            report.add(severity, "clocks", f"the clock differs from the other hosts by {round(seconds - usual):+d} s. Check its time synchronization.", host)
+            report.add(
+                severity,
+                "clocks",
+                f"the clock differs from the other hosts by {round(seconds - usual):+d} s. Check its time synchronization.",
+                host,
+                cause=True,
+            )
 
 
-def disks(report: Report, answers: Answers) -> None:
-    """Whether the disks of the databases have enough free space."""
-    for host, answer in answers.items():
-        severity = answer["disk_free"] is not None and report.compare("disk_percent", answer["disk_free"])
-        if severity:
-            report.add(severity, "disks", f"only {answer['disk_free']} % of the disk with /var/lib/ovn is free. A full disk stops the databases.", host)
+def disks(report: Report, free: Mapping[str, int]) -> None:
+    """Whether the disks of the databases have enough free space.
+
+    :param free: in percent, by host.
+    """
+    for host, percent in free.items():
+        if severity := report.compare("disk_percent", percent):
+            text = f"only {percent} % of the disk with /var/lib/ovn is free. Free disk space: a full disk stops the databases, and can damage their files."
+            report.add(severity, "disks", text, host, cause=True)
 
 
-def identities(report: Report, answers: Answers) -> None:
-    """Whether two hosts use the same chassis name or tunnel address. The Southbound then has only one of them."""
+def identities(report: Report, answers: Answers) -> set[str]:
+    """Report and return the hosts that use the same chassis name or tunnel address. The Southbound then has only one of them."""
+    found = set()
     for what, column in (("system-id", "system_id"), ("ovn-encap-ip", "encap_ips")):
         own = {host: answer[column] for host, answer in answers.items() if answer[column]}
         for value, hosts in shared({host: [values] if isinstance(values, str) else values for host, values in own.items()}).items():
             report.add(PROBLEM, "chassis", f"{few(hosts)} have the same {what}, {value}, so the Southbound has only one of them. Give each host its own.")
+            found.update(hosts)
+    return found
 
 
 def shared(values: Mapping[str, Iterable[str]]) -> dict[str, list[str]]:

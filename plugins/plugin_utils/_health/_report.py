@@ -9,9 +9,10 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few, printable
 
 PROBLEM, WARNING = "problem", "warning"
+NAME = "\0"  # in a text: the host or port of the finding, or the word NAME if it has several
 # Subjects of findings that stop connections, and how to find which ones.
 _CONNECTIONS = {"ports", "interfaces", "tunnels"}
 _NEXT = "next     If a host cannot reach another, find the cause: ansible-playbook northbound.ovn.explain -e from=HOST -e to=HOST"
@@ -19,17 +20,23 @@ _NEXT = "next     If a host cannot reach another, find the cause: ansible-playbo
 
 @dataclass
 class Report:
-    """The state of the deployment, and its problems and warnings.
+    """The state of the deployment, its problems and warnings, and what could not be checked.
 
     :param limits: by name, the limits of a warning and of a problem.
     """
 
     limits: dict[str, tuple[float, float]]
     state: list[str] = field(default_factory=list)
+    unknown: list[str] = field(default_factory=list)
+    causes: set[tuple[str, str, str]] = field(default_factory=set)
     found: dict[tuple[str, str, str], list[str]] = field(default_factory=dict)
 
-    def add(self, severity: str, about: str, text: str, where: Optional[str] = None) -> None:
-        """Add a finding, with the host, chassis or port that has it."""
+    def add(self, severity: str, about: str, text: str, where: Optional[str] = None, *, cause: bool = False) -> None:
+        """Add a finding, with the host, chassis or port that has it.
+
+        :param cause: whether other findings can follow from it, so that it comes first.
+        """
+        self.causes.update([(severity, about, text)] if cause else [])
         places = self.found.setdefault((severity, about, text), [])
         if where is not None and where not in places:
             places.append(where)
@@ -43,7 +50,11 @@ class Report:
 
     def findings(self, severity: str) -> list[dict[str, Any]]:
         """The findings of one severity."""
-        return [{"about": about, "where": places, "text": text} for (kind, about, text), places in self.found.items() if kind == severity]
+        return [
+            {"about": about, "where": places, "text": printable(text.replace(NAME, places[0] if len(places) == 1 else "NAME"))}
+            for (kind, about, text), places in sorted(self.found.items(), key=lambda item: item[0] not in self.causes)
+            if kind == severity
+        ]
 
     def result(self) -> dict[str, Any]:
         """The report as data, and in C<lines> as text."""
@@ -59,5 +70,6 @@ class Report:
             "problems": problems,
             "warnings": warnings,
             "state": self.state,
-            "lines": [f"ok       {line}" for line in self.state] + lines,
+            "unknown": self.unknown,
+            "lines": [f"ok       {line}" for line in self.state] + [f"unknown  {line}" for line in self.unknown] + lines,
         }

@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._southbound._learne
 from ansible_collections.northbound.ovn.plugins.module_utils._southbound._ports import is_reserved
 
 from ._hosts import shared
-from ._report import PROBLEM, WARNING, Report
+from ._report import NAME, PROBLEM, WARNING, Report
 
 GATEWAYS = ("chassisredirect", "l3gateway")
 
@@ -29,10 +29,15 @@ def changes(report: Report, answers: Mapping[str, Mapping[str, Any]], active: bo
     rejected = [answer["msg"] for answer in failures if answer["failure"]["table"] == "SB_Global"]
     if rejected:
         report.add(PROBLEM, "ovn-northd", f"{rejected[0].removeprefix('wait: ').rstrip('.')}.")
-    elif any("nb_cfg" in answer for answer in answers.values()):
+    elif any(answer.get("nb_cfg") is not None for answer in answers.values()):
         report.state.append("changes of the Northbound reach the Southbound")
     elif failures and active:
         report.add(WARNING, "ovn-northd", "ovn-northd has not applied a change within 30 seconds. Check its processor usage and its log.")
+    else:
+        reason = next((f": {answer['msg']}" for answer in answers.values() if answer.get("msg")), "")
+        if any("nb_cfg" in answer for answer in answers.values()):
+            reason = ", because check mode writes nothing"
+        report.unknown.append(f"whether changes of the Northbound reach the Southbound was not tested{reason}")
 
 
 def chassis(report: Report, answer: Mapping[str, Any], names: Mapping[str, str], down: Collection[str]) -> None:
@@ -40,12 +45,12 @@ def chassis(report: Report, answer: Mapping[str, Any], names: Mapping[str, str],
 
     :param answer: the result of chassis_info.
     :param names: the hosts of the inventory, by the name of their chassis.
-    :param down: the hosts without a running ovn-controller, and those that could not be checked. The Southbound still has the last state of their chassis.
+    :param down: the hosts whose fault is reported already. The Southbound still has the last state of their chassis.
     """
     own = [one for one in answer["chassis"] if not (one["is_vtep"] or one["is_remote"])]
     registered = {one["name"] for one in own}
     for name, host in names.items():
-        if name not in registered:
+        if name not in registered and host not in down:
             report.add(
                 PROBLEM,
                 "chassis",
@@ -57,16 +62,17 @@ def chassis(report: Report, answer: Mapping[str, Any], names: Mapping[str, str],
             report.add(
                 WARNING,
                 "chassis",
-                "the chassis is not in the inventory. If it is gone for good, run northbound.ovn.remove_chassis with ovn_host=NAME.",
+                f"the chassis is not in the inventory. If it is gone for good, run northbound.ovn.remove_chassis with ovn_host={NAME}.",
                 one["name"],
             )
-        if one["late"]:
-            report.add(PROBLEM, "chassis", f"ovn-controller is behind: it has not installed configuration {answer['nb_cfg']} yet.", one["name"])
+        if one["late"] and names.get(one["name"]) not in down:
+            text = f"ovn-controller is behind: it has not installed configuration {answer['nb_cfg']} yet. Check the host, and /var/log/ovn/ovn-controller.log."
+            report.add(PROBLEM, "chassis", text, one["name"])
     for name in answer["stale"]:
         report.add(
             WARNING,
             "chassis",
-            "a stale row in Chassis_Private makes ovn-northd wait for this chassis. Remove it with ovn-sbctl --no-leader-only destroy Chassis_Private NAME.",
+            f"a stale row in Chassis_Private makes ovn-northd wait for this chassis. Remove it with ovn-sbctl --no-leader-only destroy Chassis_Private {NAME}.",
             name,
         )
     for hostname, several in shared({one["name"]: [one["hostname"]] for one in own}).items():
@@ -74,7 +80,7 @@ def chassis(report: Report, answer: Mapping[str, Any], names: Mapping[str, str],
     for ip, several in shared({one["name"]: {encap["ip"] for encap in one["encaps"]} for one in own}).items():
         report.add(PROBLEM, "chassis", f"{few(several)} have the same tunnel address, {ip}. Correct ovn-encap-ip.")
     current = [one for one in own if not one["late"] and names.get(one["name"]) not in down]
-    report.state.append(f"{len(current)} of {len(own)} chassis are up to date")
+    report.state += [f"{len(current)} of {len(own)} chassis are up to date"] if current else []
 
 
 def switches(report: Report, chassis: Sequence[Mapping[str, Any]], hosts: Mapping[str, str]) -> None:
@@ -87,17 +93,29 @@ def switches(report: Report, chassis: Sequence[Mapping[str, Any]], hosts: Mappin
         report.add(PROBLEM, "chassis", text, hosts[name])
 
 
-def ports(report: Report, down: Sequence[Mapping[str, Any]], disabled: Collection[str]) -> None:
+def ports(
+    report: Report, down: Sequence[Mapping[str, Any]], known: Collection[str], faulty: Collection[str], unclaimed: Mapping[str, Mapping[str, str]]
+) -> None:
     """Report enabled ports that do not work.
 
     :param down: the ports that port_binding_info found unbound or not up.
-    :param disabled: the names of disabled ports.
+    :param known: the ports that are disabled, or whose fault is reported already.
+    :param faulty: the chassis whose fault is reported already.
+    :param unclaimed: by host, the iface-id of each interface that is not connected.
     """
+    similar = {
+        key.lower(): (host, interface, given) for host, own in unclaimed.items() for interface, given in own.items() for key in (interface, given.strip())
+    }
     for port in down:
         name = port["logical_port"]
-        if name not in disabled and port["reasons"] and port["type"] != "remote" and not is_reserved(port):  # remote ports belong to another site
-            # Without the name, the same reason of many ports is one finding.
-            text = port["reasons"][0].replace(f"iface-id={name}", "iface-id=NAME")
+        places = [port["chassis"]] if port.get("chassis") else [one["name"] for one in port.get("ha_chassis", ())] or port.get("requested_chassis", ())
+        if name in known or (places and all(place in faulty for place in places)):
+            continue
+        if port["reasons"] and port["type"] != "remote" and not is_reserved(port):  # remote ports belong to another site
+            text = port["reasons"][0].replace(f"iface-id={name}", f"iface-id={NAME}")  # the same reason of many ports is one finding
+            host, interface, given = similar.get(name.lower(), ("", "", name))
+            if given != name and not port.get("chassis"):
+                text = f'No chassis has claimed it, and the interface {interface} on {host} has the iface-id "{given}". If it is meant, set iface-id={name}.'
             report.add(PROBLEM if port["type"] in GATEWAYS else WARNING, "ports", text, name)
 
 

@@ -1,0 +1,102 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Check the tunnels between chassis, from the results of tunnel_test."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import FEW, few
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._finding import Finding
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._interface_findings import OPEN_PORTS, wrong_address
+
+from ._report import PROBLEM, WARNING, Report
+
+Answers = Mapping[str, Mapping[str, Any]]  # the results of a module, by host
+Pairs = dict[tuple[str, str], str]  # a text for each sending and receiving host
+_CHANCE = 0.001  # below this probability, loss does not explain that no large packet arrived
+_LOSS = "Check the interfaces, cables and switches between these hosts for errors and congestion: ip -s link."
+_SIZE = "Raise the MTU of the switches and routers between these hosts, or lower that of the underlay interfaces and the workloads."
+
+
+def check(report: Report, controllers: Answers, sent: Answers, read: Answers, names: Mapping[str, str], faulty: Collection[str]) -> bool:
+    """Report tunnels that drop all packets, some, or the large ones. Return whether large packets are dropped.
+
+    :param names: the hosts of the inventory, by the name of their chassis.
+    :param faulty: the hosts whose reported fault can also stop their tunnels.
+    """
+    cut = {host for host, answer in controllers.items() for one in answer["findings"] if one["code"] in ("no_link", "tunnel_address") and not one["network"]}
+    senders = {name: host for name, host in names.items() if "sent" in sent.get(host, {}) and host not in cut}
+    receivers = {name: host for name, host in senders.items() if read.get(host, {}).get("counted")}
+    silent = {(senders[name], host): "" for host in receivers.values() for name in read[host]["silent"] if name in senders}
+    lossy: dict[str, Pairs] = {PROBLEM: {}, WARNING: {}}
+    large: Pairs = {}
+    measured, sizes = 0, set()
+    for own, host in receivers.items():
+        for name, arrived in read[host]["arrived"].items():
+            if name not in senders or (pair := (senders[name], host)) in silent or not (count := sent[pair[0]]["sent"].get(own)):
+                continue
+            measured += 1
+            loss = 1 - min(arrived["small"] / count["small"], 1)
+            if severity := report.compare("loss_percent", round(100 * loss)):
+                lossy[severity][pair] = f"{loss:.0%} ".replace("%", " %")
+            limit = (controllers[host]["chassis"]["mtu"] or {}).get("workloads", 0)
+            tested = {mtu: packets for mtu, packets in zip(sent[pair[0]]["mtus"], arrived["large"]) if mtu <= limit}
+            sizes.update([max(tested)] if tested else [])
+            if (dropped := [mtu for mtu, packets in tested.items() if not packets]) and loss ** count["large"] < _CHANCE:
+                large[pair] = f"{min(dropped)} bytes "
+    # Heavy loss can also take the few packets of a tunnel that is not measured.
+    losing = {host for host, count in Counter(host for pair in lossy[PROBLEM] for host in pair).items() if count > 2}
+    _silent(report, {pair: "" for pair in silent if not losing.intersection(pair)}, controllers)
+    for severity, pairs in lossy.items():
+        _add(report, severity, pairs, "tunnels lose packets: {}. " + _LOSS)
+    _add(report, PROBLEM, large, "tunnels pass small packets, but drop those of full size: {}. " + _SIZE)
+    _bfd(report, controllers, silent, names, {*faulty, *cut})
+
+    untested = [host for host, answer in controllers.items() if answer["chassis"]["peers"] and host not in receivers.values()]
+    if untested and len(controllers) > 1:
+        errors = [answer["msg"] for host in untested for answer in (sent.get(host, {}), read.get(host, {})) if answer.get("msg")]
+        report.unknown.append(f"the tunnels of {few(untested)} were not tested" + (f": {errors[0]}" if errors else ""))
+    if measured and len(receivers) > 1 and not (silent or large or any(lossy.values())):
+        size = f", also with {min(sizes)} bytes" if sizes else ""
+        report.state.append(f"packets cross the tunnels between {len(receivers)} chassis; {measured} directions were measured for loss{size}")
+    return bool(large)
+
+
+def _silent(report: Report, pairs: Pairs, controllers: Answers) -> None:
+    involved = {host for pair in pairs for host in pair}
+    unaddressed = {host for host in involved if controllers[host]["chassis"]["missing_addresses"]}
+    for host in sorted(unaddressed):
+        report.add(PROBLEM, "tunnels", wrong_address(controllers[host]["chassis"]["missing_addresses"]).message, host)
+    remedy = OPEN_PORTS
+    if any(answer["chassis"]["encrypted"] for answer in controllers.values()):
+        remedy += " For IPsec, open 500/udp and 4500/udp, and look at the output of: ipsec status."
+    remedy += " If they are open, check the routes between the tunnel addresses."
+    _add(report, PROBLEM, {pair: "" for pair in pairs if not unaddressed.intersection(pair)}, "no packet crosses the tunnels {}. " + remedy)
+
+
+def _add(report: Report, severity: str, pairs: Pairs, text: str) -> None:
+    """Report each pair at the end that has more bad tunnels, so that one bad host is one finding."""
+    ends, sources = Counter(host for pair in pairs for host in pair), Counter(source for source, _receiver in pairs)
+    by_host: dict[str, list[str]] = {}
+    for (source, receiver), detail in sorted(pairs.items()):
+        host = min(source, receiver, key=lambda one: (-ends[one], -sources[one], one))
+        by_host.setdefault(host, []).append(f"{detail}from {source} to {receiver}")
+    common = text.format(few(one for own in by_host.values() for one in own)) if len(by_host) > FEW else ""
+    for host, own in by_host.items():
+        report.add(severity, "tunnels", common or text.format(few(own)), host)
+
+
+def _bfd(report: Report, controllers: Answers, silent: Pairs, names: Mapping[str, str], faulty: Collection[str]) -> None:
+    """Report the tunnels that a chassis itself finds down, unless the reason is already known."""
+    reported = {frozenset(pair) for pair in silent}
+    for host, answer in controllers.items():
+        for one in (one for one in answer["findings"] if one["code"] == "tunnel_down"):
+            other = names.get(one["peer"], one["peer"])
+            if other not in faulty and (pair := frozenset((host, other))) not in reported:
+                reported.add(pair)
+                report.add(PROBLEM, "tunnels", Finding(**one).message, host)
