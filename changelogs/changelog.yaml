@@ -1213,6 +1213,9 @@ releases:
       - description: Manage OVN IC transit switches
         name: transit_switch
         namespace: ''
+      - description: Test tunnels for loss and MTU
+        name: tunnel_test
+        namespace: ''
       - description: Connect workloads to switch ports
         name: vif
         namespace: ''
