@@ -155,7 +155,7 @@ lab:
           systemctl restart ovn-controller
         says: ["PROBLEM  h2: certificate .* is not trusted by the CA certificate .* Run northbound.ovn.deploy"]
         alerts: null
-        playbook: [deploy]
+        playbook: [deploy, --limit=h2]
 
       - name: address of the Southbound
         host: h2

@@ -183,3 +183,22 @@ def change_records(file: Path, old: str, new: str) -> None:
         return b"OVSDB CLUSTER %d %s\n%s" % (len(data), hashlib.sha1(data).hexdigest().encode(), data)
 
     file.write_bytes(re.sub(rb"OVSDB CLUSTER \d+ [0-9a-f]{40}\n(.*\n)", record, file.read_bytes()))
+
+
+def test_damaged_file(directory: Path) -> None:
+    """After a full disk, a record commits an entry that was not written. The server keeps running."""
+    (host,) = cluster(directory, SCHEMA, 1)
+    files = {"data_directory": str(host.directory)}
+    try:
+        assert read(host, **files, check_file=True)["file"] == "ok"
+        record = b'{"commit_index":99999}\n'
+        with host.file.open("ab") as file:
+            file.write(f"OVSDB CLUSTER {len(record)} {hashlib.sha1(record).hexdigest()}\n".encode() + record)
+        assert read(host, **files)["file"] is None
+        assert "northbound.ovn.replace_member" in read(host, **files, check_file=True)["msg"]
+    finally:
+        host.stop()
+    found = read(host, **files)
+    assert (found["fault"], found["file"]) == ("stopped", "damaged")
+    host.file.unlink()
+    assert read(host, **files)["file"] == "missing"

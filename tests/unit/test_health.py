@@ -357,6 +357,8 @@ def test_lost_member_is_one_problem() -> None:
     assert text.endswith("Free disk space, then run northbound.ovn.replace_member -e ovn_host=c2.")
     hosts["c2"] = {"daemons": {"unreachable": True, "msg": "timed out"}}
     assert problems(hosts) == ["c2: unreachable: timed out"]
+    hosts["c2"] = {name: {"msg": f"{name} failed", "module_stderr": "OSError: No space left on device"} for name in ("daemons", "tls")}
+    assert [text[:18] for text in problems(hosts)] == ["c2: a disk is full"]
 
 
 @pytest.mark.parametrize(("file", "remedy"), [("ok", "systemctl start ovn-ovsdb-server-nb ovn-ovsdb-server-sb"), ("damaged", "are damaged or missing")])

@@ -208,7 +208,9 @@ def _results(report: Report, results: Mapping[str, Optional[Mapping[str, Any]]],
             continue
         if key in result:
             found[host] = result
-        else:
-            text = "unreachable" if result.get("unreachable") else "the check failed"
-            report.add(PROBLEM, "hosts", f"{text}: {result.get('msg', '')}", host, cause=True)
+        elif not any(about == "hosts" and host in places for (_severity, about, _text), places in report.found.items()):  # later tasks fail too
+            text = f"{'unreachable' if result.get('unreachable') else 'the check failed'}: {result.get('msg', '')}"
+            if "No space left on device" in f"{text} {result.get('module_stderr')} {result.get('module_stdout')}":
+                text = "a disk is full, so Ansible cannot run the checks. Free disk space, and check again."
+            report.add(PROBLEM, "hosts", text, host, cause=True)
     return found

@@ -49,15 +49,15 @@ def check(report: Report, controllers: Answers, sent: Answers, read: Answers, na
             sizes.update([max(tested)] if tested else [])
             if (dropped := [mtu for mtu, packets in tested.items() if not packets]) and loss ** count["large"] < _CHANCE:
                 large[pair] = f"{min(dropped)} bytes "
-    # Heavy loss can also take the few packets of a tunnel that is not measured.
+    # Heavy loss can also take the few packets of a tunnel that is not measured. A faulty chassis may lack its end of a tunnel.
     losing = {host for host, count in Counter(host for pair in lossy[PROBLEM] for host in pair).items() if count > 2}
-    _silent(report, {pair: "" for pair in silent if not losing.intersection(pair)}, controllers)
+    _silent(report, {pair: "" for pair in silent if not (losing.intersection(pair) or pair[0] in faulty)}, controllers)
     for severity, pairs in lossy.items():
         _add(report, severity, pairs, "tunnels lose packets: {}. " + _LOSS)
     _add(report, PROBLEM, large, "tunnels pass small packets, but drop those of full size: {}. " + _SIZE)
     _bfd(report, controllers, silent, names, {*faulty, *cut})
 
-    untested = [host for host, answer in controllers.items() if answer["chassis"]["peers"] and host not in receivers.values()]
+    untested = sorted(controllers.keys() - receivers.values())
     if untested and len(controllers) > 1:
         errors = [answer["msg"] for host in untested for answer in (sent.get(host, {}), read.get(host, {})) if answer.get("msg")]
         report.unknown.append(f"the tunnels of {few(untested)} were not tested" + (f": {errors[0]}" if errors else ""))
