@@ -23,7 +23,7 @@ from ._copy_change import Change, ReadChassis, changes, without_site
 from ._document_file import read
 from ._evidence._served import serve
 from ._foreign import open_file
-from ._module import NORTHBOUND, SOUTHBOUND, has_change, has_no_site, only_leader, southbound_queries, tls
+from ._module import NORTHBOUND, SOUTHBOUND, has_change, has_no_site, only_leader, southbound_queries, tls, warn
 from ._module import southbound as southbound_of
 from ._ovsdb._client import Client, Select
 from ._ovsdb._errors import InvalidValue, OvsdbError, few, printable
@@ -95,7 +95,8 @@ def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
         remedy = f"install the package {_PACKAGES['ovs-vswitchd']} there"
         raise ProgramMissing(f"archive: ovsdb-server is not installed on the host that runs this task; {remedy}", object="ovsdb-server")
     daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + params["timeout"]))
-    remote = serve(daemons, server, params["archive"])
+    remote, warnings = serve(daemons, server, params["archive"])
+    warn(module, warnings)
     params.update(remotes=[remote], nb_remotes=[remote], private_key=None)
 
 

@@ -46,7 +46,7 @@ def _members() -> Members:
     finally:
         site.stop()
         shutil.rmtree(directory)
-    return {"contents.json": json.dumps({"format": 1, "missing": []}).encode(), NB: nb, SB: sb}
+    return {"contents.json": json.dumps({"format": 1, "missing": [], "files": []}).encode(), NB: nb, SB: sb}
 
 
 @pytest.fixture(autouse=True)

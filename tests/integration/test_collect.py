@@ -25,7 +25,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 
 NB, SB = "databases/OVN_Northbound.db", "databases/OVN_Southbound.db"
 KEY = "-----BEGIN PRIVATE KEY-----\nhush-key\n-----END PRIVATE KEY-----\n"
@@ -115,7 +115,8 @@ def test_playbook(directory: Path, nb: Ovsdb, sb: Ovsdb, stack: ExitStack) -> No
     stack.close()
     sb.stop()
     question = {"from": "web-1", "to": "web-2", "answer_by": "simulation"}
-    found = run_module("path_info", {"archive": str(file), **question})
+    found = run_module("path_info", {"archive": str(file), **question}, warnings=True)
+    assert "from c2; read from the file" in warning_texts(found)[0]
     assert (found["cause"], [one["name"] for one in found["chassis"]]) == (None, ["h1", "h2"])
     assert "no central host of the run could be read" in run_module("path_info", {"archive": str(directory / "nothing.zip"), **question}, fails=True)["msg"]
 

@@ -25,25 +25,26 @@ from .._ovsdb._errors import InvalidValue
 FORMAT = 1
 CONTENTS = "contents.json"
 DATABASES = {name: f"databases/{name}.db" for name in ("OVN_Northbound", "OVN_Southbound")}
+OUTDATED = "so it may be outdated"  # in the note about a database
 LARGEST = 1 << 30  # bytes of a database
 _SMALL = 32 << 20  # bytes; a larger member must not be more repetitive than a database is
 _RATIO = 100
 _DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, LookupError, TypeError, RuntimeError, OverflowError)
 
 
-def unpack_databases(path: str, directory: str) -> list[str]:
-    """Write the Northbound and the Southbound of an archive into a directory, and return their files.
+def unpack_databases(path: str, directory: str) -> tuple[list[str], list[str]]:
+    """Write the Northbound and the Southbound of an archive into a directory. Return their files, and warnings if they may have been outdated.
 
     :raises InvalidValue: the file is not an intact archive, or lacks a database.
     """
     files = [f"{directory}/{name}.db" for name in DATABASES]
     with _opened(path) as (archive, size):
-        _check_contents(path, archive, size)
+        warnings = _check_contents(path, archive, size)
         for (name, member), file in zip(DATABASES.items(), files):
             with _member(archive, member, size) as packed, create_private(file) as plain:
                 shutil.copyfileobj(packed, plain)
             _check_database(file, name)
-    return files
+    return files, warnings
 
 
 @contextmanager
@@ -71,8 +72,8 @@ def _member(archive: zipfile.ZipFile, name: str, size: int, most: int = LARGEST)
     return archive.open(found[0])
 
 
-def _check_contents(path: str, archive: zipfile.ZipFile, size: int) -> None:
-    """Refuse an archive of another format, and tell why one has no database."""
+def _check_contents(path: str, archive: zipfile.ZipFile, size: int) -> list[str]:
+    """Refuse an archive of another format, and tell why one has no database. Return the warnings about its databases."""
     with _member(archive, CONTENTS, size, _SMALL) as file:
         contents: Any = json.loads(file.read(_SMALL))
     if contents["format"] != FORMAT:
@@ -80,6 +81,8 @@ def _check_contents(path: str, archive: zipfile.ZipFile, size: int) -> None:
     for entry in contents["missing"]:
         if entry["name"] in DATABASES.values():
             raise InvalidValue(f"archive: {path} lacks {entry['name']}; collect a new one. The reason was: {entry['why']!s:.500}", object=path)
+    notes = {entry["name"]: str(entry["note"]) for entry in contents["files"] if entry["name"] in DATABASES.values()}
+    return [f"archive: {name}: {note:.500}" for name, note in notes.items() if OUTDATED in note]
 
 
 def _check_database(file: str, name: str) -> None:

@@ -8,20 +8,20 @@ from __future__ import annotations
 from contextlib import closing
 
 from .._ovsdb._client import Client, Select
-from .._ovsdb._errors import InvalidValue, SchemaMismatch
-from .._program._daemons import DaemonFailed, Daemons, is_running
+from .._ovsdb._errors import InvalidValue, OvsdbError, SchemaMismatch
+from .._program._daemons import Daemons
 from .._twin._site import QUIET
 from ._archive import DATABASES, unpack_databases
 
 _GLOBALS = ("NB_Global", "SB_Global")
 
 
-def serve(daemons: Daemons, server: str, path: str) -> str:
-    """Start a server with both databases, and return its remote. No ovn-northd runs, so the Southbound stays as it was.
+def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[str]]:
+    """Start a server with both databases, and return its remote and warnings. No ovn-northd runs, so the Southbound stays as it was.
 
     :param server: the path of ovsdb-server.
     """
-    files, socket = unpack_databases(path, daemons.folder), f"{daemons.folder}/db"
+    (files, warnings), socket = unpack_databases(path, daemons.folder), f"{daemons.folder}/db"
     pid = daemons.start(daemons.folder, [server, *QUIET, f"--remote=punix:{socket}", *files])
     try:
         daemons.connect(pid, socket).close()
@@ -29,8 +29,8 @@ def serve(daemons: Daemons, server: str, path: str) -> str:
             with closing(Client(name, [f"unix:{socket}"], timeout=daemons.left)) as client:
                 if not client.select(Select(table, (), ("_uuid",)))[0]:  # the server skips all rows if it refuses one
                     raise SchemaMismatch(f"{name} has no row in {table}")
-    except (DaemonFailed, SchemaMismatch) as e:
-        if isinstance(e, DaemonFailed) and is_running(pid):
+    except OvsdbError as e:  # the server can also end after it has opened its socket
+        if daemons.left < 0:
             raise
         raise InvalidValue(f"archive: {path} has a database that is empty or damaged; collect a new one: {e.message}", object=path) from e
-    return f"unix:{socket}"
+    return f"unix:{socket}", warnings

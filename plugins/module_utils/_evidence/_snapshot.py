@@ -19,7 +19,7 @@ from .._foreign import open_file
 from .._ovsdb._errors import OvsdbError
 from .._program._run import Run
 from .._program._shell import Shell
-from ._archive import DATABASES, LARGEST
+from ._archive import DATABASES, LARGEST, OUTDATED
 from ._host_state import directory
 from ._output import output
 from ._parcel import Parcel
@@ -52,13 +52,13 @@ def snapshot(run: Run, name: str) -> Parcel:
     if state["responds"]:
         try:
             parcel.files[member] = _cleaned(output(["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name], _COPYING, LARGEST))
-            parcel.notes.update({} if state["connected"] else {member: "its server had no quorum, so it may be outdated"})
+            parcel.notes.update({} if state["connected"] else {member: f"its server had no quorum, {OUTDATED}"})
             return parcel
         except OvsdbError as e:
             reasons.append(e.message)
     try:
         parcel.files[member] = _cleaned(_from_file(run, db))
-        parcel.notes[member] = "read from the file, since its server gave no copy, so it may be outdated"
+        parcel.notes[member] = f"read from the file, since its server gave no copy, {OUTDATED}"
     except (OSError, OvsdbError) as e:
         parcel.missing[member] = ", and ".join([*(reasons or ["its server does not respond"]), f"its file cannot be read: {e}"])
     return parcel
