@@ -175,15 +175,18 @@ def _shown(path: Row, findings: Findings, answer: Answer) -> dict[str, Any]:
     """Return the result, with the report as lines."""
     cause = answer.cause
     unreachable = (one for chassis in path["chassis"] for one in findings.unreachable(chassis["name"]))
-    everything = (*answer.faults, *findings.of(None, "packets", "some", "changes"), *unreachable, *(Cause(**one) for one in path["faults"]))
-    faults = [one for one in {one.text: one for one in everything}.values() if not cause or one.text != cause.text]
+    everything = (*findings.of(None, "packets", "some", "changes"), *answer.faults, *unreachable, *(Cause(**one) for one in path["faults"]))
+    faults: list[Cause] = []
+    for one in everything:
+        faults += [] if any(one.text in known.text for known in (cause, *faults) if known) else [one]
     faults = [one for one in faults if one.code != "chassis_late" or not findings.of(one.chassis, "packets", "changes")]
     notes = [*answer.notes, *(f"the way has {rule['text']}" for rule in path["qos"])]
-    notes += [f"{name} has {count} more findings, which do not concern this way: run northbound.ovn.health" for name, count in findings.others.items()]
+    notes += [f"{name} has faults that do not concern this way: run northbound.ovn.health" for name in findings.others if not findings.of(name, "packets")]
     untested, fine = [*answer.untested, *findings.unknown()], [*path["fine"], *findings.fine()]
     verdict = "does not connect" if cause else "no cause found" if not answer.connects else "connects as far as tested" if answer.is_partial else "connects"
     verdict += f", but with {'a fault' if len(faults) == 1 else 'faults'}" if faults and not cause else ""
-    parts = [*parts_of(cause and cause._asdict()), *(("Fault", " ".join(filter(None, one[1:4]))) for one in faults), ("Test", answer.measured)]
+    measured = f"from behind the sender's interface, {answer.measured}" if answer.measured and (cause or answer.is_partial) else answer.measured
+    parts = [*parts_of(cause and cause._asdict()), *(("Fault", " ".join(filter(None, one[1:4]))) for one in faults), ("Test", measured)]
     parts += [("Fine", "; ".join(fine)), ("Unknown", "; ".join(untested)), ("Note", "; ".join(notes))]
     return {
         **path,

@@ -27,14 +27,15 @@ class Findings:
     def __init__(self, path: Row, answers: Mapping[str, Row]) -> None:
         self._path, self._answers = path, answers
         self._found: list[tuple[str, Row]] = []
-        self.others: dict[str, int] = {}  # how many findings of each chassis concern other ports, networks and chassis
+        self.others: list[str] = []  # the chassis with findings about other ports, networks and chassis
+        ports = [port for chassis in path["chassis"] for port in chassis["interfaces"]]
         for chassis in path["chassis"]:
-            name, needed = chassis["name"], needs(path, chassis)
+            name, needed = chassis["name"], {**needs(path, chassis), "ports": ports}  # another chassis can have an interface for a port, too
             for finding in answers.get(name, {}).get("findings", ()):
                 if all(finding[subject] in (None, *needed[option]) for subject, option in _SUBJECTS.items()):
                     self._found.append((name, finding))
-                else:
-                    self.others[name] = self.others.get(name, 0) + 1
+                elif name not in self.others:
+                    self.others.append(name)
 
     def of(self, chassis: Optional[str], *stops: str) -> list[Cause]:
         """Return the findings of one chassis, or of all, that stop this much."""

@@ -75,7 +75,7 @@ def measured(seen: Observed) -> str:
         return ""
     text = f"{len(times)} of {total} packets were answered, in {median(times):.1f} ms ({times[0]:.1f} to {times[-1]:.1f})"
     counts = answering(seen)
-    text += f", by {', '.join(f'{port} ({count})' if len(counts) > 1 else port for port, count in counts.items())}" if counts else ""
+    text += f", by {', '.join(f'{port} ({count})' if len(counts) > 1 else port for port, count in counts.items())}" if any(counts.values()) else ""
     return text + (f"; {seen.sent['size']} bytes pass" if seen.answers(("large",)) and not lost_large(seen) else "")
 
 
