@@ -39,6 +39,7 @@
         protocol: "{{ __ovn_question.protocol or omit }}"
         gateway: "{{ __ovn_question.gateway or omit }}"
         without_quorum: true
+        answer_by: "{{ 'auto' if __ovn_without_packets else 'drops' }}"
       register: __ovn_explain_first
       failed_when: __ovn_explain_first.msg | default('') is match('(from|to|gateway):') # the question is wrong; with other errors, another host can answer
 

@@ -114,7 +114,7 @@ def test_result_names_the_rule(site: Site) -> None:
     assert (row["table"], row["row"]["match"], row["of"]["name"]) == ("ACL", "tcp.dst == 22", "db")
     assert "ssh: allow expected, but web-1 to db-1: dropped in switch db" in result["msg"]
     assert "ACL to-lport 1000 'tcp.dst == 22' drop of db" in result["msg"]
-    assert result["msg"].endswith("northbound.ovn.explain -e from=web-1 -e to=db-1 -e port=22")
+    assert result["msg"].endswith("northbound.ovn.explain -e ovn_explain_from=web-1 -e ovn_explain_to=db-1 -e ovn_explain_port=22")
     result = check(site, expect("deny", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 5432), fails=True)
     (failure,) = result["failures"]
     assert (failure["verdict"], failure["delivered_to"], failure["decided_by"]) == ("delivered", ["db-1"], None)

@@ -13,7 +13,7 @@ import socket
 import struct
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from itertools import chain
 from typing import Optional, TypeVar
 
@@ -31,12 +31,9 @@ def inside(namespace: str, function: Callable[[], Result]) -> Result:
     """
 
     def enter() -> Result:
-        entry = os.open(namespace, os.O_RDONLY | os.O_NONBLOCK)
-        try:
+        with _opened(namespace) as entry:
             if ctypes.CDLL(None, use_errno=True).setns(entry, _NETWORK):
                 raise OSError(ctypes.get_errno(), "cannot enter the namespace", namespace)
-        finally:
-            os.close(entry)
         return function()
 
     if not namespace:
@@ -62,11 +59,20 @@ def numbered(number: int) -> Optional[str]:
     """Return the path of the namespace that `ip link` shows as `link-netnsid`."""
     with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE) as kernel:
         for namespace in _others():
-            with suppress(OSError), open(namespace, "rb") as entry:
-                kernel.send(struct.pack("IHH12xHHI", 28, _GET_NUMBER, 1, 8, _DESCRIPTOR, entry.fileno()))
+            with suppress(OSError), _opened(namespace) as entry:
+                kernel.send(struct.pack("IHH12xHHI", 28, _GET_NUMBER, 1, 8, _DESCRIPTOR, entry))
                 if kernel.recv(4096)[20:28] == struct.pack("HHi", 8, _NUMBER, number):
                     return namespace
     return None
+
+
+@contextmanager
+def _opened(namespace: str) -> Iterator[int]:
+    entry = os.open(namespace, os.O_RDONLY | os.O_NONBLOCK)
+    try:
+        yield entry
+    finally:
+        os.close(entry)
 
 
 def _others() -> Iterator[str]:

@@ -185,7 +185,7 @@ def _shown(path: Row, findings: Findings, answer: Answer) -> dict[str, Any]:
     untested, fine = [*answer.untested, *findings.unknown()], [*path["fine"], *findings.fine()]
     verdict = "does not connect" if cause else "no cause found" if not answer.connects else "connects as far as tested" if answer.is_partial else "connects"
     verdict += f", but with {'a fault' if len(faults) == 1 else 'faults'}" if faults and not cause else ""
-    measured = f"from behind the sender's interface, {answer.measured}" if answer.measured and (cause or answer.is_partial) else answer.measured
+    measured = f"inside OVN, {answer.measured}" if answer.measured and (cause or answer.is_partial) else answer.measured
     parts = [*parts_of(cause and cause._asdict()), *(("Fault", " ".join(filter(None, one[1:4]))) for one in faults), ("Test", measured)]
     parts += [("Fine", "; ".join(fine)), ("Unknown", "; ".join(untested)), ("Note", "; ".join(notes))]
     return {

@@ -39,6 +39,7 @@ def _causes(seen: Observed, findings: Findings, end: Sighting, is_total: bool) -
     elif kind in TUNNELS:
         yield from _between(seen, findings, end, _peer(seen, end), is_total)
     elif kind == "physical":
+        yield from _physical.lost_in_crossing(seen, end)
         for link in _links(seen, end.chassis):
             yield from _physical.link_faults(seen, link)
             yield from [_physical.silent_outside(seen, link, end)] if seen.packet["protocol"] != "udp" else []
@@ -50,8 +51,11 @@ def checksums(seen: Observed, sightings: Sequence[Sighting]) -> Iterator[Cause]:
     """Yield a cause if a host has sent a packet whose checksum is wrong, or which the userspace datapath does not complete."""
     for one in sightings:
         packet, place = one.packet, one.place
-        is_bad = packet["checksum"] == "wrong" or (packet["checksum"] == "missing" and seen.tests[one.chassis]["userspace"])
-        if is_bad and packet["inbound"] and place["kind"] not in TUNNELS:
+        # The userspace datapath learns that a checksum is missing only from its own devices.
+        is_missing = packet["checksum"] == "missing" and seen.tests[one.chassis]["userspace"] and place["type"] in ("", "system")
+        alike = {other["number"] for other in place["packets"] if all(other[key] == packet[key] for key in ("inbound", "checksum", "protocol"))}
+        is_harmless = bool(alike & set(seen.answers((*SMALL, "own", "attempt"))))
+        if (packet["checksum"] == "wrong" or is_missing) and packet["inbound"] and place["kind"] not in TUNNELS and not is_harmless:
             name = place["port"] or packet["source"]
             text = f"{name} leaves checksums to its network card, and nothing computes them, so its TCP and UDP packets are dropped."
             evidence = f"They arrive on {place['interface']} of {one.chassis} without a valid checksum."

@@ -19,13 +19,14 @@ def sending_chassis(path: Row) -> Optional[str]:
         return None
     if path["entrances"]:
         return str(path["entrances"][0]["chassis"]) if path["entrances"][0]["bridge"] else None
-    chassis: Optional[str] = None if path["ports"][0]["type"] else path["ports"][0]["chassis"]
+    chassis: Optional[str] = path["ports"][0]["chassis"] if path["ports"][0]["type"] in ("", "virtual") else None
     return chassis
 
 
 def interface_port(path: Row, port: str) -> str:
     """Return the logical port whose interface has the packets of a port."""
-    return str(path["hosts"].get(port, {}).get("parent") or port)
+    is_virtual = port == path["ports"][0]["logical_port"] and path["ports"][0]["type"] == "virtual"
+    return str(path["trace"]["packet"]["inport"] if is_virtual else path["hosts"].get(port, {}).get("parent") or port)
 
 
 def needs(path: Row, chassis: Row) -> dict[str, list[str]]:
@@ -33,7 +34,8 @@ def needs(path: Row, chassis: Row) -> dict[str, list[str]]:
     ends = {one["chassis"] for one in path["receivers"]} if path["balancer"] else set()  # backends need no tunnels to each other
     others = [one["name"] for one in path["chassis"] if one is not chassis]
     peers = [name for name in others if sending_chassis(path) in (name, chassis["name"]) or not {name, chassis["name"]} <= ends]
-    return {"ports": chassis["interfaces"], "networks": list(chassis["networks"]), "peers": peers}
+    direct = {name for one in path["crossings"] if chassis["name"] in (one["from"], one["to"]) for name in (one["from"], one["to"])}
+    return {"ports": chassis["interfaces"], "networks": list(chassis["networks"]), "peers": [name for name in peers if name not in direct]}
 
 
 def packet_options(path: Row, chassis: Row) -> dict[str, Any]:
@@ -41,14 +43,14 @@ def packet_options(path: Row, chassis: Row) -> dict[str, Any]:
     sender, packet = path["ports"][0], path["trace"]["packet"]
     entrance = next(iter(path["entrances"]), None)
     links = [link for link in (*path["exits"], *path["entrances"]) if link["bridge"] and link["chassis"] == chassis["name"]]
-    networks: dict[str, list[str]] = {}
+    networks: dict[str, list[str]] = {bridge: [] for bridge in chassis["networks"].values()}
     for link in links:  # no other host may have an address that OVN uses there
         own = [link["source"]] if link["source"] != packet["source"] else []
         networks.setdefault(link["bridge"], []).extend(address for address in (link["next_hop"], *own) if address)
     vlan = entrance["vlan"] if entrance else sender["tag"] if sender["parent_port"] else packet["vlan"]
     outside = {"entrance": entrance["bridge"], "call_back": packet["source"] not in OUTSIDE.values()} if entrance else {}
     return {
-        "from": sender["parent_port"] or sender["logical_port"],
+        "from": interface_port(path, sender["logical_port"]),
         "packet": {**packet, "vlan": vlan},
         "ports": chassis["interfaces"],
         "hosts": path["hosts"],

@@ -78,6 +78,17 @@ def silent_outside(seen: Observed, link: Row, left: Sighting) -> Cause:
     return Cause("outside_silent", f'The packet ends in the physical network "{link["network"]}", or behind it.', evidence, remedy, left.chassis)
 
 
+def lost_in_crossing(seen: Observed, left: Sighting) -> Iterator[Cause]:
+    """Yield where a packet ends that a physical network should take to another chassis."""
+    start, goal = ("from", "to") if left.is_request else ("to", "from")
+    for crossing in (one for one in seen.path["crossings"] if one[start] == left.chassis):
+        peer, vlan = crossing[goal], _in(left.packet["vlan"])
+        text = f'The {left.noun} gets lost between {left.chassis} and {peer}, in the physical network "{crossing["network"]}".'
+        evidence = f"It has left {left.chassis} through {left.place['interface']} {vlan}"
+        evidence += f", and {peer} has not received it." if peer in seen.tests else f". {peer} could not be observed."
+        yield Cause("lost_between", text, evidence, f"Check whether the switch ports of both chassis transport packets {vlan}.", left.chassis)
+
+
 def call_backs(seen: Observed) -> list[Sighting]:
     """Return what a sender outside OVN has sent in reaction to the test."""
     return seen.find((*SMALL, "far"), ("reset", "answered"), True, seen.own) if seen.entrance else []
