@@ -171,15 +171,24 @@ def _watch(seen: Observed, name: str) -> str:
     return f"to test this, add {_physical.WATCH}, and connect from {name} meanwhile"
 
 
+def _faults(path: Row, findings: Findings, answer: Answer) -> list[Cause]:
+    """Return the faults, each once, and without those that only follow from another."""
+    known = [Cause(**one) for one in path["faults"]]
+    of_chassis = findings.of(None, "packets", "some", "changes")
+    if any(one.code == "no_quorum" for one in known):
+        of_chassis = [one for one in of_chassis if one.code != "southbound_silent" and "not connected" not in one.text]
+    known = [one for one in known if one.code != "chassis_late" or not findings.of(one.chassis, "packets", "changes")]
+    unreachable = (one for chassis in path["chassis"] for one in findings.unreachable(chassis["name"]))
+    faults: list[Cause] = []
+    for one in (*of_chassis, *answer.faults, *unreachable, *known):
+        faults += [] if any(one.text in other.text for other in (answer.cause, *faults) if other) else [one]
+    return faults
+
+
 def _shown(path: Row, findings: Findings, answer: Answer) -> dict[str, Any]:
     """Return the result, with the report as lines."""
     cause = answer.cause
-    unreachable = (one for chassis in path["chassis"] for one in findings.unreachable(chassis["name"]))
-    everything = (*findings.of(None, "packets", "some", "changes"), *answer.faults, *unreachable, *(Cause(**one) for one in path["faults"]))
-    faults: list[Cause] = []
-    for one in everything:
-        faults += [] if any(one.text in known.text for known in (cause, *faults) if known) else [one]
-    faults = [one for one in faults if one.code != "chassis_late" or not findings.of(one.chassis, "packets", "changes")]
+    faults = _faults(path, findings, answer)
     notes = [*answer.notes, *(f"the way has {rule['text']}" for rule in path["qos"])]
     notes += [f"{name} has faults that do not concern this way: run northbound.ovn.health" for name in findings.others if not findings.of(name, "packets")]
     untested, fine = [*answer.untested, *findings.unknown()], [*path["fine"], *findings.fine()]
