@@ -23,6 +23,8 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
+from ansible_collections.northbound.ovn.tests.support.raft import Cluster
+from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 NETWORK = """
@@ -31,6 +33,9 @@ lsp-set-options public-net network_name=public -- set Logical_Switch_Port public
 lrp-add edge edge-public 02:00:00:00:03:01 192.0.2.10/24 -- lrp-set-gateway-chassis edge-public h1
 lsp-add public public-edge -- lsp-set-type public-edge router -- lsp-set-addresses public-edge router -- lsp-set-options public-edge router-port=edge-public
 lr-nat-add edge snat 192.0.2.10 10.1.0.0/24 -- lr-nat-add edge dnat_and_snat 192.0.2.20 10.1.0.12
+ls-add flat -- lsp-add flat flat-net -- lsp-set-type flat-net localnet -- lsp-set-options flat-net network_name=public
+lr-add pinned -- set Logical_Router pinned options:chassis=h1 -- lrp-add pinned pinned-flat 02:00:00:00:03:02 203.0.113.10/24
+lsp-add flat flat-up -- lsp-set-type flat-up router -- lsp-set-addresses flat-up router -- lsp-set-options flat-up router-port=pinned-flat
 lr-add inner -- lrp-add inner inner-1 02:00:00:00:04:01 10.4.0.1/24
 lsp-add web nested web-3 42 -- set Logical_Switch_Port web-1 external_ids:"neutron:port_name"=shop
 """
@@ -128,7 +133,7 @@ def _lab() -> Iterator[Lab]:
         host.run("ln", "-s", str(host.directory), "/run/openvswitch")
         host.run("env", f"OVS_RUNDIR={host.directory}", "sh", "-ec", DEVICES)
         nb.ctl("--wait=hv", *" -- ".join(NETWORK.strip().splitlines()).split())
-        for port in ("web-1", "web-2", "web-3", "nested", "cr-edge-public"):
+        for port in ("web-1", "web-2", "web-3", "nested", "cr-edge-public", "pinned-flat"):
             wait_for(lambda name=port: sb.row("Port_Binding", ["logical_port", "==", name])["chassis"][0] == "uuid", f"{port} is bound")
         yield Lab(directory, nb, sb, host)
     finally:
@@ -142,6 +147,7 @@ def test_names(lab: Lab) -> None:
         ("web-1", ("web-1", "10.1.0.11", "fd00::11", "shop")),
         ("web-2", ("192.0.2.20",)),
         ("edge-public", ("edge", "edge-public", "cr-edge-public", "public-edge", "192.0.2.10")),
+        ("pinned-flat", ("pinned", "flat-up")),
     ):
         assert {(found["port"], found["chassis"]) for found in map(lab.point, names)} == {(port, "h1")}
     for name, words in (
@@ -189,6 +195,36 @@ def test_other_hosts_of_a_physical_network(lab: Lab) -> None:
         packets = lab.capture("edge", filter="udp", packets=12)[1]
     assert {packet.split()[3] for packet in packets if "vlan 7" in packet} == {"02:00:00:00:03:01,", "ff:ff:ff:ff:ff:ff,"}, packets
     assert all("vlan 7" in packet for packet in packets)
+
+
+def test_gateway_router_without_a_vlan(lab: Lab) -> None:
+    """The host also uses the bridge. Frames with a tag belong to others."""
+    lab.host.run("ip", "link", "set", "br-ex", "up")
+    with lab.running(sys.executable, "-c", OUTSIDE):
+        result, packets = lab.capture("pinned", filter="udp", packets=12)
+    lab.host.run("ip", "link", "set", "br-ex", "down")
+    assert sorted(result["interfaces"]) == ["br-ex", "ext0"]
+    assert {packet.split()[3] for packet in packets} == {"02:00:00:00:03:02,", "ff:ff:ff:ff:ff:ff,"}, packets
+    assert not any("vlan" in packet for packet in packets)
+
+
+def test_without_quorum(lab: Lab, directory: Path) -> None:
+    cluster = Cluster(directory, schemas("ovn-sb")[0], 2)
+    try:
+        last = cluster.leader()
+        datapath = {"op": "insert", "table": "Datapath_Binding", "uuid-name": "web", "row": {"tunnel_key": 1}}
+        encap = {"op": "insert", "table": "Encap", "uuid-name": "encap", "row": {"type": "geneve", "ip": "127.0.0.1", "chassis_name": "h7"}}
+        chassis = {"op": "insert", "table": "Chassis", "uuid-name": "h7", "row": {"name": "h7", "encaps": ["named-uuid", "encap"]}}
+        port = {"logical_port": "web-7", "tunnel_key": 1, "datapath": ["named-uuid", "web"], "chassis": ["named-uuid", "h7"]}
+        with Rpc(last.socket) as rpc:
+            rpc.transact(cluster.database, datapath, encap, chassis, {"op": "insert", "table": "Port_Binding", "row": port})
+            next(member for member in cluster.members if member is not last).daemon.kill()
+            wait_for(lambda: not rpc.select("_Server", "Database", ["name", "==", cluster.database])[0]["connected"], "the quorum is lost")
+        point = run_module("capture_point_info", {"port": "web-7", "remotes": cluster.remotes, "nb_remotes": lab.nb.remotes})
+        assert point["chassis"] == "h7"
+        assert "no quorum" in point["notes"][0]
+    finally:
+        cluster.stop()
 
 
 def test_limits(lab: Lab) -> None:
