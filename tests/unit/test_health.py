@@ -191,6 +191,7 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         ("h1.controller.findings", [finding("vswitchd_off", "packets")], "problem", "h1: It has vswitchd_off. Seen. Mend it."),
         ("h2.controller.findings", [finding("no_link", network="public")], "warning", "h2: It has no_link."),
         ("h1.controller.findings", [finding("tunnel_down", peer="h2")], "problem", "h1: It has tunnel_down."),
+        ("h1.controller.findings", [{**finding("tunnel_down", peer="h2"), "seen": "BFD is down."}], "warning", "h1: test packets cross the tunnel to h2, but"),
         ("h1.arrived.arrived.h2.small", 52, "problem", "h2: tunnels lose packets: 48 % from h2 to h1."),
         ("h1.arrived.arrived.h2.small", 97, "warning", "h2: tunnels lose packets: 3 % from h2 to h1."),
         ("h1.arrived.arrived.h2.large", [0, 0], "problem", "h2: tunnels pass small packets, but drop those of full size: 1442 bytes from h2 to h1."),

@@ -55,7 +55,7 @@ def check(report: Report, controllers: Answers, sent: Answers, read: Answers, na
     for severity, pairs in lossy.items():
         _add(report, severity, pairs, "tunnels lose packets: {}. " + _LOSS)
     _add(report, PROBLEM, large, "tunnels pass small packets, but drop those of full size: {}. " + _SIZE)
-    _bfd(report, controllers, silent, names, {*faulty, *cut})
+    _bfd(report, controllers, silent, names, {*faulty, *cut}, set(receivers.values()))
 
     untested = sorted(controllers.keys() - receivers.values())
     if untested and len(controllers) > 1:
@@ -91,12 +91,20 @@ def _add(report: Report, severity: str, pairs: Pairs, text: str) -> None:
         report.add(severity, "tunnels", common or text.format(few(own)), host)
 
 
-def _bfd(report: Report, controllers: Answers, silent: Pairs, names: Mapping[str, str], faulty: Collection[str]) -> None:
-    """Report the tunnels that a chassis itself finds down, unless the reason is already known."""
+def _bfd(report: Report, controllers: Answers, silent: Pairs, names: Mapping[str, str], faulty: Collection[str], tested: set[str]) -> None:
+    """Report the tunnels that a chassis itself finds down, unless the reason is already known.
+
+    :param tested: the hosts that have sent and counted test packets.
+    """
     reported = {frozenset(pair) for pair in silent}
     for host, answer in controllers.items():
         for one in (one for one in answer["findings"] if one["code"] == "tunnel_down"):
             other = names.get(one["peer"], one["peer"])
             if other not in faulty and (pair := frozenset((host, other))) not in reported:
                 reported.add(pair)
-                report.add(PROBLEM, "tunnels", Finding(**one).message, host)
+                if pair <= tested and one["seen"].startswith("BFD"):
+                    remedy = "If this lasts, compare the BFD state on both chassis: ovs-appctl bfd/show"
+                    text = f"test packets cross the tunnel to {other}, but OVN treats it as down, which affects gateways. {one['seen']} {remedy}"
+                    report.add(WARNING, "tunnels", text, host)
+                else:
+                    report.add(PROBLEM, "tunnels", Finding(**one).message, host)
