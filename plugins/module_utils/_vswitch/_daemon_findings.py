@@ -21,7 +21,7 @@ def silent(name: str, fault: str, unit: str = "") -> tuple[str, str]:
     return {
         _liveness.STOPPED: (f"{name} is not running", f"Start it: systemctl start {unit}"),
         _liveness.SUSPENDED: (f"{name} is frozen", f"Let it continue: systemctl kill --signal=CONT {unit}"),
-        _liveness.FROZEN: (f"{name} is frozen", f"Restart it: systemctl restart {unit}"),
+        _liveness.FROZEN: (f"{name} is frozen", f"If systemd has frozen its unit, run systemctl thaw {unit}. Otherwise restart it: systemctl restart {unit}"),
         _liveness.BUSY: (f"{name} is too busy to respond", f"Check the CPU load and its log. If it does not recover, restart it: systemctl restart {unit}"),
     }[fault]
 

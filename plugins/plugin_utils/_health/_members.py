@@ -25,7 +25,7 @@ _FAULTS = {
     "failed": ("the server of {names} stopped working after it failed to write its file", _DEPLOY),
     "stopped": ("the server of {names} is not running", "start it, and read its log in /var/log/ovn if that fails: systemctl start {units}"),
     "suspended": ("the server of {names} is frozen by a signal", "let it continue: systemctl kill --signal=CONT {units}"),
-    "frozen": ("the server of {names} does not respond", "restart it: systemctl restart {units}"),
+    "frozen": ("the server of {names} does not respond", "restart it, after systemctl thaw if systemd has frozen it: systemctl restart {units}"),
     "busy": ("the server of {names} is too busy to respond", "check its CPU load and its log in /var/log/ovn"),
 }
 _LOST = ("unsaved", "damaged", "missing")
