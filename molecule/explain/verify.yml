@@ -4,6 +4,10 @@
 - name: Create the site
   ansible.builtin.import_playbook: site.yml
 
+- name: Verify the playbooks capture and collect
+  ansible.builtin.import_playbook: evidence.yml
+  tags: evidence
+
 - name: Verify the answers of the playbooks explain and health
   hosts: localhost
   connection: local

@@ -44,7 +44,8 @@ class Sender:
         if count and probe.protocol != "icmp":
             self._put(probe.ping, ROLES["ping"])
         self._put(probe, ROLES["small"][:count])
-        self._wait(seconds, lambda: self._is_answered("small") and self._replies(_SMALL) and is_done())
+        patience = seconds if self._replies(_SMALL) else seconds / 2  # otherwise the first packets have waited already
+        self._wait(patience, lambda: self._is_answered("small") and self._replies(_SMALL) and is_done())
         answers = [one for one in self._replies(_SMALL) if one["kind"] == "answered"]
         if not answers or probe.protocol == "sctp":
             return 0

@@ -70,8 +70,15 @@ class Observed:
         self.sender = str(path["ports"][0]["logical_port"])
         self.entrance: Optional[Row] = next(iter(path["entrances"]), None)
         self.own = self.at_link(self.entrance) if self.entrance else self.at_port(self.sender, self.chassis)
-        places = [(name, place) for name, test in tests.items() for place in (*test["places"], *test["tunnels"])]
-        self._all = sorted((Sighting(name, place, one) for name, place in places for one in place["packets"]), key=lambda one: float(one.packet["time"]))
+        self._all = [one for name in tests for one in self._in_time(name)]
+
+    def _in_time(self, chassis: str) -> list[Sighting]:
+        """Return the sightings of a chassis in their order, without answers that were repeated when the sender no longer listened."""
+        test = self.tests[chassis]
+        found = [Sighting(chassis, place, one) for place in (*test["places"], *test["tunnels"]) for one in place["packets"]]
+        first, start = (_first_time(one) for one in (test, self.sent))
+        end = first + self.sent["ended"] - start
+        return sorted((one for one in found if one.packet["time"] <= end or one.packet["role"] in ("far", "near")), key=lambda one: float(one.packet["time"]))
 
     def at_port(self, port: str, chassis: Optional[str]) -> list[Row]:
         """Return the observed interfaces of a workload."""
@@ -121,6 +128,12 @@ class Observed:
     def _refusal(self, number: int) -> Optional[Sighting]:
         refusals = [one for one in self.journey(number) if one.packet["kind"] in ("refused", "expired") and one.place["kind"] not in TUNNELS]
         return next((one for one in refusals if one.packet["inbound"]), next(iter(refusals), None))
+
+
+def _first_time(test: Row) -> float:
+    """Return when a chassis saw the first packet of the test, by its own clock."""
+    times = (one["time"] for place in (*test["places"], *test["tunnels"]) for one in place["packets"] if one["role"] != "attempt")
+    return float(min(times, default=test["ended"]))
 
 
 def unanswered(place: Row) -> list[str]:

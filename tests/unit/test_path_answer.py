@@ -1,0 +1,114 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the playbook explain concludes from sightings on two chassis. The scenario `explain` makes them with real faults."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._probe._switch import read_trace
+from ansible_collections.northbound.ovn.plugins.plugin_utils._path._answer import explained
+
+ADDRESSES = {"a": "10.1.0.11", "b": "10.1.0.12", "h1": "192.0.2.1", "h2": "192.0.2.2"}
+MACS = {"a": "02:00:00:00:00:01", "b": "02:00:00:00:00:02"}
+PACKET = {"protocol": "tcp", "source": ADDRESSES["a"], "destination": ADDRESSES["b"], "source_mac": MACS["a"], "destination_mac": MACS["b"]}
+PATH = {
+    **{key: [] for key in ("exits", "entrances", "crossings", "via", "qos", "faults", "fine")},
+    **dict.fromkeys(("cause", "connects", "balancer")),
+    "question": "a -> b",
+    "trace": {"packet": {**PACKET, "destination_port": 80}, "nat": []},
+    "ports": [{"logical_port": "a", "type": "", "chassis": "h1"}],
+    "receivers": [{"port": "b", "chassis": "h2", "address": ADDRESSES["b"], "online": None}],
+    "hosts": {name: {"address": ADDRESSES[name], "mac": MACS[name]} for name in "ab"},
+    "chassis": [{"name": name, "interfaces": [port], "networks": {}, "encaps": [{"ip": ADDRESSES[name]}]} for name, port in (("h1", "a"), ("h2", "b"))],
+}
+# The way of a packet and its answer: chassis, port (none for the underlay), kind, and whether it goes to Open vSwitch.
+WAY = [("h1", "a", "request", True), ("h1", None, "request", False), ("h2", None, "request", True), ("h2", "b", "request", False)]
+WAY += [(chassis, port, "answered", not inbound) for chassis, port, _kind, inbound in reversed(WAY)]
+HEALTHY = {"findings": [], "checked": ["flows"]}
+
+
+def observe(*ways, clock=0):
+    """Return the results of packet_test for packets that pass these steps. `clock` is the error of the clock of h2."""
+    tests = {}
+    for chassis, port in (("h1", "a"), ("h2", "b")):
+        usual = {"observed": True, "bridge": "br-int", "type": "", "mtu": 1400, "resolutions": [], "neighbors": {}, "traces": {}}
+        places = [{**usual, "kind": kind, "port": name, "interface": name, "packets": []} for kind, name in (("workload", port), ("underlay", None))]
+        for number, way in enumerate(ways, 16):
+            for time, (where, name, kind, inbound) in enumerate(way):
+                start, end = ("ab", ("h1", "h2")) if kind == "request" else ("ba", ("h2", "h1"))
+                addresses = {"source": ADDRESSES[start[0]], "destination": ADDRESSES[start[1]], "destination_mac": MACS[start[1]], "source_mac": MACS[start[0]]}
+                tunnel = None if name else {"source": ADDRESSES[end[0]], "destination": ADDRESSES[end[1]]}
+                row = {"role": "small", "number": number, "kind": kind, "inbound": inbound, "tunnel": tunnel, "checksum": "right", "protocol": 6, "mtu": 0}
+                places[not name]["packets"] += [{**row, **addresses, "time": time / 1000 + clock * (chassis == "h2")}] if where == chassis else []
+        state = {"ended": 5, "userspace": False, "limited": 0, "workloads": {}, "own": [], "size": 0, "watched": 0}
+        tests[chassis] = {**state, "places": places[:1], "tunnels": places[1:], "answered": False if chassis == "h1" else None}
+    return tests
+
+
+@pytest.mark.parametrize("clock", [0, -3600, 3600])
+@pytest.mark.parametrize(
+    ("steps", "code", "chassis", "text"),
+    [
+        (1, "lost", "h1", "The packet is last seen on h1."),
+        (2, "lost_between", "h1", "The packet gets lost between h1 and h2."),
+        (3, "lost", "h2", "The packet is last seen on h2."),
+        (4, "no_answer", "h2", "The packet reaches b, which does not answer."),
+        (5, "answer_lost", "h2", "The answer is last seen on h2."),
+        (6, "lost_between", "h2", "The answer gets lost between h2 and h1."),
+        (7, "answer_lost", "h1", "The answer is last seen on h1."),
+    ],
+)
+def test_silence_only_tells_the_place(steps, code, chassis, text, clock):
+    answer = explained(PATH, {"h1": HEALTHY, "h2": HEALTHY}, observe(WAY[:steps], clock=clock), "")
+    assert (answer["connects"], answer["cause"]["code"], answer["cause"]["chassis"]) == (False, code, chassis)
+    assert answer["summary"][1] == f"Where   {text}"
+
+
+def test_loss_is_a_fault_beside_connects():
+    answer = explained(PATH, {"h1": HEALTHY, "h2": HEALTHY}, observe(WAY, WAY[:2], WAY[:2]), "")
+    assert (answer["connects"], [one["text"] for one in answer["faults"]]) == (True, ["2 of 3 packets fail. The packet gets lost between h1 and h2."])
+
+
+def test_answer_of_another_host():
+    answer = explained(PATH, {}, observe([WAY[0], WAY[-1]]), "")
+    assert (answer["connects"], answer["cause"]["code"]) == (False, "wrong_receiver")
+
+
+def test_chassis_that_was_not_observed_is_not_cleared():
+    answers = {"h1": HEALTHY, "h2": {"unreachable": True}}
+    lost = explained(PATH, answers, {"h1": observe(WAY[:2])["h1"]}, "")
+    assert (lost["cause"]["code"], lost["fine"]) == ("host_failed", ["checked on h1: flows"])
+    passed = explained(PATH, answers, {"h1": observe(WAY)["h1"]}, "")
+    assert passed["summary"][0] == "a -> b: connects as far as tested, but with a fault."
+    assert "whether b has answered, since it could not be observed" in passed["untested"]
+
+
+def test_packets_refute_the_databases():
+    cause = {"code": "acl", "text": "An ACL drops the packet.", "seen": "", "remedy": "", "chassis": None}
+    answer = explained({**PATH, "cause": cause}, {}, observe(WAY), "")
+    assert (answer["connects"], answer["cause"], answer["faults"]) == (True, None, [cause])
+
+
+def test_trace_through_the_bridge_of_the_underlay():
+    text = """
+bridge("br-int")
+----------------
+ 0. in_port=6, priority 100, cookie 0x217f590f
+    output:2
+     -> output to native tunnel
+
+    bridge("br-phy")
+    ----------------
+         0. udp,tp_dst=6081, priority 9
+            drop
+    resubmit(,43)
+43. priority 0
+    drop
+
+Datapath actions: drop
+"""
+    found = read_trace(text, [{"ofport": 2, "bridge": "br-int", "port": {"ovn-chassis-id": "h2@192.0.2.2"}}])
+    remark = "br-phy drops it with the flow udp,tp_dst=6081, priority 9"
+    assert found == {"bridge": "br-int", "drops": True, "table": 43, "flow": "priority 0", "tunnel": "h2", "remark": remark}
+    assert read_trace("no such bridge", []) is None
