@@ -294,7 +294,7 @@
       ovs-vsctl set Open_vSwitch . external_ids:ovn-encap-ip=10.218.1.99
   repair:
     h2: ovs-vsctl set Open_vSwitch . external_ids:ovn-encap-ip=$(cat /run/encap)
-  cause: lost_between
+  cause: tunnel_address
   chassis: [h1, h2]
 
 - name: no Geneve ports

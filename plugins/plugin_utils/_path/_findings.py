@@ -43,7 +43,8 @@ class Findings:
 
     def inside(self, chassis: str) -> list[Cause]:
         """Return the findings that can stop a packet inside a chassis."""
-        return [one for one in self.of(chassis, "packets", "some") if one.code != "spare_down"]
+        found = (one for name, one in self._found if name == chassis and one["stops"] != "changes" and one["code"] != "spare_down")
+        return [_cause(chassis, one) for one in found if one["port"] or not one["peer"]]
 
     def between(self, chassis: str, other: str) -> Iterator[Cause]:
         """Yield the findings that explain why no packet crosses the tunnel between two chassis."""

@@ -94,11 +94,11 @@ def _in_chassis(seen: Observed, findings: Findings, end: Sighting, is_total: boo
     if limits and test["limited"]:
         evidence = f"{entered} Rate limits have dropped {test['limited']} packets there meanwhile."
         yield Cause("qos", f"Packets exceed {' or '.join(limits)}.", evidence, "Raise its rate or burst: northbound.ovn.qos.", chassis)
+    yield from findings.inside(chassis)
+    for link in seen.path["exits" if end.is_request else "entrances"]:  # a router keeps a packet where it is, until the next hop has told its MAC address
+        yield from _physical.link_faults(seen, link) if link["chassis"] == chassis or not link["next_hop_mac"] else ()
     if trace and trace["tunnel"]:
         yield from _between(seen, findings, end, trace["tunnel"], is_total)
-    yield from findings.inside(chassis)
-    for link in _links(seen, chassis) if end.is_request is not bool(seen.entrance) else ():
-        yield from _physical.link_faults(seen, link)
     yield from findings.of(chassis, "changes") if is_total else ()
     # The trace does not know which backend a connection has, nor the addresses that the reply of a translated one gets back.
     is_exact = is_total and not seen.path["balancer"] and (end.is_request or not seen.path["trace"]["nat"])
@@ -132,7 +132,7 @@ def _between(seen: Observed, findings: Findings, end: Sighting, peer: str, is_to
     if has_left:
         evidence = f"It has left {chassis} through {end.where}"
     else:
-        evidence = f"Open vSwitch on {chassis} sends it into the tunnel, but it is not seen on a device of {chassis}"
+        evidence = f"The flows of {chassis} send it into the tunnel, but it is not seen on a device of {chassis}"
         evidence += f" ({trace['remark']})" if trace.get("remark") else ""
     if peer in seen.tests:
         evidence += f", and no device of {peer} has received it."
@@ -141,4 +141,5 @@ def _between(seen: Observed, findings: Findings, end: Sighting, peer: str, is_to
         yield from findings.unreachable(peer, evidence)
     checks = f"the firewalls ({_PORTS}), links and routes" if is_total else "the error counters, load and filters of the links"
     remedy = f"Check {checks} between the tunnel addresses of both, starting at {f'the network and {peer}' if has_left else chassis}."
-    yield Cause("lost_between", f"The {end.noun} gets lost between {chassis} and {peer}.", evidence, remedy, chassis)
+    place = f"between {chassis} and {peer}" if has_left else f"on its way from Open vSwitch on {chassis} to {peer}"
+    yield Cause("lost_between", f"The {end.noun} gets lost {place}.", evidence, remedy, chassis)
