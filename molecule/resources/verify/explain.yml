@@ -74,3 +74,8 @@
   delay: 1
   changed_when: false # a question changes nothing
   delegate_to: h2
+
+- name: Check that health measures the tunnels
+  ansible.builtin.include_tasks: ../tasks/playbook.yml
+  vars:
+    run: {playbook: health, says: packets cross the tunnels between}

@@ -16,9 +16,9 @@ from .._ovsdb._errors import Ambiguous, InvalidValue, NotFound, few
 from .._southbound._read import native_rows, where
 from .._tables._nearest import hint
 from ._cause import Cause
+from ._internet import OUTSIDE
 
 INTERNET = "internet"
-OUTSIDE = {4: "203.0.113.1", 6: "2001:db8:ffff::1"}  # stand for any host of the internet
 _KEYS = ("neutron:port_name", "neutron:device_id")
 _PORTS = Select("Port_Binding", (), ("logical_port",))
 _RECORDS = Select("DNS", (), ("records", "datapaths"))

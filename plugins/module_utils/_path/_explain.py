@@ -24,11 +24,12 @@ from ._balancers import obstacle, partial_faults, unused
 from ._cause import Cause, capitalized, lines
 from ._containers import HostFailed, Hosts, port_of
 from ._databases import causes, crossing_causes, stopped
-from ._ends import OUTSIDE, receiver, sender
+from ._ends import receiver, sender
 from ._entrance import enter
 from ._exits import resolved
 from ._fine import fine
 from ._hops import Way, read_way
+from ._internet import OUTSIDE
 from ._platforms import in_words_of_owner
 from ._receivers import meant
 from ._reply import Trace, reply_causes, seen_reply_cause

@@ -9,8 +9,8 @@ import shlex
 from typing import NamedTuple, Optional
 
 from ._cause import Cause
-from ._ends import OUTSIDE
 from ._hops import Row, Way
+from ._internet import OUTSIDE
 
 _NEUTRON_DROPS = "neutron_pg_drop"  # the port group that drops what no security group allows
 _INCUS = "incus_"  # the names of the port groups of Incus begin with this

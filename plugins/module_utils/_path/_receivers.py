@@ -13,7 +13,7 @@ from .._network._ports import Network
 from .._network._routers import read_router
 from .._ovsdb._client import Client, Select
 from .._southbound._read import items, native_rows, rows_of, where
-from ._ends import OUTSIDE
+from ._internet import OUTSIDE
 from ._owners import Owners
 from ._services import Balancer, balancers
 from ._steps import ROUTE, Row, contains, destination, hops_of, is_private, last_steering, next_hop, title

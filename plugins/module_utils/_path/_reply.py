@@ -17,8 +17,8 @@ from .._trace._neighbors import STRANGER
 from .._trace._packet import EPHEMERAL
 from ._cause import Cause
 from ._drops import dropped
-from ._ends import OUTSIDE
 from ._hops import Row, Way
+from ._internet import OUTSIDE
 from ._platforms import in_words_of_owner
 from ._routes import detour
 from ._steps import destination, entered, own_steps, source, source_mac

@@ -15,7 +15,7 @@ PROBLEM, WARNING = "problem", "warning"
 NAME = "\0"  # in a text: the host or port of the finding, or the word NAME if it has several
 # Subjects of findings that stop connections, and how to find which ones.
 _CONNECTIONS = {"ports", "interfaces", "tunnels"}
-_NEXT = "next     If a host cannot reach another, find the cause: ansible-playbook northbound.ovn.explain -e from=HOST -e to=HOST"
+_NEXT = "next     If a host cannot reach another, find the cause: ansible-playbook northbound.ovn.explain -e ovn_explain_from=HOST -e ovn_explain_to=HOST"
 
 
 @dataclass

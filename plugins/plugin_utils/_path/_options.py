@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._path._ends import OUTSIDE
+from ansible_collections.northbound.ovn.plugins.module_utils._path._internet import OUTSIDE
 
 Row = Mapping[str, Any]
 

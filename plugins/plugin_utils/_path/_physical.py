@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
-from ansible_collections.northbound.ovn.plugins.module_utils._path._ends import OUTSIDE
+from ansible_collections.northbound.ovn.plugins.module_utils._path._internet import OUTSIDE
 
 from ._sightings import SMALL, Observed, Sighting, unanswered
 

@@ -2,25 +2,20 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The question of the playbook explain, what the chassis on the way are asked, and the answer."""
+"""What the playbook explain asks its hosts. Ansible calls these functions for many tasks, so they import little."""
 
 from __future__ import annotations
 
-import secrets
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.vars import load_extra_vars
-from ansible_collections.northbound.ovn.plugins.module_utils._probe._probe import MOST
-from ansible_collections.northbound.ovn.plugins.plugin_utils._path._answer import explained
-from ansible_collections.northbound.ovn.plugins.plugin_utils._path._options import needs, packet_options, sending_chassis
+from ansible_collections.northbound.ovn.plugins.plugin_utils._path._options import needs, packet_options
 
 from ._chassis import chassis_names
 
 Row = Mapping[str, Any]
-_RANGES = {"port": (1, 65535), "count": (1, MOST), "watch": (0, 600)}
-_PROTOCOLS = ("tcp", "udp", "sctp", "icmp")
 
 
 def not_from_inventory(variables: Row, host: Row) -> dict[str, Any]:
@@ -32,46 +27,19 @@ def not_from_inventory(variables: Row, host: Row) -> dict[str, Any]:
     return {name: value if name in given or name not in host or host[name] != value else "" for name, value in variables.items()}
 
 
-def explain_question(question: Row) -> dict[str, Any]:
-    """Check the variables, and return the number by which all chassis recognize the test packets."""
-    refusals = [] if question["from"] and question["to"] else ["Name both hosts: -e ovn_explain_from=web-1 -e ovn_explain_to=198.51.100.7"]
-    for name, (least, most) in _RANGES.items():
-        text = str(question[name])
-        if text and not (text.isdecimal() and least <= int(text) <= most):
-            refusals.append(f"ovn_explain_{name}: must be a number between {least} and {most}, not {text}.")
-    protocol = question["protocol"]
-    if protocol and protocol not in _PROTOCOLS:
-        refusals.append(f"ovn_explain_protocol: must be one of {', '.join(_PROTOCOLS)}, not {protocol}.")
-    elif protocol and (protocol == "icmp") is bool(question["port"]):
-        refusals.append(f"ovn_explain_port: the protocol {protocol} {'has no port; leave it out' if question['port'] else 'needs a port; set one'}.")
-    return {"refusals": refusals, "number": secrets.randbits(31)}
-
-
 def hosts_on_path(path: Row, hosts: Sequence[str], hostvars: Row) -> list[str]:
     """Return the hosts of the chassis on the way."""
-    return list(_chassis(path, hosts, hostvars))
+    return list(chassis_on_path(path, hosts, hostvars))
 
 
-def _chassis(path: Row, hosts: Sequence[str], hostvars: Row) -> dict[str, Row]:
+def chassis_on_path(path: Row, hosts: Sequence[str], hostvars: Row) -> dict[str, Row]:
+    """Return the chassis on the way by their hosts."""
     known = dict(zip(chassis_names(hosts, hostvars), hosts))
     return {known[one["name"]]: one for one in path.get("chassis", ()) if one["name"] in known}
 
 
 def packet_on_path(path: Row, host: str, hostvars: Row) -> dict[str, Any]:
     """Return the part of a chassis: the options of controller_info and of packet_test, and whether it `sends` or `observes`."""
-    chassis, sender = _chassis(path, [host], hostvars)[host], sending_chassis(path)
+    chassis, sender = chassis_on_path(path, [host], hostvars)[host], sending_chassis(path)
     role = "" if not sender else "sends" if sender == chassis["name"] else "observes"
     return {"needs": needs(path, chassis), "test": packet_options(path, chassis) if sender else {}, "role": role}
-
-
-def explanation(path: Row, hosts: Sequence[str], hostvars: Row, without_packets: str = "") -> dict[str, Any]:
-    """Return the result of path_info with what the chassis have reported.
-
-    :param without_packets: why no packets were to be sent.
-    """
-    reported: dict[str, dict[str, Row]] = {"controller": {}, "listening": {}, "sent": {}, "observed": {}}
-    for host, chassis in _chassis(path, hosts, hostvars).items():
-        for part, results in reported.items():
-            result = hostvars[host].get(f"__ovn_explain_{part}")
-            results.update({chassis["name"]: result} if result and not result.get("skipped") else {})
-    return explained(path, reported["controller"], {**reported["listening"], **reported["observed"], **reported["sent"]}, without_packets)
