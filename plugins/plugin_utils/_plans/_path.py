@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.vars import load_extra_vars
-from ansible_collections.northbound.ovn.plugins.plugin_utils._path._options import needs, packet_options
+from ansible_collections.northbound.ovn.plugins.plugin_utils._path._options import needs, packet_options, sending_chassis
 
 from ._chassis import chassis_names
 
