@@ -67,6 +67,10 @@ options:
       - Such a sender also opens three connections itself, which pass its routes and its firewall.
     type: bool
     default: false
+  bind:
+    description: With O(look_inside), the sender connects from the source address of O(packet), and not from the one that its routes choose.
+    type: bool
+    default: false
   count:
     description: Further small packets, which show loss and delay; at most 100. With them, pings show whether large replies pass.
     type: int
@@ -180,7 +184,7 @@ workloads:
   returned: success
   type: dict
 own:
-  description: With O(look_inside), the results of the sender's own connections. Each is V(answered), V(refused), V(silent) or an error message.
+  description: With O(look_inside), the results of the sender's connections, each V(answered), V(refused), V(silent), V(stalled) after the handshake, or an error message.
   returned: success
   type: list
   elements: str
@@ -242,6 +246,7 @@ SPEC: dict[str, Any] = {
     "call_back": {"type": "bool", "default": False},
     "hosts": {"type": "dict", "default": {}},
     "look_inside": {"type": "bool", "default": False},
+    "bind": {"type": "bool", "default": False},
     "count": {"type": "int", "default": 0},
     "step": {"type": "str", "choices": ["all", "listen", "report"], "default": "all"},
     "seconds": {"type": "int", "default": 2},

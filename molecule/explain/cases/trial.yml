@@ -328,3 +328,22 @@
   repair:
     c1: chmod +x /usr/sbin/sshd
   health: [c1, unreachable]
+
+- name: sender that prefers an address which port security drops
+  path: database
+  break:
+    h1: |
+      ip -n web-1 address add 198.51.100.40/26 dev web-1
+      ip -n web-1 route replace default via 198.51.100.1 src 198.51.100.40
+  repair:
+    h1: reset-workload web-1
+  cause: sender_route
+  chassis: h1
+
+- name: receiver that drops all but handshakes
+  path: app
+  break:
+    h2: inside app-1 nft 'add table inet lab; add chain inet lab in { type filter hook input priority 0; }; add rule inet lab in tcp flags & syn == 0 drop'
+  repair:
+    h2: reset-workload app-1
+  cause: stalls

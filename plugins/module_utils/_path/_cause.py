@@ -11,7 +11,7 @@ from typing import Any, NamedTuple, Optional
 from .._ovsdb._errors import printable
 
 # These codes only tell where packets end, since nothing has shown why.
-LOCATED = ("lost", "lost_between", "answer_lost", "no_answer", "outside_silent", "sender_blocked", "not_forwarded")
+LOCATED = ("lost", "lost_between", "answer_lost", "no_answer", "outside_silent", "sender_blocked", "not_forwarded", "stalls")
 
 
 class Cause(NamedTuple):

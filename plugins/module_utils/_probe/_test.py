@@ -66,7 +66,7 @@ class Test:
         with ExitStack() as stack:
             connections = self._connect(stack, own[0])
             sender = Sender(bridges, probe, self._places, own, entry)
-            size = sender.send(params["count"], params["seconds"], own[0].mtu, lambda: not connections or "silent" not in connections.results().values())
+            size = sender.send(params["count"], params["seconds"], own[0].mtu, lambda: not connections or connections.is_done())
             self._result.update(size=size, own=sorted(connections.results().values()) if connections else [])
         if own[0].kind == WORKLOAD:
             own[0].wanted.add(probe.source)
@@ -97,7 +97,8 @@ class Test:
             if workload:
                 found = self._result["workloads"][place.port] = workload.describe(self._run, probe, probe.destination, 0)
                 route = found["route"]
-                source = probe.source if any(address.partition("/")[0] == probe.source for address in found["addresses"]) else route["source"]
+                can_bind = self._params["bind"] and any(address.partition("/")[0] == probe.source for address in found["addresses"])
+                source = probe.source if can_bind else route["source"]
                 if route["device"] == found["device"] and source and probe.protocol != "sctp":
                     return stack.enter_context(Connections(workload, probe, source))
         return None

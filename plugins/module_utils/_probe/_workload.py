@@ -8,7 +8,6 @@ from __future__ import annotations
 import errno
 import json
 import os
-import select
 import socket
 from collections.abc import Mapping
 from contextlib import ExitStack, suppress
@@ -20,6 +19,8 @@ from .._vswitch._namespaces import inside, namespace_of, numbered
 from ._probe import ROLES, Probe
 
 Row = dict[str, Any]
+_PENDING = ("silent", "stalled")  # results of a connection that can still change
+_OPEN, _SYN_SENT, _FIN_SENT = (1, 8), 2, 4  # states of TCP in Linux
 
 
 class Workload(NamedTuple):
@@ -124,29 +125,31 @@ class Connections(ExitStack):
             self._results[index] = str(e.strerror)
 
     def results(self) -> dict[int, str]:
-        """Return what has become of each: `answered`, `refused`, `silent` or the error."""
+        """Return what has become of each: `answered`, `refused`, `silent`, `stalled` after the handshake, or the error."""
         for index, opened in list(self._waiting.items()):
-            result = self._result(index, opened)
-            if result:
-                self._results[index] = result
+            self._results[index] = self._result(index, opened)
+            if self._results[index] not in _PENDING:
                 del self._waiting[index]
-        return {**dict.fromkeys(self._waiting, "silent"), **self._results}
+        return self._results
+
+    def is_done(self) -> bool:
+        """Return whether no result can change."""
+        self.results()
+        return not self._waiting
 
     def _result(self, index: int, opened: socket.socket) -> str:
         error = opened.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
-        if error:
-            return "refused" if error == errno.ECONNREFUSED else os.strerror(error)
+        if error:  # a server can reset a connection that it has accepted
+            return {errno.ECONNREFUSED: "refused", errno.ECONNRESET: "answered", errno.EPIPE: "answered"}.get(error) or os.strerror(error)
         if self._probe.protocol == "tcp":
-            if not select.select([], [opened], [], 0)[1]:
-                return ""
-            with suppress(OSError):  # the server has been faster
-                opened.getpeername()
-                opened.shutdown(socket.SHUT_WR)
-                return "answered"
-            return ""
+            state = opened.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 1)[0]
+            if state in _OPEN:  # the acknowledgment of its end shows that later packets pass, too
+                with suppress(OSError):  # the server has been faster
+                    opened.shutdown(socket.SHUT_WR)
+            return "silent" if state == _SYN_SENT else "stalled" if state in (*_OPEN, _FIN_SENT) else "answered"
         with suppress(OSError):
             while True:  # a raw socket receives the replies to all pings
                 data = opened.recv(2000)
                 if self._probe.protocol == "udp" or data.endswith(self._probe.packet(index).payload[4:]):
                     return "answered"
-        return ""
+        return "silent"

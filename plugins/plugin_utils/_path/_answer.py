@@ -105,7 +105,7 @@ def _own_packets(seen: Observed, findings: Findings) -> Iterator[Cause]:
         yield from _physical.link_faults(seen, seen.entrance)
         yield from (cause for one in (*failed, *_physical.call_backs(seen))[:1] for cause in _physical.misaddressed(seen.entrance, one))
     else:
-        yield from _workloads.blocked_sender(seen)
+        yield from _workloads.blocked_sender(seen) if is_lossless or not seen.find(("own",), ("request",), True, seen.own) else ()
         yield from (cause for one in failed[:1] for cause in _workloads.sender(seen).misdirected(one.packet, (seen.packet["destination_mac"],)))
     yield from checksums(seen, [*failed, *seen.find(("own",), ("request",), True, seen.own)])
     if is_lossless and not seen.path["balancer"]:  # otherwise a few packets can fail by chance

@@ -57,5 +57,6 @@ def packet_options(path: Row, chassis: Row) -> dict[str, Any]:
         "networks": networks,
         "vlans": {link["bridge"]: link["vlan"] for link in links},
         "look_inside": True,
+        "bind": path["question"].startswith(f"{packet['source']} "),  # the question names this address
         **(outside if entrance and entrance["chassis"] == chassis["name"] else {}),
     }

@@ -137,7 +137,15 @@ def blocked_sender(seen: Observed) -> Iterator[Cause]:
         yield Cause("sender_blocked", f"The packets of {host.name} do not leave it.", evidence, remedy, host.chassis)
     for one in left[:1]:
         yield from host.misdirected(one.packet, (seen.packet["destination_mac"],))
-    if seen.answers(("own",)):
+        if one.packet["source"] != seen.packet["source"] and not seen.answers(("own",)):
+            text = f"{host.name} sends from {one.packet['source']}, which gets no answers, instead of {seen.packet['source']}, which does."
+            remedy = f"Let {host.name} prefer {seen.packet['source']}, or ask again with this address as the sender."
+            yield Cause("sender_route", text, f"Its routes choose this address, and its packets pass {host.place['interface']} with it.", remedy, host.chassis)
+    if set(results) == {"stalled"}:
+        evidence = f"The handshakes of {host.name} succeed, and its next packets are not acknowledged."
+        remedy = "Check whether both directions pass the same routers and firewalls, rules that match TCP flags, and whether the service accepts connections."
+        yield Cause("stalls", "Connections stall after the handshake.", evidence, remedy)
+    elif seen.answers(("own",)) and "stalled" not in results:
         evidence = f"They pass {host.place['interface']}, but its socket gets none."
         yield Cause("sender_blocked", f"The answers reach {host.name}, which drops them.", evidence, f"{remedy} Check rp_filter, too.", host.chassis)
 
