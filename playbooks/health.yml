@@ -242,7 +242,7 @@
         tables:
           Logical_Switch_Port:
             conditions: [[type, ==, localnet]]
-            columns: [name, options]
+            columns: [name, options, tag]
       register: __ovn_health_networks
       failed_when: false # the report tells it
       when: __ovn_serves | bool

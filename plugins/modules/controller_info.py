@@ -129,6 +129,10 @@ chassis:
       description: Physical networks of which no interface has a link.
       type: list
       elements: str
+    vlans:
+      description: VLANs of the physical networks whose ports in Open vSwitch do not transport all. 0 stands for packets without a tag.
+      type: dict
+      sample: {public: [10, 20]}
     unclaimed:
       description: The C(iface-id) of each interface that ovn-controller has not connected, or of all if the chassis is not known to be registered.
       type: dict

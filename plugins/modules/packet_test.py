@@ -173,7 +173,7 @@ places:
     traces:
       description: What C(ofproto/trace) tells about a V(request) and a packet of the kind V(answered) that entered Open vSwitch here.
       type: dict
-      sample: {request: {bridge: br-int, table: 0, flow: "ip, priority 65535", drops: true, tunnel: null, remark: null}}
+      sample: {request: {bridge: br-int, table: 0, flow: "ip, priority 65535", drops: true, tunnel: null, workloads: {}, remark: null}}
 tunnels:
   description: Like RV(places), for the encapsulated packets on all devices (C(kind) is V(underlay)), and for the tunnel devices of the kernel (V(tunnel)).
   returned: success
@@ -184,7 +184,7 @@ workloads:
   returned: success
   type: dict
 own:
-  description: With O(look_inside), the results of the sender's connections, each V(answered), V(refused), V(silent), V(stalled) after the handshake, or an error message.
+  description: With O(look_inside), the result of each own connection, V(answered), V(refused), V(silent), V(stalled) after the handshake, or an error.
   returned: success
   type: list
   elements: str

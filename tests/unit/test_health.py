@@ -58,6 +58,7 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
     for host in names:
         mtu = {"underlay": 1500, "encapsulation": 58, "workloads": 1442, "too_large": []}
         state = {"no_link": [], "cut_off": [], "encrypted": False, "mtu": mtu, "peers": 1, "connection": "connected", "missing_addresses": [], "unclaimed": {}}
+        state["vlans"] = {}
         hosts[host]["controller"] = {"chassis": state, "findings": [], "checked": ["flows"]}
         others = [other for other in names if other != host]
         hosts[host]["sent"] = {"sent": {other: {"small": 100, "large": 20} for other in others}, "mtus": [1442]}
@@ -82,7 +83,7 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
         hosts[host]["changes"] = {"changed": False, "nb_cfg": 8}
         hosts[host]["backups"] = {"files": [{"path": f"/var/backups/ovn/{name}-20260102T030405Z.db.gz"} for name in BACKED_UP] if host == "c2" else []}
         hosts[host]["ports"] = {"ports": []}
-        hosts[host]["networks"] = {"tables": {"Logical_Switch_Port": [{"name": "outside", "options": {"network_name": "public"}}]}}
+        hosts[host]["networks"] = {"tables": {"Logical_Switch_Port": [{"name": "outside", "options": {"network_name": "public"}, "tag": None}]}}
         hosts[host]["disabled"] = {"tables": {"Logical_Switch_Port": [], "Logical_Router": [], "Gateway_Chassis": [], "HA_Chassis": []}}
     return hosts
 
@@ -200,6 +201,7 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         ("h1.controller.chassis.no_link", ["eth2"], "warning", "h1: eth2 has no link. Check its cable"),
         ("h1.controller.findings", [finding("no_link", network="public")], "problem", "move the gateway cr-edge-public: ansible-playbook northbound.ovn.drain"),
         ("h1.controller.chassis.mtu.too_large", ["tap1"], "warning", "h1: interfaces of workloads have an MTU above 1442"),
+        ("h1.controller.chassis.vlans", {"public": [77]}, "problem", 'h1: The interfaces of the physical network "public" do not transport untagged packets'),
         ("c1.networks.tables.Logical_Switch_Port.0.options.network_name", "publik", "warning", 'outside: no chassis has the physical network "publik"'),
         ("c1.disabled.tables.Logical_Router", [{"name": "edge"}], "warning", "edge: the router learns no routes"),
         ("h1.daemons.daemons.ovn-controller.release", "25.09.1", "warning", "several releases of OVN are running: 25.03.0 on c1, c2, c3, h2; 25.09.1 on h1"),

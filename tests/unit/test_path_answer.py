@@ -108,7 +108,7 @@ bridge("br-int")
 
 Datapath actions: drop
 """
-    found = read_trace(text, [{"ofport": 2, "bridge": "br-int", "port": {"ovn-chassis-id": "h2@192.0.2.2"}}])
+    found = read_trace(text, [{"ofport": 2, "bridge": "br-int", "external_ids": {}, "port": {"ovn-chassis-id": "h2@192.0.2.2"}}])
     remark = "br-phy drops it with the flow udp,tp_dst=6081, priority 9"
-    assert found == {"bridge": "br-int", "drops": True, "table": 43, "flow": "priority 0", "tunnel": "h2", "remark": remark}
+    assert found == {"bridge": "br-int", "drops": True, "table": 43, "flow": "priority 0", "tunnel": "h2", "workloads": {}, "remark": remark}
     assert read_trace("no such bridge", []) is None

@@ -108,6 +108,7 @@ def test_filter_of_the_kernel(ends: tuple[str, str], vlan: int | None) -> None:
     for frame, is_wanted in (
         (probe.frame(0), True),
         (probe.frame(len(probe.ports) - 1), True),
+        (probe._replace(destination_port=81).frame(12), True),
         (other.frame(0), True),
         (other._replace(destination_port=81).frame(0), False),
         (Packet(*ends[::-1], TCP, tcp((81, probe.ports[0]), 0, 1, _RST)).frame(*MACS, vlan).pack(), True),
@@ -116,7 +117,7 @@ def test_filter_of_the_kernel(ends: tuple[str, str], vlan: int | None) -> None:
         (request(MACS[0], *ends).frame(vlan).pack(), True),
         (Frame(*MACS, 0x88CC, bytes(60), vlan).pack(), False),
     ):
-        assert is_kept(for_frames(probe.ports, 80), frame) is is_wanted, frame
+        assert is_kept(for_frames(probe.ranges, 80), frame) is is_wanted, frame
 
 
 @ENDS
@@ -126,4 +127,4 @@ def test_filter_for_tunnels(ends: tuple[str, str], underlay: tuple[str, str], po
     probe = Probe(7, "tcp", *ends, *MACS, 80)
     for number, outer, is_wanted in ((7, port, True), (1000, port, False), (7, 53, False)):
         packet = Packet(*underlay, UDP, udp((50000, outer), bytes(header) + probe._replace(number=number).frame(0)))
-        assert is_kept(for_tunnels(probe.ports), packet.pack()) is is_wanted
+        assert is_kept(for_tunnels(probe.ranges), packet.pack()) is is_wanted

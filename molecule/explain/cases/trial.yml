@@ -347,3 +347,41 @@
   repair:
     h2: reset-workload app-1
   cause: stalls
+
+- name: rule for the source ports of clients
+  path: machines
+  break:
+    c1: ovn-nbctl --wait=hv acl-add app from-lport 906 'inport == "vm-2" && tcp.dst >= 32768 && tcp.dst <= 60999' drop
+  repair:
+    c1: ovn-nbctl acl-del app from-lport 906 'inport == "vm-2" && tcp.dst >= 32768 && tcp.dst <= 60999'
+  cause: acl
+
+- name: policy that reroutes only the replies
+  path: database
+  break:
+    c1: ovn-nbctl --wait=hv lr-policy-add edge 777 'ip4.src == 198.51.100.71' reroute 198.51.100.143
+  repair:
+    c1: ovn-nbctl lr-policy-del edge 777
+  cause: not_forwarded
+  chassis: h2
+  says: [spare]
+
+- name: uplink in another VLAN
+  path: internet
+  break:
+    h3: ovs-vsctl set Port ext0 tag=77
+  repair:
+    h3: ovs-vsctl clear Port ext0 tag
+  cause: wrong_vlan
+  chassis: h3
+  health: [h3, VLAN 77]
+
+- name: queue that drops everything
+  path: database
+  break:
+    h2: tc qdisc add dev veth-db-1 root pfifo limit 0
+  repair:
+    h2: tc qdisc del dev veth-db-1 root
+  cause: lost
+  chassis: h2
+  says: [veth-db-1]

@@ -8,6 +8,7 @@ from __future__ import annotations
 import ctypes
 import socket
 import struct
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from .._packets._frames import ARP, ICMP, ICMPV6, IPV4, IPV6, TCP, UDP, VLAN
@@ -41,12 +42,12 @@ def attach(ear: socket.socket, program: Program) -> None:
     ear.setsockopt(socket.SOL_SOCKET, _ATTACH_FILTER, struct.pack("HP", len(program), ctypes.addressof(memory)))
 
 
-def for_frames(ports: range, service: int) -> Program:
+def for_frames(ports: Sequence[range], service: int) -> Program:
     """Return the program for a device: it keeps ARP, ICMP, and packets with one of these ports; of TCP only those that begin or refuse a connection."""
     return [_Instruction(_HALF, 12), *_if(VLAN, _after_type(16, ports, service)), *_after_type(12, ports, service)]
 
 
-def for_tunnels(ports: range) -> Program:
+def for_tunnels(ports: Sequence[range]) -> Program:
     """Return the program for IP packets of the underlay: it keeps those that transport such packets."""
 
     def outer(protocol: int, length: int) -> Program:
@@ -61,16 +62,16 @@ def _if(value: int, block: Program) -> Program:
     return [_Instruction(_IS, value, no=len(block)), *block]
 
 
-def _after_type(place: int, ports: range, service: int) -> Program:
+def _after_type(place: int, ports: Sequence[range], service: int) -> Program:
     return [_Instruction(_HALF, place), *_if(ARP, [_KEEP]), *_ip(place + 2, ports, service)]
 
 
-def _ip(start: int, ports: range, service: int) -> Program:
+def _ip(start: int, ports: Sequence[range], service: int) -> Program:
     """Return the part for a frame whose IP packet starts at this place."""
     ends: Program = []
     for offset in (0, 2):
         ends += [_Instruction(_HALF_AFTER, start + offset), *_if(service, [_KEEP])]
-        ends += [_Instruction(_FROM, ports.start, no=2), _Instruction(_ABOVE, ports[-1], yes=1), _KEEP]
+        ends += [one for some in ports for one in (_Instruction(_FROM, some.start, no=2), _Instruction(_ABOVE, some[-1], yes=1), _KEEP)]
     flags = [_Instruction(_IS, TCP, no=3), _Instruction(_BYTE_AFTER, start + 13), _Instruction(_HAS, _SYN_OR_RST, yes=1), _DROP]
     ipv4 = [_Instruction(_SKIP_HEADER, start), _Instruction(_BYTE, start + 9), *_if(ICMP, [_KEEP]), *flags, *ends, _DROP]
     ipv6 = [_Instruction(_SKIP, 40), _Instruction(_BYTE, start + 6), *_if(ICMPV6, [_KEEP]), *flags, *ends, _DROP]

@@ -143,7 +143,7 @@ def open_places(run: Run, interfaces: Sequence[Row], ports: Collection[str], net
 
     :param networks: the bridges of the physical networks, each with the next hops there.
     """
-    program = for_frames(probe.ports, probe.destination_port)
+    program = for_frames(probe.ranges, probe.destination_port)
     found = []
     for one in sorted(interfaces, key=lambda one: bool(one["type"] == "internal")):
         if (one["ofport"] or -1) <= 0:
@@ -169,10 +169,10 @@ def _ear(interface: Mapping[str, Any], program: Program) -> Optional[socket.sock
 
 def _tunnels(probe: Probe) -> Iterator[Place]:
     with suppress(PermissionError):
-        yield Place(UNDERLAY, {"name": ""}, _ears.open_ear("", for_tunnels(probe.ports)))
+        yield Place(UNDERLAY, {"name": ""}, _ears.open_ear("", for_tunnels(probe.ranges)))
     for name in _KERNEL_TUNNELS:
         with suppress(OSError):  # the host does not have this tunnel type, or it has the userspace datapath
-            yield Place(TUNNEL, {"name": name}, _ears.open_ear(name, for_frames(probe.ports, 0)))
+            yield Place(TUNNEL, {"name": name}, _ears.open_ear(name, for_frames(probe.ranges, 0)))
 
 
 def listen(places: Sequence[Place], probe: Probe, seconds: float, until: Callable[[], Any] = lambda: False) -> bool:

@@ -21,16 +21,18 @@ ROLES = {
     "first": range(5),  # lets routers and hosts find MAC addresses, so its loss does not count
     "large": range(5, 8),
     "own": range(8, 11),  # the workload itself sends it
-    "ping": range(11, 12),
-    "large_ping": range(12, 14),  # has a large reply
-    "far": range(14, 15),  # a ping to a workload, with the address of the other end
-    "near": range(15, 16),  # the same with the address of its gateway
-    "small": range(16, 16 + MOST),
+    "usual": range(11, 14),  # has a source port as clients use them, like the one before
+    "ping": range(14, 15),
+    "large_ping": range(15, 17),  # has a large reply
+    "far": range(17, 18),  # a ping to a workload, with the address of the other end
+    "near": range(18, 19),  # the same with the address of its gateway
+    "small": range(19, 19 + MOST),
 }
 ATTEMPT = "attempt"  # the role of packets that others send to the same service
-SPAN = ROLES["small"].stop
+_USUAL = range(ROLES["own"].start, ROLES["usual"].stop)
 _HEADERS = {"tcp": 20, "udp": 8, "icmp": 8, "sctp": 32}
-_FIRST_PORT, _PORTS = 61000, 4400  # Linux uses none of them for its own connections
+_UNUSED_PORTS = range(61000, 65400)  # Linux uses none of them, so they do not meet a real connection
+_CLIENT_PORTS = range(49152, 60990)  # all systems use them, so rules can depend on them
 _NUMBERS = 1 << 32
 _ERRORS = {ICMP: {3: "refused", 11: "expired"}, ICMPV6: {1: "refused", 2: "too_big", 3: "expired"}}  # by their type
 _TOO_BIG = (ICMP, 3, 4)
@@ -65,10 +67,19 @@ class Probe(NamedTuple):
     vlan: Optional[int] = None
 
     @property
-    def ports(self) -> range:
-        """The source ports, which NAT rarely changes."""
-        first = _FIRST_PORT + self.number % _PORTS
-        return range(first, first + SPAN)
+    def ranges(self) -> list[range]:
+        """The source ports, which NAT rarely changes: those of most packets, and those like a client's."""
+        kinds = (_UNUSED_PORTS, ROLES["small"].stop), (_CLIENT_PORTS, len(_USUAL))
+        return [range(first, first + count) for ports, count in kinds for first in [ports[self.number % len(ports)]]]
+
+    @property
+    def ports(self) -> list[int]:
+        """The source port of each packet."""
+        most, usual = self.ranges
+        return [*most[: _USUAL.start], *usual, *most[_USUAL.stop :]]
+
+    def _index(self, port: int) -> int:
+        return self.ports.index(port) if port in self.ports else -1
 
     @property
     def ping(self) -> Probe:
@@ -103,7 +114,7 @@ class Probe(NamedTuple):
         if error:  # it can have as few as 8 bytes of the request
             request = Packet.parse(data[8:])
             port = int.from_bytes(request.payload[4:6] if request.protocol in _ERRORS else request.payload[:2], "big")
-            return _passed(port - self.ports.start, error, int.from_bytes(data[6:8], "big")) if self._concerns(request) else None
+            return _passed(self._index(port), error, int.from_bytes(data[6:8], "big")) if self._concerns(request) else None
         message = read(packet)
         if packet.protocol == UDP:  # a service answers in its own words
             kind = "answered" if int.from_bytes(data[:2], "big") == self.destination_port or packet.destination == self.source else "request"
@@ -123,7 +134,7 @@ class Probe(NamedTuple):
         """Recognize what lacks the number: connections of the workload itself, replies of UDP, refusals of large packets, and attempts of others."""
         is_ping, is_forward = packet.protocol in _ERRORS, kind in ("request", "reset")
         ports = (int.from_bytes(packet.payload[4:6], "big"), 0) if is_ping else struct.unpack("!HH", packet.payload[:4])[:: 1 if is_forward else -1]
-        found = _passed(ports[0] - self.ports.start, kind, _mtu(packet))
+        found = _passed(self._index(ports[0]), kind, _mtu(packet))
         if found and self._concerns(packet) and (found.role in ("own", "large") or (packet.protocol == UDP and not is_forward)):
             return found
         server = packet.destination if is_forward else packet.source

@@ -43,9 +43,10 @@ class Sender:
                 break
         if count and probe.protocol != "icmp":
             self._put(probe.ping, ROLES["ping"])
+            self._put(probe, ROLES["usual"])
         self._put(probe, ROLES["small"][:count])
         patience = seconds if self._replies(_SMALL) else seconds / 2  # otherwise the first packets have waited already
-        self._wait(patience, lambda: self._is_answered("small") and self._replies(_SMALL) and is_done())
+        self._wait(patience, lambda: self._is_answered("small") and self._is_answered("usual") and self._replies(_SMALL) and is_done())
         answers = [one for one in self._replies(_SMALL) if one["kind"] == "answered"]
         if not answers or probe.protocol == "sctp":
             return 0
@@ -66,7 +67,7 @@ class Sender:
 
     def _wait(self, seconds: float, until: Callable[[], Any]) -> bool:
         def check() -> Any:
-            for index in self._open & {one["number"] for one in self._replies((*_SMALL, "large")) if one["kind"] == "answered"}:
+            for index in self._open & {one["number"] for one in self._replies((*_SMALL, "usual", "large")) if one["kind"] == "answered"}:
                 self._open.remove(index)
                 self._bridges.receive(self._entry, self._probe.reset(index))
             return until()

@@ -24,6 +24,7 @@ _TUNNEL_TYPES = {6081: "geneve", 4789: "vxlan"}
 _PROTOCOLS = {TCP: ("tcp", "tcp6"), UDP: ("udp", "udp6"), ICMP: ("icmp", ""), ICMPV6: ("", "icmp6")}
 _FLOW = re.compile(r" *(\d+)\. (.*)")
 _REMARK = re.compile(r">>+ *(.*)|-+> (.*(?:failed|cache miss).*)")
+_NOTHING = dict.fromkeys(("bridge", "drops", "table", "flow", "tunnel", "remark"))
 _CONNECTIONS = 12  # how often a packet can pass the connection tracking on one chassis
 
 
@@ -80,7 +81,7 @@ def trace(run: Run, interfaces: Sequence[Row], interface: Row, packet: Row) -> O
         ends = (one for one in interfaces if one["type"] == _TUNNEL_TYPES[tunnel["port"]] and one["options"].get("remote_ip") == tunnel["source"])
         interface = next(ends, {})
         if not interface:
-            return {"bridge": None, "drops": True, "table": None, "flow": None, "tunnel": None, "remark": f"no tunnel has remote_ip={tunnel['source']}"}
+            return {**_NOTHING, "workloads": {}, "drops": True, "remark": f"no tunnel has remote_ip={tunnel['source']}"}
         fields = [f"tun_id={tunnel['key']}", *([f"tun_metadata0=0x{tunnel['option']}"] if tunnel["option"] else [])]
     is_request = packet["kind"] == "request"
     states = ["--ct-next", "trk,new" if is_request else "trk,est,rpl"] * _CONNECTIONS
@@ -101,9 +102,9 @@ def _fields(packet: Row) -> list[str]:
 
 
 def read_trace(text: str, interfaces: Iterable[Row]) -> Optional[dict[str, Any]]:
-    """Return the last flow in the output of `ofproto/trace`, whether the packet is dropped there, and the chassis to which a tunnel takes it."""
-    peers = {f"output:{one['ofport']}": (one["bridge"], peer(one["port"])) for one in interfaces if peer(one["port"])}
-    found: dict[str, Any] = {"bridge": None, "drops": None, "table": None, "flow": None, "tunnel": None, "remark": None}
+    """Return the last flow in the output of `ofproto/trace`, whether it drops the packet, and the chassis and workloads that get it."""
+    outputs = {(one["bridge"], f"output:{one['ofport']}"): one for one in interfaces}
+    found: dict[str, Any] = {**_NOTHING, "workloads": {}}
     bridges: list[tuple[int, str]] = []  # a packet can enter one from another; each with its indentation
     for line in filter(str.strip, text.splitlines()):
         words, flow, remark, indent = line.strip(), _FLOW.fullmatch(line), _REMARK.search(line), len(line) - len(line.lstrip())
@@ -116,8 +117,9 @@ def read_trace(text: str, interfaces: Iterable[Row]) -> Optional[dict[str, Any]]
             found["remark"] = remark[1] or remark[2]
         elif words == "drop" and found["tunnel"] and len(bridges) > 1 and found["bridge"] != bridges[0][1] and found["table"] == 0:
             found["remark"] = f"{found['bridge']} drops it with the flow {found['flow']}"
-        elif words in peers and bridges and peers[words][0] == bridges[-1][1]:
-            found["tunnel"] = peers[words][1]
+        elif bridges and (output := outputs.get((bridges[-1][1], words))):
+            found["tunnel"] = peer(output["port"]) or found["tunnel"]
+            found["workloads"].update({output["external_ids"]["iface-id"]: output["name"]} if "iface-id" in output["external_ids"] else {})
         elif words.startswith("Datapath actions: "):
             found["drops"] = words.removeprefix("Datapath actions: ").startswith("drop")
     return None if found["drops"] is None else found

@@ -89,6 +89,7 @@ def shown(status: Status) -> Status:
         "encrypted": _tunnels.encrypted(status["interfaces"]),
         "no_link": [one["name"] for one in physical(status) if _has_no_link(one)],
         "cut_off": _cut_off(status),
+        "vlans": _vlans(status),
         "unclaimed": _unclaimed(status),
     }
 
@@ -109,6 +110,12 @@ def _cut_off(status: Status) -> list[str]:
         network: [_has_no_link(one) for one in physical(status) if one["bridge"] == bridge] for network, bridge in mappings(status["external_ids"]).items()
     }
     return [network for network, missing in links.items() if missing and all(missing)]
+
+
+def _vlans(status: Status) -> dict[str, list[int]]:
+    """Return the VLANs of the physical networks whose interfaces do not transport all."""
+    found = {network: [one["vlans"] for one in physical(status) if one["bridge"] == bridge] for network, bridge in mappings(status["external_ids"]).items()}
+    return {network: sorted({vlan for some in own for vlan in some}) for network, own in found.items() if own and None not in own}
 
 
 def physical(status: Status) -> list[dict[str, Any]]:

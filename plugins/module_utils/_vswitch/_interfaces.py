@@ -10,23 +10,24 @@ from typing import Any
 
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import OvsdbError
+from ._vlans import carried
 
 _COLUMNS = {
     "Bridge": ("name", "ports"),
-    "Port": ("_uuid", "interfaces", "external_ids"),
+    "Port": ("_uuid", "interfaces", "external_ids", "tag", "trunks", "vlan_mode"),
     "Interface": ("_uuid", "name", "type", "error", "admin_state", "link_state", "mac_in_use", "mtu", "ofport", "options", "external_ids", "bfd", "bfd_status"),
 }
 
 
 def everything(client: Client) -> list[dict[str, Any]]:
-    """Return all interfaces with native values, their bridge and the C<external_ids> of their port."""
+    """Return all interfaces with native values, their bridge, and the C<external_ids> and VLANs of their port."""
     results = client.select(*(Select(table, (), columns) for table, columns in _COLUMNS.items()))
     bridges, ports, interfaces = (
         [{column: client.schema.column(table, column).to_native(value) for column, value in row.items()} for row in rows]
         for table, rows in zip(_COLUMNS, results)
     )
     place = {uuid: {"bridge": bridge["name"]} for bridge in bridges for uuid in bridge["ports"]}
-    places = {uuid: {**place[port["_uuid"]], "port": port["external_ids"]} for port in ports for uuid in port["interfaces"]}
+    places = {uuid: {**place[port["_uuid"]], "port": port["external_ids"], "vlans": carried(port)} for port in ports for uuid in port["interfaces"]}
     return [{**row, **places[row["_uuid"]]} for row in interfaces]
 
 

@@ -12,6 +12,7 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._tables._priorities import Member
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._finding import Finding
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vlans import excluded
 
 from ._report import PROBLEM, WARNING, Report
 
@@ -45,6 +46,19 @@ def findings(report: Report, answers: Answers, gateways: Mapping[str, Sequence[s
 def broken(answers: Answers) -> set[str]:
     """Return the hosts with a fault of a daemon."""
     return {host for host, answer in answers.items() if any(one["stops"] != "some" for one in answer["findings"])}
+
+
+def vlans(report: Report, answers: Answers, localnet: Sequence[Mapping[str, Any]]) -> None:
+    """Report VLANs that the interfaces of a physical network do not transport. A chassis need not have all, but some.
+
+    :param localnet: the switch ports of this type.
+    """
+    for host, answer in answers.items():
+        for network in answer["chassis"]["vlans"]:
+            ports = [port for port in localnet if port["options"].get("network_name") == network]
+            found = [one for port in ports for one in excluded(answer["chassis"]["vlans"], network, port["name"], port["tag"])]
+            for one in found:
+                report.add(PROBLEM if len(found) == len(ports) else WARNING, "interfaces", one.message, host)
 
 
 def drained(report: Report, rows: Sequence[Mapping[str, Any]]) -> None:

@@ -149,7 +149,9 @@ class _Site:
             _southbound.switches(report, chassis["chassis"], self.switches)
             _databases.relays(report, self.registered("relay", self.relays), chassis["nb_cfg"])
         if chassis and self.read("networks"):
-            _southbound.networks(report, chassis["chassis"], self.read("networks")["tables"]["Logical_Switch_Port"])
+            localnet = self.read("networks")["tables"]["Logical_Switch_Port"]
+            _southbound.networks(report, chassis["chassis"], localnet)
+            _chassis.vlans(report, self.controllers, localnet)
         if northbound:
             _chassis.drained(report, [row for table in ("Gateway_Chassis", "HA_Chassis") for row in northbound[table]])
         if northbound and self.read("ports"):

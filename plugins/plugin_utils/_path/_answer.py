@@ -20,6 +20,7 @@ from ._sightings import SMALL, TUNNELS, Observed
 
 Row = Mapping[str, Any]
 _UNCERTAIN = ("spare_down", "port_moves", "conntrack_full")  # findings with which packets can pass
+_LIKE_CLIENTS = ("own", "usual")  # roles of packets
 _FOLLOW = ("port_down", "chassis_late")  # the databases only show the effect of a fault on a chassis
 
 
@@ -81,7 +82,7 @@ def _with_packets(seen: Observed, findings: Findings, predicted: Sequence[Cause]
         return answer
     answer.cause = next((next(iter(predicted), one) for one in _quality.wrong_receiver(seen)), None) or next(iter(at_sender), None)
     if not answer.cause and not has_connected:
-        answer.cause = next(_own_packets(seen, findings), None)
+        answer.cause = next(_own_packets(seen, findings, predicted), None)
     answer.connects = not answer.cause
     if answer.connects:
         answer.faults += [*predicted, *_quality.losses(seen, findings), *_quality.slowness(seen)]
@@ -97,7 +98,7 @@ def _not_refuted(seen: Observed, predicted: Sequence[Cause]) -> Sequence[Cause]:
     return [] if len(seen.path["receivers"]) > 1 and any(one.place["port"] for one in seen.find(SMALL, ("request",), False)) else predicted
 
 
-def _own_packets(seen: Observed, findings: Findings) -> Iterator[Cause]:
+def _own_packets(seen: Observed, findings: Findings, predicted: Sequence[Cause]) -> Iterator[Cause]:
     """Yield why the packets of the sender itself fail, although those of the test have got answers."""
     failed = _physical.attempts(seen)[1]
     is_lossless = len(seen.answers(("small",))) == len(seen.numbers(("small",)))
@@ -108,8 +109,12 @@ def _own_packets(seen: Observed, findings: Findings) -> Iterator[Cause]:
         yield from _workloads.blocked_sender(seen) if is_lossless or not seen.find(("own",), ("request",), True, seen.own) else ()
         yield from (cause for one in failed[:1] for cause in _workloads.sender(seen).misdirected(one.packet, (seen.packet["destination_mac"],)))
     yield from checksums(seen, [*failed, *seen.find(("own",), ("request",), True, seen.own)])
-    if is_lossless and not seen.path["balancer"]:  # otherwise a few packets can fail by chance
-        yield from filter(None, (cause_at(seen, findings, end, False) for end, _count in seen.ends(("own",))))
+    if is_lossless:  # otherwise a few packets can fail by chance
+        for end, _count in () if seen.answers(_LIKE_CLIENTS) else seen.ends(_LIKE_CLIENTS):
+            located = cause_at(seen, findings, end, False)
+            yield from predicted
+            if located:
+                yield located._replace(seen=f"{located.seen} Only packets from the ports of clients end there, so check rules that match the source port.")
         for one in failed[:1]:
             evidence = f"One from {one.packet['source']} has passed {one.where} on {one.chassis}. Test packets from {seen.packet['source']} get answers."
             remedy = "Ask again with its address as the sender, and check the rules that depend on the source port."
@@ -185,17 +190,21 @@ def _faults(path: Row, findings: Findings, answer: Answer) -> list[Cause]:
     return faults
 
 
+def _sentences(fault: Cause) -> str:
+    return " ".join(filter(None, (fault.text, fault.seen and f"{fault.seen.rstrip('.')}.", fault.remedy)))
+
+
 def _shown(path: Row, findings: Findings, answer: Answer) -> dict[str, Any]:
     """Return the result, with the report as lines."""
     cause = answer.cause
     faults = _faults(path, findings, answer)
     notes = [*answer.notes, *(f"the way has {rule['text']}" for rule in path["qos"])]
-    notes += [f"{name} has faults that do not concern this way: run northbound.ovn.health" for name in findings.others if not findings.of(name, "packets")]
+    notes += [f"{name} has further faults: run northbound.ovn.health" for name in findings.others if not findings.of(name, "packets")]
     untested, fine = [*answer.untested, *findings.unknown()], [*path["fine"], *findings.fine()]
     verdict = "does not connect" if cause else "no cause found" if not answer.connects else "connects as far as tested" if answer.is_partial else "connects"
     verdict += f", but with {'a fault' if len(faults) == 1 else 'faults'}" if faults and not cause else ""
     measured = f"inside OVN, {answer.measured}" if answer.measured and (cause or answer.is_partial) else answer.measured
-    parts = [*parts_of(cause and cause._asdict()), *(("Fault", " ".join(filter(None, one[1:4]))) for one in faults), ("Test", measured)]
+    parts = [*parts_of(cause and cause._asdict()), *(("Fault", _sentences(one)) for one in faults), ("Test", measured)]
     parts += [("Fine", "; ".join(fine)), ("Unknown", "; ".join(untested)), ("Note", "; ".join(notes))]
     return {
         **path,

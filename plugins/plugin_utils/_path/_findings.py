@@ -10,6 +10,7 @@ from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._interface_findings import wrong_address
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vlans import excluded
 
 from ._options import needs
 
@@ -31,7 +32,7 @@ class Findings:
         ports = [port for chassis in path["chassis"] for port in chassis["interfaces"]]
         for chassis in path["chassis"]:
             name, needed = chassis["name"], {**needs(path, chassis), "ports": ports}  # another chassis can have an interface for a port, too
-            for finding in answers.get(name, {}).get("findings", ()):
+            for finding in (*answers.get(name, {}).get("findings", ()), *_wrong_vlans(path, name, answers.get(name, {}))):
                 if all(finding[subject] in (None, *needed[option]) for subject, option in _SUBJECTS.items()):
                     self._found.append((name, finding))
                 elif name not in self.others:
@@ -72,6 +73,12 @@ class Findings:
         for name in (chassis["name"] for chassis in self._path["chassis"]):
             if name not in self._answers:
                 yield f"the state of {name}, which is not in the inventory or in this run"
+
+
+def _wrong_vlans(path: Row, chassis: str, answer: Row) -> Iterator[Row]:
+    links = [one for one in (*path["exits"], *path["entrances"]) if one["chassis"] == chassis]
+    for link in (*links, *(one for one in path["crossings"] if chassis in (one["from"], one["to"]))) if "chassis" in answer else ():
+        yield from (one._asdict() for one in excluded(answer["chassis"]["vlans"], link["network"], link["port"], link["vlan"]))
 
 
 def _cause(chassis: str, finding: Row) -> Cause:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
@@ -15,6 +16,7 @@ from ._findings import Findings
 from ._sightings import SMALL, TUNNELS, Observed, Sighting
 
 Row = Mapping[str, Any]
+_UNKNOWN = "the next chassis"
 _PORTS = "6081/udp for Geneve or 4789/udp for VXLAN"
 
 
@@ -68,12 +70,10 @@ def _links(seen: Observed, chassis: str) -> list[Row]:
 
 def _peer(seen: Observed, end: Sighting) -> str:
     """Return the chassis to which a packet was sent, or its address."""
-    tunnel = end.packet["tunnel"]
-    if not tunnel:
-        traces = (_trace(seen, one) for one in seen.journey(end.packet["number"]) if one.chassis == end.chassis and one.is_request is end.is_request)
-        return next((str(trace["tunnel"]) for trace in traces if trace and trace["tunnel"]), "the next chassis")
-    known = (one["name"] for one in seen.path["chassis"] if any(encap["ip"] == tunnel["destination"] for encap in one["encaps"]))
-    return str(next(known, tunnel["destination"]))
+    address = (end.packet["tunnel"] or {}).get("destination")
+    known = (one["name"] for one in seen.path["chassis"] if any(encap["ip"] == address for encap in one["encaps"]))
+    traces = (_trace(seen, one) for one in seen.journey(end.packet["number"]) if one.chassis == end.chassis and one.is_request is end.is_request)
+    return str(next(chain(known, (trace["tunnel"] for trace in traces if trace and trace["tunnel"])), address or _UNKNOWN))
 
 
 def _trace(seen: Observed, entered: Sighting) -> Optional[Row]:
@@ -97,7 +97,7 @@ def _in_chassis(seen: Observed, findings: Findings, end: Sighting, is_total: boo
     yield from findings.inside(chassis)
     for link in seen.path["exits" if end.is_request else "entrances"]:  # a router keeps a packet where it is, until the next hop has told its MAC address
         yield from _physical.link_faults(seen, link) if link["chassis"] == chassis or not link["next_hop_mac"] else ()
-    if trace and trace["tunnel"]:
+    if trace and trace["tunnel"] and any(one["name"] == trace["tunnel"] for one in seen.path["chassis"]):
         yield from _between(seen, findings, end, trace["tunnel"], is_total)
     yield from findings.of(chassis, "changes") if is_total else ()
     # The trace does not know which backend a connection has, nor the addresses that the reply of a translated one gets back.
@@ -107,11 +107,29 @@ def _in_chassis(seen: Observed, findings: Findings, end: Sighting, is_total: boo
         evidence = f"{entered} ofproto/trace drops it; {'; '.join(filter(None, (flow, trace['remark'])))}."
         remedy = "Remove the flow or port setting if OVN has not made it. A restart of ovn-controller installs the flows of br-int again."
         yield Cause("flow_drops", f"Open vSwitch on {chassis} drops the {end.noun}.", evidence, remedy, chassis)
+    for port, interface in trace["workloads"].items() if trace and is_exact else ():
+        yield _not_delivered(seen, end, port, interface)
     is_blind = not all(place["observed"] for place in test["places"])
     if not is_blind or seen.packet["protocol"] != "udp":
-        evidence = entered + (" ofproto/trace does not drop it." if trace and is_exact else "") + (" Some interfaces cannot be observed." if is_blind else "")
+        evidence = entered + (f" ofproto/trace does not drop it; its last flow is in {trace['bridge']}." if trace and is_exact else "")
+        evidence += " Some interfaces cannot be observed." if is_blind else ""
         remedy = f"Check the logs of ovs-vswitchd and ovn-controller on {chassis}, and the drop counters and queues of its interfaces."
         yield Cause("lost" if end.is_request else "answer_lost", f"The {end.noun} is last seen on {chassis}.", evidence, remedy, chassis)
+
+
+def _not_delivered(seen: Observed, end: Sighting, port: str, interface: str) -> Cause:
+    """Return where a packet ends that the flows send to a workload at which it was not seen."""
+    chassis, evidence = end.chassis, f"ofproto/trace on {end.chassis} sends it to the interface {interface}"
+    if not any(place["port"] == port for place in seen.tests[chassis]["places"]):
+        return _detour(end, port, f"{evidence}.")
+    evidence += ", where it does not pass." if seen.at_port(port, chassis) else ", which cannot be observed."
+    remedy = f"Check the queue, the filters and the drop counters of {interface}, and whether {port} reads it: tc -s qdisc show dev {interface}"
+    return Cause("lost" if end.is_request else "answer_lost", f"The {end.noun} ends at the interface of {port} on {chassis}.", evidence, remedy, chassis)
+
+
+def _detour(end: Sighting, name: str, evidence: str) -> Cause:
+    remedy = f"Check the routing policies, routes and NAT rules for {end.packet['source']} to {end.packet['destination']}. If this is meant, check {name}."
+    return Cause("not_forwarded", f"The {end.noun} is sent to {name}, which is not on its expected way, and does not come back.", evidence, remedy, end.chassis)
 
 
 def _misdirected(seen: Observed, end: Sighting) -> Iterator[Cause]:
@@ -134,6 +152,8 @@ def _between(seen: Observed, findings: Findings, end: Sighting, peer: str, is_to
     else:
         evidence = f"The flows of {chassis} send it into the tunnel, but it is not seen on a device of {chassis}"
         evidence += f" ({trace['remark']})" if trace.get("remark") else ""
+    if peer != _UNKNOWN and all(one["name"] != peer for one in seen.path["chassis"]):
+        yield _detour(end, f"the chassis {peer}", f"{evidence}.")
     if peer in seen.tests:
         evidence += f", and no device of {peer} has received it."
     else:

@@ -74,7 +74,8 @@ def silent_outside(seen: Observed, link: Row, left: Sighting) -> Cause:
         remedy = "Check the firewalls on the way and of the destination for this port."
     else:
         remedy = f"Check whether the network has a route back to {packet['source']}, whether the destination is running, and the firewalls on the way."
-        remedy += " No SNAT rule translates this address." if packet["source"] == seen.packet["source"] and link["router_port"] else ""
+        if packet["source"] == seen.packet["source"] and link["router_port"]:
+            remedy += " No SNAT rule has translated it; if one should, check its logical_ip, match and lists of external addresses."
     return Cause("outside_silent", f'The packet ends in the physical network "{link["network"]}", or behind it.', evidence, remedy, left.chassis)
 
 

@@ -62,13 +62,14 @@ class Workload(NamedTuple):
             yield self._cause("interface_down", f"The interface {inside['device']} is down inside {name}.", "", f"Set it up in {name}.")
         elif inside and not is_used and address not in [one.partition("/")[0] for one in inside["addresses"]]:
             seen = f"Its interface {inside['device']} has {', '.join(inside['addresses']) or 'no address'}."
-            yield self._cause("no_address", f"The host of {name} does not have the address {address}.", seen, remedy)
+            yield self._cause("no_address", f"{name} does not have the address {address}.", seen, remedy)
         elif not inside and not is_used and place["neighbors"].get(address, "") is None:
-            text = f"The host of {name} does not answer for the address {address}: it does not have it, is not running, or drops everything."
+            text = f"{name} does not answer for its address {address}: it is not running, does not have it, or drops everything."
+            remedy = f"Check that {name} is running, and its addresses and firewall. {dhcp}"
             yield self._cause("no_address", text, f"It answers neither requests for this address nor pings on {place['interface']}.", remedy)
         mac = place["neighbors"].get(address) or (inside or {}).get("mac")
         if mac and self.known["mac"] and mac != self.known["mac"]:
-            text = f"The host of {name} has the MAC address {mac}, and its port has {self.known['mac']}."
+            text = f"{name} has the MAC address {mac}, and its port has {self.known['mac']}."
             yield self._cause("wrong_mac", text, f"It uses it on {place['interface']}.", "Correct addresses of the port, or the interface of the host.")
 
     def _routes(self) -> Iterator[Cause]:
@@ -130,7 +131,7 @@ def blocked_sender(seen: Observed) -> Iterator[Cause]:
     """Yield why the sender's own connections end in it, or leave it with a wrong address."""
     host, results = sender(seen), seen.sent["own"]
     left = seen.find(("own",), ("request",), True, seen.own)
-    remedy = f"Check the firewall in {host.name}, for instance with nft list ruleset or iptables-save."
+    remedy = f"Check the firewall and the routing rules in {host.name}: nft list ruleset; ip rule."
     if results and not left:
         errors = sorted(set(results) - {"silent"})
         evidence = f"It has its address and a route, but nothing passes {host.place['interface']}" + (f"; its socket reports: {errors[0]}." if errors else ".")
