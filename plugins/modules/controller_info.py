@@ -129,6 +129,10 @@ chassis:
       description: Physical networks of which no interface has a link.
       type: list
       elements: str
+    dropping:
+      description: Bridges of physical networks in which a flow has dropped packets.
+      type: list
+      elements: str
     vlans:
       description: VLANs of the physical networks whose ports in Open vSwitch do not transport all. 0 stands for packets without a tag.
       type: dict
@@ -153,7 +157,7 @@ findings:
         - V(certificate_refused) or V(southbound_silent) if ovn-controller is connected, but a new connection to the Southbound fails.
         - For physical networks, V(no_bridge), V(no_uplink), V(uplink_down) or V(no_link). V(spare_down) if another interface of the bridge still works.
         - For tunnels, V(no_tunnel), V(tunnel_down), V(tunnel_address), or V(no_link) of the underlay.
-        - For workloads, V(no_interface), V(interface_down), V(port_moves) or V(conntrack_full).
+        - For workloads, V(no_interface), V(interface_down), V(port_moves) or V(conntrack_full). V(port_blocked) for any interface.
       type: str
       sample: vswitchd_off
     text: {description: The fault., type: str}

@@ -173,7 +173,7 @@ places:
     traces:
       description: What C(ofproto/trace) tells about a V(request) and a packet of the kind V(answered) that entered Open vSwitch here.
       type: dict
-      sample: {request: {bridge: br-int, table: 0, flow: "ip, priority 65535", drops: true, tunnel: null, workloads: {}, remark: null}}
+      sample: {request: {bridge: br-int, table: 0, flow: "ip, priority 65535", drops: true, tunnel: null, workloads: {}, passes: [ct], remark: null}}
 tunnels:
   description: Like RV(places), for the encapsulated packets on all devices (C(kind) is V(underlay)), and for the tunnel devices of the kernel (V(tunnel)).
   returned: success

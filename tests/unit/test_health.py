@@ -58,7 +58,7 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
     for host in names:
         mtu = {"underlay": 1500, "encapsulation": 58, "workloads": 1442, "too_large": []}
         state = {"no_link": [], "cut_off": [], "encrypted": False, "mtu": mtu, "peers": 1, "connection": "connected", "missing_addresses": [], "unclaimed": {}}
-        state["vlans"] = {}
+        state |= {"vlans": {}, "dropping": []}
         hosts[host]["controller"] = {"chassis": state, "findings": [], "checked": ["flows"]}
         others = [other for other in names if other != host]
         hosts[host]["sent"] = {"sent": {other: {"small": 100, "large": 20} for other in others}, "mtus": [1442]}
@@ -201,6 +201,7 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         ("h1.controller.chassis.no_link", ["eth2"], "warning", "h1: eth2 has no link. Check its cable"),
         ("h1.controller.findings", [finding("no_link", network="public")], "problem", "move the gateway cr-edge-public: ansible-playbook northbound.ovn.drain"),
         ("h1.controller.chassis.mtu.too_large", ["tap1"], "warning", "h1: interfaces of workloads have an MTU above 1442"),
+        ("h1.controller.chassis.dropping", ["br-ex"], "warning", "h1: A flow of br-ex has dropped packets"),
         ("h1.controller.chassis.vlans", {"public": [77]}, "problem", 'h1: The interfaces of the physical network "public" do not transport untagged packets'),
         ("c1.networks.tables.Logical_Switch_Port.0.options.network_name", "publik", "warning", 'outside: no chassis has the physical network "publik"'),
         ("c1.disabled.tables.Logical_Router", [{"name": "edge"}], "warning", "edge: the router learns no routes"),
@@ -244,11 +245,9 @@ def test_silent_tunnel_with_ipsec() -> None:
     assert any(line.startswith("PROBLEM  h2: no packet crosses") and "500/udp" in line for line in report(hosts)["lines"])
 
 
-def test_next_step_if_connections_can_fail() -> None:
+def test_healthy_report_says_what_it_has_not_tested() -> None:
     hosts = site()
-    assert not [line for line in report(hosts)["lines"] if "explain" in line]
-    put(hosts, "h1.arrived.silent", ["h2"])
-    assert report(hosts)["lines"][-1].startswith("next     If a host cannot reach another")
+    assert report(hosts)["lines"][-1].startswith("next     Connections of workloads were not tested")
 
 
 def test_chassis_known_to_one_side_only() -> None:
@@ -539,5 +538,5 @@ def test_connected_site() -> None:
     ],
 )
 def test_problems_of_a_connected_site(path: str, value: Any, says: str) -> None:
-    (line,) = [line for line in connected(path, value)["lines"] if not line.startswith("ok ")]
+    (line,) = [line for line in connected(path, value)["lines"] if not line.startswith(("ok ", "next "))]
     assert says in line

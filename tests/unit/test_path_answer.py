@@ -40,6 +40,7 @@ def observe(*ways, clock=0):
                 addresses = {"source": ADDRESSES[start[0]], "destination": ADDRESSES[start[1]], "destination_mac": MACS[start[1]], "source_mac": MACS[start[0]]}
                 tunnel = None if name else {"source": ADDRESSES[end[0]], "destination": ADDRESSES[end[1]]}
                 row = {"role": "small", "number": number, "kind": kind, "inbound": inbound, "tunnel": tunnel, "checksum": "right", "protocol": 6, "mtu": 0}
+                row["ports"] = None
                 places[not name]["packets"] += [{**row, **addresses, "time": time / 1000 + clock * (chassis == "h2")}] if where == chassis else []
         state = {"ended": 5, "userspace": False, "limited": 0, "workloads": {}, "own": [], "size": 0, "watched": 0}
         tests[chassis] = {**state, "places": places[:1], "tunnels": places[1:], "answered": False if chassis == "h1" else None}
@@ -110,5 +111,13 @@ Datapath actions: drop
 """
     found = read_trace(text, [{"ofport": 2, "bridge": "br-int", "external_ids": {}, "port": {"ovn-chassis-id": "h2@192.0.2.2"}}])
     remark = "br-phy drops it with the flow udp,tp_dst=6081, priority 9"
-    assert found == {"bridge": "br-int", "drops": True, "table": 43, "flow": "priority 0", "tunnel": "h2", "workloads": {}, "remark": remark}
+    assert found == {"bridge": "br-int", "drops": True, "table": 43, "flow": "priority 0", "tunnel": "h2", "workloads": {}, "passes": [], "remark": remark}
     assert read_trace("no such bridge", []) is None
+
+
+def test_answer_from_another_address():
+    tests = observe(WAY)
+    for test in tests.values():
+        next(one for one in test["places"][0]["packets"] if one["kind"] == "answered")["source"] = "10.1.0.99"
+    cause = explained(PATH, {}, tests, "")["cause"]
+    assert (cause["code"], cause["chassis"]) == ("wrong_source", "h2")

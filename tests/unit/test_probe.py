@@ -67,6 +67,11 @@ def test_errors_of_routers_and_hosts() -> None:
     assert probe.read(error) == Passed("large", 5, "too_big", 1280)
 
 
+def test_datagram_that_returns_to_its_sender() -> None:
+    probe = Probe(7, "udp", *IPV4, *MACS, 5000)
+    assert probe.read(probe.packet(0)._replace(source=IPV4[1], destination=IPV4[0])) == Passed("first", 0, "request")
+
+
 def test_service_that_answers_in_its_own_words() -> None:
     probe = Probe(7, "udp", *IPV4, *MACS, 5000)
     assert probe.read(Packet(*IPV4[::-1], UDP, udp((5000, probe.ports[0]), b"what?"))) == Passed("first", 0, "answered")

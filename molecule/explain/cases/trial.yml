@@ -385,3 +385,23 @@
   cause: lost
   chassis: h2
   says: [veth-db-1]
+
+- name: flow of the physical bridge before a load balancer
+  path: shop
+  break:
+    h3: ovs-ofctl add-flow br-ex priority=500,in_port=ext0,ip,actions=drop
+  repair:
+    h3: ovs-ofctl del-flows br-ex in_port=ext0,ip
+  cause: flow_drops
+  chassis: h3
+  says: [br-ex]
+
+- name: port that does not forward
+  path: machines
+  break:
+    h2: ovs-ofctl mod-port br-int tap-vm-2 no-forward
+  repair:
+    h2: ovs-ofctl mod-port br-int tap-vm-2 forward
+  cause: port_blocked
+  chassis: h2
+  health: [h2, tap-vm-2]

@@ -117,7 +117,8 @@ class Probe(NamedTuple):
             return _passed(self._index(port), error, int.from_bytes(data[6:8], "big")) if self._concerns(request) else None
         message = read(packet)
         if packet.protocol == UDP:  # a service answers in its own words
-            kind = "answered" if int.from_bytes(data[:2], "big") == self.destination_port or packet.destination == self.source else "request"
+            start, end = struct.unpack("!HH", data[:4])
+            kind = "answered" if start not in self.ports and (end in self.ports or start == self.destination_port) else "request"
         elif not message:
             return None
         elif message.said.step == Step.REJECTED:

@@ -24,7 +24,6 @@ _TUNNEL_TYPES = {6081: "geneve", 4789: "vxlan"}
 _PROTOCOLS = {TCP: ("tcp", "tcp6"), UDP: ("udp", "udp6"), ICMP: ("icmp", ""), ICMPV6: ("", "icmp6")}
 _FLOW = re.compile(r" *(\d+)\. (.*)")
 _REMARK = re.compile(r">>+ *(.*)|-+> (.*(?:failed|cache miss).*)")
-_NOTHING = dict.fromkeys(("bridge", "drops", "table", "flow", "tunnel", "remark"))
 _CONNECTIONS = 12  # how often a packet can pass the connection tracking on one chassis
 
 
@@ -81,7 +80,7 @@ def trace(run: Run, interfaces: Sequence[Row], interface: Row, packet: Row) -> O
         ends = (one for one in interfaces if one["type"] == _TUNNEL_TYPES[tunnel["port"]] and one["options"].get("remote_ip") == tunnel["source"])
         interface = next(ends, {})
         if not interface:
-            return {**_NOTHING, "workloads": {}, "drops": True, "remark": f"no tunnel has remote_ip={tunnel['source']}"}
+            return {**_nothing(), "drops": True, "remark": f"no tunnel has remote_ip={tunnel['source']}"}
         fields = [f"tun_id={tunnel['key']}", *([f"tun_metadata0=0x{tunnel['option']}"] if tunnel["option"] else [])]
     is_request = packet["kind"] == "request"
     states = ["--ct-next", "trk,new" if is_request else "trk,est,rpl"] * _CONNECTIONS
@@ -101,14 +100,20 @@ def _fields(packet: Row) -> list[str]:
     return [*fields, more[packet["protocol"]][is_request]] if packet["protocol"] in more else fields
 
 
+def _nothing() -> dict[str, Any]:
+    """Return an empty trace. `passes` has the actions whose result it only assumes."""
+    return {**dict.fromkeys(("bridge", "drops", "table", "flow", "tunnel", "remark")), "workloads": {}, "passes": []}
+
+
 def read_trace(text: str, interfaces: Iterable[Row]) -> Optional[dict[str, Any]]:
     """Return the last flow in the output of `ofproto/trace`, whether it drops the packet, and the chassis and workloads that get it."""
     outputs = {(one["bridge"], f"output:{one['ofport']}"): one for one in interfaces}
-    found: dict[str, Any] = {**_NOTHING, "workloads": {}}
+    found: dict[str, Any] = _nothing()
     bridges: list[tuple[int, str]] = []  # a packet can enter one from another; each with its indentation
     for line in filter(str.strip, text.splitlines()):
         words, flow, remark, indent = line.strip(), _FLOW.fullmatch(line), _REMARK.search(line), len(line) - len(line.lstrip())
         bridges = [one for one in bridges if one[0] <= indent and not (one[0] == indent and words.startswith('bridge("'))]
+        found["passes"] += [name for name in ("ct", "group") if words.startswith((f"{name}(", f"{name}:")) and name not in found["passes"]]
         if words.startswith('bridge("'):
             bridges.append((indent, words[8:-2]))
         elif flow and bridges:

@@ -17,7 +17,7 @@ from .._ovsdb._client import Client, Select
 from .._ovsdb._connection import Tls
 from .._ovsdb._errors import ConnectFailed, InvalidValue, Timeout, TlsFailed
 from .._program._run import Run
-from . import _controller_status, _daemon_findings, _finding, _interface_findings, _liveness, _mtu, _port_moves, _tunnels
+from . import _controller_status, _daemon_findings, _finding, _interface_findings, _liveness, _mtu, _openflow_settings, _port_moves, _tunnels
 from ._controller_status import Status, number
 from ._finding import Finding, Results
 from ._host import open_vswitch
@@ -141,7 +141,7 @@ def problems(status: Status) -> list[str]:
 
 
 def examine(run: Run, status: Status, needed: Mapping[str, Collection[str]], silent: Collection[str]) -> tuple[list[Finding], list[str]]:
-    """Return all faults, and what was checked and is fine. Adds the state of the underlay to `status`.
+    """Return all faults, and what was checked and is fine. Adds the state of the underlay and the physical bridges to `status`.
 
     :param needed: the `ports`, `peers` and `networks` that a packet needs.
     :param silent: the chassis whose test packets did not arrive.
@@ -153,6 +153,8 @@ def examine(run: Run, status: Status, needed: Mapping[str, Collection[str]], sil
         results += [one for one in _interface_findings.tunnels(status, needed["peers"], silent) if updated or getattr(one, "code", "") != "no_tunnel"]
         results += _interface_findings.networks(status, needed["networks"])
         results += _interface_findings.workloads(status, needed["ports"])
+        results += _openflow_settings.blocked_ports(run, status)
+        status["dropping"] = _openflow_settings.dropping_bridges(run, status)
         results += _port_moves.check({one["external_ids"].get("iface-id") for one in status["interfaces"]})
         results += _conntrack(run, status)
     return [one for one in results if isinstance(one, Finding)], [one for one in results if isinstance(one, str)]

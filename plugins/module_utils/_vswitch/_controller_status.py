@@ -89,6 +89,7 @@ def shown(status: Status) -> Status:
         "encrypted": _tunnels.encrypted(status["interfaces"]),
         "no_link": [one["name"] for one in physical(status) if _has_no_link(one)],
         "cut_off": _cut_off(status),
+        "dropping": status.get("dropping", []),
         "vlans": _vlans(status),
         "unclaimed": _unclaimed(status),
     }

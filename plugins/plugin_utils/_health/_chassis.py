@@ -38,6 +38,8 @@ def findings(report: Report, answers: Answers, gateways: Mapping[str, Sequence[s
                 text = f"{text.removesuffix('.')}. Until then, move the gateway {few(ports)}: ansible-playbook northbound.ovn.drain_chassis -e ovn_host={host}"
             severity = WARNING if code == "no_link" and one["network"] and not ports else PROBLEM
             report.add(severity, _SUBJECTS.get(code, "chassis"), text, host, cause=one["stops"] == "packets")
+        for bridge in answer["chassis"]["dropping"]:
+            report.add(WARNING, "interfaces", f"A flow of {bridge} has dropped packets. Check whether this is meant: ovs-ofctl dump-flows {bridge}", host)
         for name in answer["chassis"]["no_link"] if "flows" in answer["checked"] and not answer["chassis"]["cut_off"] else ():
             report.add(WARNING, "interfaces", f"{name} has no link. Check its cable and the port of the switch.", host)
     return moving

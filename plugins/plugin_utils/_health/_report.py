@@ -13,9 +13,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors impo
 
 PROBLEM, WARNING = "problem", "warning"
 NAME = "\0"  # in a text: the host or port of the finding, or the word NAME if it has several
-# Subjects of findings that stop connections, and how to find which ones.
-_CONNECTIONS = {"ports", "interfaces", "tunnels"}
-_NEXT = "next     If a host cannot reach another, find the cause: ansible-playbook northbound.ovn.explain -e ovn_explain_from=HOST -e ovn_explain_to=HOST"
+_NEXT = "next     Connections of workloads were not tested. To test one: ansible-playbook northbound.ovn.explain -e ovn_explain_from=A -e ovn_explain_to=B"
 
 
 @dataclass
@@ -64,12 +62,11 @@ class Report:
             for word, kind in (("PROBLEM  ", problems), ("warning  ", warnings))
             for one in kind
         ]
-        lines += [_NEXT] if any(one["about"] in _CONNECTIONS for one in (*problems, *warnings)) else []
         return {
             "healthy": not problems,
             "problems": problems,
             "warnings": warnings,
             "state": self.state,
             "unknown": self.unknown,
-            "lines": [f"ok       {line}" for line in self.state] + [f"unknown  {line}" for line in self.unknown] + lines,
+            "lines": [f"ok       {line}" for line in self.state] + [f"unknown  {line}" for line in self.unknown] + [*lines, _NEXT],
         }

@@ -77,8 +77,7 @@ def _with_packets(seen: Observed, findings: Findings, predicted: Sequence[Cause]
         located = (cause_at(seen, findings, end, True) for end, _count in seen.ends(SMALL))
         blocked = _workloads.blocked_sender(seen) if seen.packet["protocol"] == "udp" and not seen.entrance else ()
         answer.cause = next(filter(None, chain(findings.of(None, "packets"), at_sender, _not_refuted(seen, predicted), located, blocked)), None)
-        arrived = dict.fromkeys(f"{one.where} on {one.chassis}" for one in seen.find(SMALL, ("request",), False) if one.place["kind"] not in TUNNELS)
-        answer.notes += [f"the datagrams have passed {' and '.join(arrived)}; a UDP service need not answer them"] if arrived and not answer.cause else []
+        answer.notes += [] if answer.cause else _datagrams(seen)
         return answer
     answer.cause = next((next(iter(predicted), one) for one in _quality.wrong_receiver(seen)), None) or next(iter(at_sender), None)
     if not answer.cause and not has_connected:
@@ -91,6 +90,14 @@ def _with_packets(seen: Observed, findings: Findings, predicted: Sequence[Cause]
     if answer.connects and not has_connected:
         (_untested_outside if seen.entrance else _untested_sender)(seen, answer)
     return answer
+
+
+def _datagrams(seen: Observed) -> Iterator[str]:
+    """Yield where datagrams without an answer have arrived."""
+    for one in {one.spot: one for one in seen.find(SMALL, ("request",), False) if one.place["kind"] not in TUNNELS}.values():
+        listens = (seen.inside(one) or {}).get("listens")
+        service = "a UDP service need not answer them" if listens is None else "a service listens there, but need not answer" if listens else "nothing listens"
+        yield f"the datagrams have passed {one.where} on {one.chassis}; {service}"
 
 
 def _not_refuted(seen: Observed, predicted: Sequence[Cause]) -> Sequence[Cause]:

@@ -36,6 +36,7 @@ def _causes(seen: Observed, findings: Findings, end: Sighting, is_total: bool) -
         evidence, remedy = f"{packet['source']} reports that its TTL has expired.", "Correct the routes that point at each other."
         yield Cause("wrong_route", "The packet is routed in a loop.", evidence, remedy)
     yield from checksums(seen, seen.journey(packet["number"]))
+    yield from _other_source(seen.journey(packet["number"]))
     if packet["inbound"]:
         yield from _in_chassis(seen, findings, end, is_total)
     elif kind in TUNNELS:
@@ -62,6 +63,16 @@ def checksums(seen: Observed, sightings: Sequence[Sighting]) -> Iterator[Cause]:
             text = f"{name} leaves checksums to its network card, and nothing computes them, so its TCP and UDP packets are dropped."
             evidence = f"They arrive on {place['interface']} of {one.chassis} without a valid checksum."
             yield Cause("checksum", text, evidence, f"Turn this off in {name}: ethtool -K INTERFACE tx off", one.chassis)
+
+
+def _other_source(journey: Sequence[Sighting]) -> Iterator[Cause]:
+    """Yield a cause if an answer comes from another address than the one that was asked at the same place."""
+    for answer in sorted((one for one in journey if one.packet["kind"] == "answered"), key=lambda one: not one.packet["inbound"]):
+        asked = {one.packet["destination"] for one in journey if one.is_request and one.place is answer.place}
+        if asked and answer.packet["source"] not in asked and answer.place["kind"] not in TUNNELS:
+            text = f"The answer comes from {answer.packet['source']} instead of {' or '.join(sorted(asked))}, so it does not belong to the connection."
+            remedy = "Let the service listen on this address." if answer.packet["inbound"] else "Let the answer pass the same NAT rule or load balancer."
+            yield Cause("wrong_source", text, f"It passes {answer.where} on {answer.chassis} with this address.", remedy, answer.chassis)
 
 
 def _links(seen: Observed, chassis: str) -> list[Row]:
@@ -101,8 +112,9 @@ def _in_chassis(seen: Observed, findings: Findings, end: Sighting, is_total: boo
         yield from _between(seen, findings, end, trace["tunnel"], is_total)
     yield from findings.of(chassis, "changes") if is_total else ()
     # The trace does not know which backend a connection has, nor the addresses that the reply of a translated one gets back.
-    is_exact = is_total and not seen.path["balancer"] and (end.is_request or not seen.path["trace"]["nat"])
-    if trace and trace["drops"] and is_exact:
+    is_translated = not end.is_request and (seen.path["balancer"] or seen.path["trace"]["nat"])
+    is_exact = is_total and trace is not None and not {"group", "ct" if is_translated else ""}.intersection(trace["passes"])
+    if trace and trace["drops"] and is_exact and not trace["workloads"]:
         flow = f"its last flow is in table {trace['table']} of {trace['bridge']}: {trace['flow']}" if trace["flow"] else ""
         evidence = f"{entered} ofproto/trace drops it; {'; '.join(filter(None, (flow, trace['remark'])))}."
         remedy = "Remove the flow or port setting if OVN has not made it. A restart of ovn-controller installs the flows of br-int again."
@@ -113,7 +125,7 @@ def _in_chassis(seen: Observed, findings: Findings, end: Sighting, is_total: boo
     if not is_blind or seen.packet["protocol"] != "udp":
         evidence = entered + (f" ofproto/trace does not drop it; its last flow is in {trace['bridge']}." if trace and is_exact else "")
         evidence += " Some interfaces cannot be observed." if is_blind else ""
-        remedy = f"Check the logs of ovs-vswitchd and ovn-controller on {chassis}, and the drop counters and queues of its interfaces."
+        remedy = f"On {chassis}, check the logs of ovs-vswitchd and ovn-controller, the counters of flows that drop, and the queues of the interfaces."
         yield Cause("lost" if end.is_request else "answer_lost", f"The {end.noun} is last seen on {chassis}.", evidence, remedy, chassis)
 
 

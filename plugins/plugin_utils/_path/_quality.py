@@ -44,7 +44,7 @@ def losses(seen: Observed, findings: Findings) -> Iterator[Cause]:
     total, backends = len(seen.numbers(("small",))), {one["port"] for one in seen.path["receivers"]} if seen.path["balancer"] else set()
     for end, count in seen.ends(("small",)):
         cause = cause_at(seen, findings, end, False)
-        if cause:
+        if cause and not (cause.code == "lost" and any(one["code"] == "backend_down" for one in seen.path["faults"])):  # that is the reason
             is_backend = end.place["port"] in backends and (end.packet["kind"] == "refused" or not end.packet["inbound"])
             code = "backend_fails" if is_backend else "qos" if cause.code == "qos" else "loss"
             subject = f", those for the backend {end.place['port']} of {seen.path['balancer']}" if is_backend else ""

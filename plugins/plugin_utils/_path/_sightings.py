@@ -106,7 +106,8 @@ class Observed:
 
     def answers(self, roles: Collection[str]) -> dict[int, Sighting]:
         """Return the valid answers that have reached the sender, by their packets."""
-        return {one.packet["number"]: one for one in self.find(roles, ("answered",), False, self.own) if one.packet["checksum"] != "wrong"}
+        valid = (one for one in self.find(roles, ("answered",), False, self.own) if one.packet["checksum"] != "wrong")
+        return {one.packet["number"]: one for one in valid if one.packet["source"] == self.packet["destination"]}
 
     def journey(self, number: int) -> list[Sighting]:
         """Return the sightings of a packet and its reply. Those of each chassis are in order."""

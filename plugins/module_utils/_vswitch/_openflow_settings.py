@@ -1,0 +1,35 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find OpenFlow settings that stop packets, and that the database of Open vSwitch does not show."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from .._program._run import Run
+from ._controller_status import Status, integration_bridge, mappings
+from ._finding import SOME, Finding
+
+_TIMEOUT = "--timeout=5"
+_CONFIG = re.compile(r"^ (\d+)\(.*\n +config: +.*\b(NO_FWD|NO_RECV)\b", re.MULTILINE)
+_SETTINGS = {"NO_FWD": ("sends nothing to", "forward"), "NO_RECV": ("accepts nothing from", "receive")}
+
+
+def blocked_ports(run: Run, status: Status) -> Iterator[Finding]:
+    """Yield the interfaces that `ovs-ofctl mod-port` has blocked."""
+    networks = {bridge: network for network, bridge in mappings(status["external_ids"]).items()}
+    for bridge in sorted({integration_bridge(status["external_ids"]), *networks}.intersection(status["bridges"])):
+        flags = dict(_CONFIG.findall(run(["ovs-ofctl", _TIMEOUT, "dump-ports-desc", bridge])[1]))
+        for one in (one for one in status["interfaces"] if one["bridge"] == bridge and str(one["ofport"]) in flags):
+            flag = flags[str(one["ofport"])]
+            text, setting = _SETTINGS[flag]
+            seen, remedy = f"Its OpenFlow port has the flag {flag}.", f"Run: ovs-ofctl mod-port {bridge} {one['ofport']} {setting}"
+            yield Finding("port_blocked", f"{bridge} {text} {one['name']}.", seen, remedy, SOME, one["external_ids"].get("iface-id"), networks.get(bridge))
+
+
+def dropping_bridges(run: Run, status: Status) -> list[str]:
+    """Return the bridges of physical networks in which a flow has dropped packets. OVN installs no flows there."""
+    bridges = sorted(set(mappings(status["external_ids"]).values()).intersection(status["bridges"]))
+    return [bridge for bridge in bridges if re.search(r"n_packets=[1-9].* actions=drop$", run(["ovs-ofctl", _TIMEOUT, "dump-flows", bridge])[1], re.MULTILINE)]
