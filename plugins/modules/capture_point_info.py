@@ -43,9 +43,9 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Find the chassis of a web server
+- name: Find the chassis of a database server
   northbound.ovn.capture_point_info:
-    port: web-1
+    port: db-1
   register: point
 """
 

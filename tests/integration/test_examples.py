@@ -28,7 +28,7 @@ pytestmark = pytest.mark.slow
 _GROUPS = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())["action_groups"]
 # The schema of each module's database.
 _SCHEMAS = {"nb": "ovn-nb", "sb": "ovn-sb", "ic": "ovn-ic-nb", "all": "ovn-nb"}
-TRACES = ["failure_test", "path_info", "reachability", "topology_preview", "trace_info"]  # these need the flows of a whole network
+TRACES = ["capture_point_info", "failure_test", "path_info", "reachability", "topology_preview", "trace_info"]  # these need a whole network
 SCHEMAS = {module: schema for group, schema in _SCHEMAS.items() for module in _GROUPS[group] if isinstance(module, str) and module not in TRACES}
 MODULES = list(SCHEMAS)
 # The rows that examples need but do not create.
