@@ -155,7 +155,7 @@ findings:
       description:
         - For daemons, V(vswitchd_off), V(ovsdb_off), V(controller_off) or V(no_flows).
         - V(certificate_refused) or V(southbound_silent) if ovn-controller is connected, but a new connection to the Southbound fails.
-        - For physical networks, V(no_bridge), V(no_uplink), V(uplink_down) or V(no_link). V(spare_down) if another interface of the bridge still works.
+        - For physical networks, V(no_bridge), V(bridge_empty), V(no_uplink), V(uplink_down) or V(no_link). V(spare_down) if another interface works.
         - For tunnels, V(no_tunnel), V(tunnel_down), V(tunnel_address), or V(no_link) of the underlay.
         - For workloads, V(no_interface), V(interface_down), V(port_moves) or V(conntrack_full). V(port_blocked) for any interface.
       type: str

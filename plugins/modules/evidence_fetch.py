@@ -73,7 +73,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     size = limited("size", params["size"], ARCHIVE * MIB)
     if params["database"]:
         return {"changed": False, "databases": {}, **snapshot(run, params["database"]).packed(size, can_cut=False)}
-    files = host_state(params["roles"], size).packed(size)
+    files = host_state(module.run_command, params["roles"], size).packed(size)
     return {"changed": False, "databases": {name: standing(run, name) for name in DATABASES if CENTRAL in params["roles"]}, **files}
 
 

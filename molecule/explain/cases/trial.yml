@@ -405,3 +405,35 @@
   cause: port_blocked
   chassis: h2
   health: [h2, tap-vm-2]
+
+- name: physical bridge without flows
+  path: internet
+  break:
+    h3: ovs-ofctl del-flows br-ex
+  repair:
+    h3: ovs-ofctl add-flow br-ex priority=0,actions=NORMAL
+  cause: no_flows
+  chassis: h3
+  says: [br-ex]
+  health: [h3, br-ex]
+
+- name: outside firewall that rejects
+  path: internet
+  break:
+    r1: |
+      nft 'add table inet lab; add chain inet lab in { type filter hook input priority 0; }'
+      nft add rule inet lab in tcp dport 443 reject with icmpx admin-prohibited
+  repair:
+    r1: nft delete table inet lab
+  cause: refused
+
+- name: ACL that drops the end of a virtual machine's handshake
+  path: machines
+  break:
+    c1: ovn-nbctl --wait=hv acl-add app to-lport 900 'outport == "vm-2" && tcp.flags == 0x10/0x10' drop
+    h1: systemd-run --quiet --collect --unit=lab-attempts timeout 300 sh -c 'while :; do inside vm-1 connect 198.51.100.144 80; done'
+  repair:
+    h1: systemctl stop lab-attempts
+    c1: ovn-nbctl acl-del app to-lport 900 'outport == "vm-2" && tcp.flags == 0x10/0x10'
+  watch: 20
+  cause: stalls

@@ -17,6 +17,7 @@ from typing import Any
 
 from .._foreign import open_file
 from .._ovsdb._errors import OvsdbError, Timeout
+from .._program._run import Run
 from ._catalog import ANY, BRIDGE, CHASSIS, LARGEST_FILE, LOGS, OPEN_VSWITCH, SOURCES, Source
 from ._output import output
 from ._parcel import Parcel
@@ -33,7 +34,7 @@ def directory(variable: str, default: str) -> str:
     return os.environ.get(variable) or default
 
 
-def host_state(roles: Collection[str], size: int) -> Parcel:
+def host_state(run: Run, roles: Collection[str], size: int) -> Parcel:
     """Return the files of this host, without secrets.
 
     :param size: the bytes that they may have after compression.
@@ -43,14 +44,14 @@ def host_state(roles: Collection[str], size: int) -> Parcel:
     bridges: list[str] = []
     if CHASSIS in roles:
         try:
-            tables = _open_vswitch(secrets)
+            tables = _open_vswitch(run, secrets)
             bridges = sorted(row["name"] for row in tables.get("Bridge", ()) if _BRIDGE.fullmatch(row["name"]))
             parcel.add(OPEN_VSWITCH, without_keys(json.dumps(tables, indent=1).encode()), most)
         except OvsdbError as e:
             parcel.missing[OPEN_VSWITCH] = e.message
     texts = Parcel()
     with ThreadPoolExecutor(len(SOURCES)) as threads:
-        list(threads.map(lambda source: _ask(source, bridges or ["br-int"], texts, most), [one for one in SOURCES if one.role in (ANY, *roles)]))
+        list(threads.map(lambda source: _ask(run, source, bridges or ["br-int"], texts, most), [one for one in SOURCES if one.role in (ANY, *roles)]))
     _read_logs(roles, texts, most)
     parcel.files.update({name: clean_text(text, secrets) for name, text in texts.files.items()})
     parcel.notes.update(texts.notes)
@@ -58,10 +59,10 @@ def host_state(roles: Collection[str], size: int) -> Parcel:
     return parcel
 
 
-def _open_vswitch(secrets: list[str]) -> dict[str, list[dict[str, Any]]]:
+def _open_vswitch(run: Run, secrets: list[str]) -> dict[str, list[dict[str, Any]]]:
     """Return the rows of Open vSwitch, with the counters that a backup lacks. Their secrets move into a list."""
     socket = f"unix:{directory('OVS_RUNDIR', '/var/run/openvswitch')}/db.sock"
-    text = output(["ovsdb-client", "--format=json", "dump", socket, "Open_vSwitch"], _PATIENCE, 4 * LARGEST_FILE)
+    text = output(run, ["ovsdb-client", "--format=json", "dump", socket, "Open_vSwitch"], _PATIENCE, 4 * LARGEST_FILE)
     try:
         dumped = [json.loads(line) for line in text.splitlines()]
     except ValueError as e:
@@ -82,7 +83,7 @@ def _plain(value: Any) -> Any:
     return {_plain(key): _plain(item) for key, item in content} if kind == "map" else [*map(_plain, content)] if kind == "set" else content
 
 
-def _ask(source: Source, bridges: Sequence[str], parcel: Parcel, most: int) -> None:
+def _ask(run: Run, source: Source, bridges: Sequence[str], parcel: Parcel, most: int) -> None:
     silent, sockets = "", directory("OVN_RUNDIR", "/var/run/ovn")
     for name, line in source.commands.items():
         command = [word.format(run=sockets) for word in line.split()]
@@ -90,22 +91,22 @@ def _ask(source: Source, bridges: Sequence[str], parcel: Parcel, most: int) -> N
             if silent:
                 raise Timeout(silent)
             if command[-1] == BRIDGE:
-                parcel.add(name, _of_bridges(command[:-1], bridges, most), most)
+                parcel.add(name, _of_bridges(run, command[:-1], bridges, most), most)
             else:
-                parcel.add(name, output(command, _PATIENCE, LARGEST_FILE if name.endswith(".log") else most), most)
+                parcel.add(name, output(run, command, _PATIENCE, LARGEST_FILE if name.endswith(".log") else most), most)
         except OvsdbError as e:
             silent = e.message if isinstance(e, Timeout) else ""
             if silent or name not in source.optional:
                 parcel.missing[name] = e.message
 
 
-def _of_bridges(command: list[str], bridges: Sequence[str], most: int) -> bytes:
+def _of_bridges(run: Run, command: list[str], bridges: Sequence[str], most: int) -> bytes:
     """Return the output for all bridges, the shortest first, so that a limit cuts only that of the integration bridge."""
     texts: list[bytes] = []
     errors = []
     for bridge in bridges:
         try:
-            text = output([*command, bridge], _PATIENCE, most)
+            text = output(run, [*command, bridge], _PATIENCE, most)
         except Timeout:
             raise
         except OvsdbError as e:

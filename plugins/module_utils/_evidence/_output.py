@@ -6,19 +6,19 @@
 from __future__ import annotations
 
 import os
-import selectors
 import shutil
-import signal
-import time
 from collections.abc import Sequence
-from contextlib import ExitStack
 
 from .._ovsdb._errors import OvsdbError, Timeout
+from .._program._run import Run
 
 _REASON = 300  # characters
+# The last line of the errors is the exit status.
+_LIMITED = 'seconds=$1 most=$2; shift 2; { timeout --kill-after=1 "$seconds" "$@"; printf "\\n%s" $? >&2; } | head -c "$most"'
+_TOO_LATE = ("124", "137")
 
 
-def output(command: Sequence[str], seconds: int, most: int) -> bytes:
+def output(run: Run, command: Sequence[str], seconds: int, most: int) -> bytes:
     """Return the output of a command. If it has more than `most` bytes, the result is a part that is larger as well.
 
     :raises OvsdbError: the command has failed.
@@ -26,41 +26,11 @@ def output(command: Sequence[str], seconds: int, most: int) -> bytes:
     program = shutil.which(command[0], path=f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin")
     if not program:
         raise OvsdbError(f"{command[0]} is not installed")
-    with ExitStack() as stack:
-        (out, its_out), (errors, its_errors) = os.pipe(), os.pipe()
-        stack.callback(os.close, out)
-        stack.callback(os.close, errors)
-        streams = [(os.POSIX_SPAWN_DUP2, its_out, 1), (os.POSIX_SPAWN_DUP2, its_errors, 2)]
-        try:
-            pid = os.posix_spawn(program, list(command), os.environ, file_actions=streams)
-        except OSError as e:
-            raise OvsdbError(f"{command[0]} cannot be started: {e.strerror}") from e
-        finally:
-            os.close(its_out)
-            os.close(its_errors)
-        texts = {out: bytearray(), errors: bytearray()}
-        is_complete = _read(texts, seconds, most)
-    if is_complete and not os.waitpid(pid, 0)[1]:
-        return bytes(texts[out])
-    if is_complete:
-        lines = [line for line in texts[errors].decode(errors="replace").splitlines() if line.strip()]
-        raise OvsdbError((lines or [f"{command[0]} has failed"])[-1].rpartition("|")[2][:_REASON])
-    os.kill(pid, signal.SIGKILL)  # without a wait, since a broken disk can keep it alive
-    if len(texts[out]) > most:
-        return bytes(texts[out])
-    raise Timeout(f"{command[0]} got no response in {seconds} seconds")
-
-
-def _read(texts: dict[int, bytearray], seconds: int, most: int) -> bool:
-    """Read pipes until a limit is reached, and return whether all have ended."""
-    end = time.monotonic() + seconds
-    with selectors.PollSelector() as waiting:
-        for descriptor in texts:
-            waiting.register(descriptor, selectors.EVENT_READ)
-        while waiting.get_map() and time.monotonic() < end and max(map(len, texts.values())) <= most:
-            for key, dummy in waiting.select(end - time.monotonic()):
-                data = os.read(key.fd, 1 << 16)
-                texts[key.fd] += data
-                if not data:
-                    waiting.unregister(key.fd)
-        return not waiting.get_map()
+    _code, out, errors = run(["sh", "-c", _LIMITED, "sh", str(seconds), str(most + 1), program, *command[1:]], encoding=None, expand_user_and_vars=False)
+    *lines, status = (line for line in os.fsdecode(errors).splitlines() if line.strip())
+    text = os.fsencode(out)
+    if status == "0" or len(text) > most:
+        return text
+    if status in _TOO_LATE:
+        raise Timeout(f"{command[0]} got no response in {seconds} seconds")
+    raise OvsdbError((lines or [f"{command[0]} has failed"])[-1].rpartition("|")[2][:_REASON])

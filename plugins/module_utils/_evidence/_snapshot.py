@@ -51,7 +51,7 @@ def snapshot(run: Run, name: str) -> Parcel:
     state, reasons = standing(run, name), []
     if state["responds"]:
         try:
-            parcel.files[member] = _cleaned(output(["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name], _COPYING, LARGEST))
+            parcel.files[member] = _cleaned(output(run, ["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name], _COPYING, LARGEST))
             parcel.notes.update({} if state["connected"] else {member: f"its server had no quorum, {OUTDATED}"})
             return parcel
         except OvsdbError as e:

@@ -93,7 +93,7 @@ class Place:
                 checksum = "missing" if heard.lacks_checksum else "right" if _has_checksum(packet) else "wrong"
                 row = {**passed._asdict(), "inbound": inbound, "time": heard.time, **addresses, "protocol": packet.protocol, "ports": ports, "vlan": vlan}
                 key = (*passed[:3], inbound, tunnel and (tunnel["source"], tunnel["destination"]))
-                self.packets.setdefault(key, {**row, "checksum": checksum, "tunnel": tunnel})
+                self.packets.setdefault(key, {**row, "checksum": checksum, "tunnel": tunnel, "count": 0})["count"] += 1
 
     def _note_resolution(self, asked: Resolution, inbound: bool, vlan: Optional[int]) -> None:
         address = asked.to if asked.is_request else asked.ip

@@ -20,6 +20,12 @@ from ._send import Sender
 from ._workload import Connections, workload_of
 
 _SMALL = ("first", "small")
+_REPEAT = 1.5  # seconds after which a server has repeated its answer, if the handshake does not end
+
+
+def _has_answered_attempt(place: Place) -> bool:
+    requests, answers = (place.passed((ATTEMPT,), (kind,), kind == "request") for kind in ("request", "answered"))
+    return bool({one["number"] for one in requests} & {one["number"] for one in answers})
 
 
 class Test:
@@ -75,7 +81,8 @@ class Test:
             self._call_back(questions, own)
         replies = {one["role"] for place in own for one in place.passed((*_SMALL, "large"), ("answered", "too_big"), False)}
         self._result["answered"] = "large" in replies
-        listen(self._places, probe, params["watch"], lambda: any(place.passed((ATTEMPT,), ("answered",), False) for place in own))
+        if params["watch"] and listen(self._places, probe, params["watch"], lambda: any(map(_has_answered_attempt, own))):
+            listen(self._places, probe, _REPEAT, lambda: False)
         return True
 
     def _is_entrance(self, place: Place) -> bool:

@@ -154,7 +154,7 @@ def examine(run: Run, status: Status, needed: Mapping[str, Collection[str]], sil
         results += _interface_findings.networks(status, needed["networks"])
         results += _interface_findings.workloads(status, needed["ports"])
         results += _openflow_settings.blocked_ports(run, status)
-        status["dropping"] = _openflow_settings.dropping_bridges(run, status)
+        results += _openflow_settings.physical_flows(run, status)
         results += _port_moves.check({one["external_ids"].get("iface-id") for one in status["interfaces"]})
         results += _conntrack(run, status)
     return [one for one in results if isinstance(one, Finding)], [one for one in results if isinstance(one, str)]

@@ -11,7 +11,7 @@ from typing import NamedTuple, Optional, Union
 PACKETS, CHANGES, SOME = "packets", "changes", "some"
 DEPLOY = "the playbook northbound.ovn.deploy"
 # These faults depend on other hosts, cables or traffic, so they must not stop the deployment or the upgrade of this host.
-_EXTERNAL = ("no_link", "tunnel_down", "tunnel_address", "port_moves", "port_blocked", "conntrack_full")
+_EXTERNAL = ("no_link", "tunnel_down", "tunnel_address", "port_moves", "port_blocked", "bridge_empty", "conntrack_full")
 
 
 class Finding(NamedTuple):

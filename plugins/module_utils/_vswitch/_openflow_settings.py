@@ -29,7 +29,12 @@ def blocked_ports(run: Run, status: Status) -> Iterator[Finding]:
             yield Finding("port_blocked", f"{bridge} {text} {one['name']}.", seen, remedy, SOME, one["external_ids"].get("iface-id"), networks.get(bridge))
 
 
-def dropping_bridges(run: Run, status: Status) -> list[str]:
-    """Return the bridges of physical networks in which a flow has dropped packets. OVN installs no flows there."""
-    bridges = sorted(set(mappings(status["external_ids"]).values()).intersection(status["bridges"]))
-    return [bridge for bridge in bridges if re.search(r"n_packets=[1-9].* actions=drop$", run(["ovs-ofctl", _TIMEOUT, "dump-flows", bridge])[1], re.MULTILINE)]
+def physical_flows(run: Run, status: Status) -> Iterator[Finding]:
+    """Yield the bridges of physical networks without a flow, and add those in which one has dropped packets to `status`. OVN installs no flows there."""
+    for network, bridge in mappings(status["external_ids"]).items():
+        code, flows, _error = run(["ovs-ofctl", _TIMEOUT, "dump-flows", bridge]) if bridge in status["bridges"] else (1, "", "")
+        if not code and " actions=" not in flows:
+            text, remedy = f"Bridge {bridge} has no flows, so it drops all packets.", f"Run: ovs-ofctl add-flow {bridge} priority=0,actions=NORMAL"
+            yield Finding("bridge_empty", text, f'It connects the physical network "{network}".', remedy, SOME, network=network)
+        if re.search(r"n_packets=[1-9].* actions=drop$", flows, re.MULTILINE):
+            status.setdefault("dropping", []).append(bridge)

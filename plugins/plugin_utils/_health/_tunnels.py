@@ -42,6 +42,10 @@ def check(report: Report, controllers: Answers, sent: Answers, read: Answers, na
                 continue
             measured += 1
             loss = 1 - min(arrived["small"] / count["small"], 1)
+            # The userspace datapath sends packets in batches, and loses the rest of one if its own host refuses a packet.
+            if loss and any(source == pair[0] for source, _receiver in silent):
+                report.unknown.append(f"the loss from {pair[0]} to {host} was not measured, because another tunnel of {pair[0]} is blocked")
+                continue
             if severity := report.compare("loss_percent", round(100 * loss)):
                 lossy[severity][pair] = f"{loss:.0%} ".replace("%", " %")
             limit = (controllers[host]["chassis"]["mtu"] or {}).get("workloads", 0)

@@ -122,6 +122,8 @@ def _own_packets(seen: Observed, findings: Findings, predicted: Sequence[Cause])
             yield from predicted
             if located:
                 yield located._replace(seen=f"{located.seen} Only packets from the ports of clients end there, so check rules that match the source port.")
+        if any(one.packet["number"] in seen.answers(("attempt",)) for one in failed):
+            yield _workloads.stalls("The server repeats its answer to the sender's own attempt, so the end of the handshake does not reach it.")
         for one in failed[:1]:
             evidence = f"One from {one.packet['source']} has passed {one.where} on {one.chassis}. Test packets from {seen.packet['source']} get answers."
             remedy = "Ask again with its address as the sender, and check the rules that depend on the source port."
@@ -163,18 +165,23 @@ def _untested_sender(seen: Observed, answer: Answer) -> None:
     if host.answers_only_nearby:
         answer.connects = False
         answer.notes.append(f"{host.name} answers pings from its gateway, but nothing from {host.far}: check its route to {host.far}")
-    answer.untested.append(f"the firewall{'' if host.has_sent(*SMALL, 'far') else ' and the routes'} inside {host.name}; {_watch(seen, host.name)}")
+    parts = "the firewall" if host.has_sent(*SMALL, "far") else "the firewall and the routes"
+    answer.untested.append(f"{parts} inside {host.name}{_later(seen)}; {_watch(seen, host.name)}")
 
 
 def _untested_outside(seen: Observed, answer: Answer) -> None:
     answer.is_partial, is_back = True, _physical.is_called_back(seen)
     answer.connects = is_back and not seen.sent["watched"] and not seen.sent["wrong_checksums"]
     answer.notes += [] if answer.connects else [f"OVN and the receiver answer packets that arrive at {seen.chassis}"]
-    answer.untested.append(f"the {'firewalls' if is_back else 'way'} between the sender and {seen.chassis}; {_watch(seen, 'the sender')}")
+    answer.untested.append(f"the {'firewalls' if is_back else 'way'} between the sender and {seen.chassis}{_later(seen)}; {_watch(seen, 'the sender')}")
     if seen.sent["userspace"] and seen.packet["protocol"] != "icmp":
         found = ", and has dropped such packets in the last minute" if seen.sent["wrong_checksums"] else ""
         note = f"{seen.chassis} has the userspace datapath, which fails if a sender leaves checksums to a virtual network card{found}"
         answer.notes.append(f"{note} (turn this off there: ethtool -K INTERFACE tx off)")
+
+
+def _later(seen: Observed) -> str:
+    return ", and the packets after the handshake" if seen.packet["protocol"] == "tcp" else ""
 
 
 def _watch(seen: Observed, name: str) -> str:

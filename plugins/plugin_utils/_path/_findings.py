@@ -16,7 +16,7 @@ from ._options import needs
 
 Row = Mapping[str, Any]
 _SUBJECTS = {"port": "ports", "network": "networks", "peer": "peers"}
-_CODES = {"no_uplink": "no_link", "uplink_down": "no_link", "no_bridge": "no_bridge_mapping"}  # the codes of causes for those of findings
+_CODES = {"no_uplink": "no_link", "uplink_down": "no_link", "no_bridge": "no_bridge_mapping", "bridge_empty": "no_flows"}  # of findings, as causes
 
 
 class Findings:

@@ -101,9 +101,12 @@ def is_called_back(seen: Observed) -> bool:
 
 
 def attempts(seen: Observed) -> tuple[list[Sighting], list[Sighting]]:
-    """Return the packets that the sender itself has sent to the service meanwhile: those with an answer, and those without."""
+    """Return the packets that the sender itself has sent to the service meanwhile: those with an answer, and those without.
+
+    An answer that a TCP server repeats does not count: its handshake has not ended.
+    """
     is_anyone = seen.entrance and seen.packet["source"] in OUTSIDE.values()
     sent = [one for one in seen.find(("attempt",), ("request",), True, seen.own) if is_anyone or one.packet["source"] == seen.packet["source"]]
-    answered = seen.answers(("attempt",))
+    answered = {number for number, one in seen.answers(("attempt",)).items() if seen.packet["protocol"] != "tcp" or one.packet["count"] == 1}
     failed = [one for one in sent if one.packet["number"] not in answered and one.packet["time"] < seen.sent["ended"] - _LATE]
     return [one for one in sent if one.packet["number"] in answered], failed

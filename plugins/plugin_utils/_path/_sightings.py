@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ._options import interface_port, sending_chassis
@@ -120,11 +120,12 @@ class Observed:
         ends = [one for one in last if not any(one.leads_to(other) for other in journey)] or list(last)
         return max(ends, key=lambda one: (0, order.index(one.chassis)) if one.is_request else (1, -order.index(one.chassis)))
 
-    def ends(self, roles: Collection[str]) -> Iterator[tuple[Sighting, int]]:
-        """Yield where the packets without an answer end, and how many do; the most frequent place first. Refused ones end where the refusal begins."""
+    def ends(self, roles: Collection[str]) -> list[tuple[Sighting, int]]:
+        """Return where the packets without an answer end, and how many do: where refusals begin, and then the most frequent place."""
         ends = [self._refusal(number) or self.end(number) for number in sorted(self.numbers(roles) - set(self.answers(roles)))]
-        for spot, count in Counter(one.spot for one in ends).most_common():
-            yield next(one for one in reversed(ends) if one.spot == spot), count
+        last = {one.spot: one for one in ends}
+        counted = [(last[spot], count) for spot, count in Counter(one.spot for one in ends).most_common()]
+        return sorted(counted, key=lambda found: found[0].packet["kind"] != "refused")  # hosts limit how many refusals they send
 
     def _refusal(self, number: int) -> Optional[Sighting]:
         refusals = [one for one in self.journey(number) if one.packet["kind"] in ("refused", "expired") and one.place["kind"] not in TUNNELS]

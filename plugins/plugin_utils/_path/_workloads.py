@@ -81,7 +81,10 @@ class Workload(NamedTuple):
         if ":" in far and is_routed and not self.known.get("dhcp"):
             remedy += " The router sends no advertisements, so it learns no default route."
         if inside and inside["route"]["error"]:
+            remedy = remedy if "Network is" in inside["route"]["error"] else f"In {name}, remove the route or rule that discards them: ip route; ip rule"
             yield self._cause(code, f"{name} has no route to {far}.", f"ip route get answers there: {inside['route']['error']}.", remedy)
+        elif inside and inside["route"]["device"] == "lo":
+            yield self._cause(code, f"{name} has the address {far} itself.", "ip route get shows this there.", f"Remove the address from {name}.")
         elif inside and inside["route"]["device"] != inside["device"]:
             text = f"{name} sends packets for {far} through {inside['route']['device']}, and not through its port."
             yield self._cause(code, text, f"ip route get shows this there; the port is {inside['device']}.", remedy)
@@ -140,15 +143,19 @@ def blocked_sender(seen: Observed) -> Iterator[Cause]:
         yield from host.misdirected(one.packet, (seen.packet["destination_mac"],))
         if one.packet["source"] != seen.packet["source"] and not seen.answers(("own",)):
             text = f"{host.name} sends from {one.packet['source']}, which gets no answers, instead of {seen.packet['source']}, which does."
-            remedy = f"Let {host.name} prefer {seen.packet['source']}, or ask again with this address as the sender."
+            remedy = f"Let {host.name} prefer {seen.packet['source']}, or add {one.packet['source']} to addresses and port_security of the port, and to ACLs."
             yield Cause("sender_route", text, f"Its routes choose this address, and its packets pass {host.place['interface']} with it.", remedy, host.chassis)
     if set(results) == {"stalled"}:
-        evidence = f"The handshakes of {host.name} succeed, and its next packets are not acknowledged."
-        remedy = "Check whether both directions pass the same routers and firewalls, rules that match TCP flags, and whether the service accepts connections."
-        yield Cause("stalls", "Connections stall after the handshake.", evidence, remedy)
+        yield stalls(f"The handshakes of {host.name} succeed, and its next packets are not acknowledged.")
     elif seen.answers(("own",)) and "stalled" not in results:
         evidence = f"They pass {host.place['interface']}, but its socket gets none."
         yield Cause("sender_blocked", f"The answers reach {host.name}, which drops them.", evidence, f"{remedy} Check rp_filter, too.", host.chassis)
+
+
+def stalls(evidence: str) -> Cause:
+    """Return where a connection ends whose first packets pass."""
+    remedy = "Check whether both directions pass the same routers, rules that match TCP flags or sizes, the MTU, and whether the service accepts connections."
+    return Cause("stalls", "Connections stall after the handshake.", evidence, remedy)
 
 
 def silent_receiver(seen: Observed, arrived: Sighting) -> Iterator[Cause]:
