@@ -9,7 +9,14 @@
         src: "{{ item }}"
         dest: /usr/local/bin/
         mode: "0755"
-      loop: [connect, firewall, inside, machine, reset-workload]
+      loop: [firewall, inside, reset-workload]
+
+    - name: Install the programs in Python, for which the hosts have no command python
+      ansible.builtin.copy:
+        content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', item ~ '.py') }}\n"
+        dest: /usr/local/bin/{{ item }}
+        mode: "0755"
+      loop: [connect, machine]
 
 # The next hop of OVN, and an address behind it. It knows no route to the IPv4 networks of OVN.
 - name: Start the router of the physical network

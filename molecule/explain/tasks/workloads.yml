@@ -1,5 +1,5 @@
 ---
-# Creates the workloads of this host in `lab_workloads`: namespaces behind a veth pair, an internal interface, or a tap device (../files/machine).
+# Creates the workloads of this host in `lab_workloads`: namespaces behind a veth pair, an internal interface, or a tap device (../files/machine.py).
 - name: Install the service of the servers
   ansible.builtin.copy:
     src: answer@.service

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Read 100,000 bytes from answer.py, and print the name of the server. A name is resolved by the DNS of OVN.
 
 usage: connect ADDRESS|NAME PORT [TIMES]          prints a line for each connection, and fails if one of them fails
