@@ -437,3 +437,12 @@
     c1: ovn-nbctl acl-del app to-lport 900 'outport == "vm-2" && tcp.flags == 0x10/0x10'
   watch: 20
   cause: stalls
+
+- name: virtual machine with a wrong MAC address of its gateway
+  path: machines
+  break:
+    h1: inside vm-1 ip neighbor replace 198.51.100.1 lladdr 02:00:00:00:99:99 dev eth0 nud permanent
+  repair:
+    h1: inside vm-1 ip neighbor del 198.51.100.1 dev eth0
+  fault: stale_mac
+  chassis: h1

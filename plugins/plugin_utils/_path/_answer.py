@@ -87,6 +87,8 @@ def _with_packets(seen: Observed, findings: Findings, predicted: Sequence[Cause]
         answer.faults += [*predicted, *_quality.losses(seen, findings), *_quality.slowness(seen)]
         _large_packets(seen, findings, answer)
         _untested_receivers(seen, answer)
+    if answer.connects and has_connected and seen.packet["protocol"] == "tcp":
+        answer.untested.append("the data of the application, since the connections had none")
     if answer.connects and not has_connected:
         (_untested_outside if seen.entrance else _untested_sender)(seen, answer)
     return answer
@@ -162,6 +164,9 @@ def _untested_sender(seen: Observed, answer: Answer) -> None:
     if host.inside and seen.sent["own"]:  # its few connections were lost like some of the test
         return
     answer.is_partial = True
+    for reaction in seen.find((*SMALL, "far"), ("reset", "answered"), True, seen.own)[:1]:  # it can have another gateway that works
+        misdirected = list(host.misdirected(reaction.packet, (seen.packet["destination_mac"],)))
+        answer.faults, answer.connects = [*misdirected, *answer.faults], not misdirected
     if host.answers_only_nearby:
         answer.connects = False
         answer.notes.append(f"{host.name} answers pings from its gateway, but nothing from {host.far}: check its route to {host.far}")

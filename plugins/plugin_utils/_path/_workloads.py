@@ -81,7 +81,7 @@ class Workload(NamedTuple):
         if ":" in far and is_routed and not self.known.get("dhcp"):
             remedy += " The router sends no advertisements, so it learns no default route."
         if inside and inside["route"]["error"]:
-            remedy = remedy if "Network is" in inside["route"]["error"] else f"In {name}, remove the route or rule that discards them: ip route; ip rule"
+            remedy = remedy if "Network is" in inside["route"]["error"] else f"In {name}, remove the route or rule that drops packets: ip route; ip rule"
             yield self._cause(code, f"{name} has no route to {far}.", f"ip route get answers there: {inside['route']['error']}.", remedy)
         elif inside and inside["route"]["device"] == "lo":
             yield self._cause(code, f"{name} has the address {far} itself.", "ip route get shows this there.", f"Remove the address from {name}.")
@@ -137,7 +137,8 @@ def blocked_sender(seen: Observed) -> Iterator[Cause]:
     remedy = f"Check the firewall and the routing rules in {host.name}: nft list ruleset; ip rule."
     if results and not left:
         errors = sorted(set(results) - {"silent"})
-        evidence = f"It has its address and a route, but nothing passes {host.place['interface']}" + (f"; its socket reports: {errors[0]}." if errors else ".")
+        evidence = f"It has its address and a route, but nothing passes its interface {host.place['interface']}"
+        evidence += f"; its socket reports: {errors[0]}." if errors else "."
         yield Cause("sender_blocked", f"The packets of {host.name} do not leave it.", evidence, remedy, host.chassis)
     for one in left[:1]:
         yield from host.misdirected(one.packet, (seen.packet["destination_mac"],))
@@ -148,7 +149,7 @@ def blocked_sender(seen: Observed) -> Iterator[Cause]:
     if set(results) == {"stalled"}:
         yield stalls(f"The handshakes of {host.name} succeed, and its next packets are not acknowledged.")
     elif seen.answers(("own",)) and "stalled" not in results:
-        evidence = f"They pass {host.place['interface']}, but its socket gets none."
+        evidence = f"They pass its interface {host.place['interface']}, but its socket gets none."
         yield Cause("sender_blocked", f"The answers reach {host.name}, which drops them.", evidence, f"{remedy} Check rp_filter, too.", host.chassis)
 
 
@@ -189,9 +190,10 @@ def refused(seen: Observed, refusal: Sighting) -> Cause:
     is_workload = packet["inbound"] and place["port"] and asked
     name = receiver(seen, asked[-1]).name if is_workload else packet["source"]
     evidence, remedy = f"{packet['source']} has answered that it does not accept {service}.", f"Check the service and the firewall of {name}."
+    of_balancer = f" of this backend in {seen.path['balancer']}" if seen.path["balancer"] else ""
     listens = (seen.inside(refusal) or {}).get("listens") if is_workload else None
     if listens == []:
-        evidence, remedy = f"Nothing listens on {service} there.", f"Start the service in {name}, or ask for its port."
+        evidence, remedy = f"Nothing listens on {service} there.", f"Start the service in {name}, or correct the port{of_balancer}."
     elif listens and not {"*", "::", "0.0.0.0", asked[-1].packet["destination"]} & {one.partition("%")[0] for one in listens}:
         evidence, remedy = f"The service listens on {service} only at {', '.join(listens)}.", f"Let it listen on {asked[-1].packet['destination']}."
     elif listens:
