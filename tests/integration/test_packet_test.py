@@ -48,7 +48,7 @@ def test_connection_and_check_mode(host, path):
     host.module("packet_test", {**options, "step": "listen"})
     assert host.module("packet_test", {**options, "seconds": 0}, check=True)["answered"] is None
     heard = host.module("packet_test", {**options, "step": "report"}, check=True)
-    assert [(place["observed"], place["packets"], place["resolutions"]) for place in heard["places"]] == [(True, [], [])] * 2
+    assert [(place["observed"], place["packets"], place["neighbors"]) for place in heard["places"]] == [(True, [], {})] * 2
     assert "step=listen first" in host.module("packet_test", {**options, "step": "report"}, fails=True)["msg"], "the process has ended"
 
     answer = explain(host, path, seconds=60)

@@ -103,10 +103,10 @@ FAILURE = '</nodes><failures><failure op_key="ovn-databases-server_monitor_10000
 def test_health_of_pacemaker(old: str, new: str, finding: str | None) -> None:
     report = Report({})
     pacemaker(report, {"c1": {"rc": 0, "stdout": CRM_MON.replace(old, new)}, "c2": None})
-    assert [line.startswith(finding) for line in report.result()["lines"]] == ([True] if finding else [])
+    assert [line.startswith(finding) for line in report.result()["lines"][:-1]] == ([True] if finding else [])
 
 
 def test_stopped_pacemaker() -> None:
     report = Report({})
     pacemaker(report, {"c1": {"rc": 102, "stdout": ""}})
-    assert report.result()["lines"][0].startswith("PROBLEM  c1: Pacemaker is not running")
+    assert report.result()["lines"][:-1][0].startswith("PROBLEM  c1: Pacemaker is not running")

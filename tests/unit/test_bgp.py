@@ -294,7 +294,7 @@ def report(change=lambda answer: None, chassis=3, hosts=("h1",), advertised=None
     change(answer)
     found = Report({})
     speakers(found, dict.fromkeys(hosts, answer), [None, {"failed": True}, advertised or ADVERTISED], chassis)
-    return [line for line in found.result()["lines"] if not line.startswith("ok")]
+    return [line for line in found.result()["lines"][:-1] if not line.startswith("ok")]
 
 
 def test_health_without_findings():

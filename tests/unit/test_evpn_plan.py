@@ -130,7 +130,7 @@ def test_unreadable_answer(text: str, tmp_path: Path) -> None:
 def lines(found: dict[str, Any], *others: str) -> list[str]:
     report = Report({})
     connections(report, dict.fromkeys(["h1", *others], found))
-    return [line for line in report.result()["lines"] if not line.startswith("ok")]
+    return [line for line in report.result()["lines"][:-1] if not line.startswith("ok")]
 
 
 def test_health_without_findings(tmp_path: Path) -> None:

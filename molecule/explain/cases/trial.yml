@@ -446,3 +446,12 @@
     h1: inside vm-1 ip neighbor del 198.51.100.1 dev eth0
   fault: stale_mac
   chassis: h1
+
+- name: sender with a TTL of 1
+  path: app
+  break:
+    h1: inside web-3 sysctl -qw net.ipv4.ip_default_ttl=1
+  repair:
+    h1: inside web-3 sysctl -qw net.ipv4.ip_default_ttl=64
+  cause: wrong_route
+  says: [TTL]

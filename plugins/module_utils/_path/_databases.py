@@ -41,7 +41,8 @@ def causes(network: Network, way: Way) -> Iterator[Cause]:
     if ended and last:
         yield from (cause for cause in receivers if cause.code == "port_disabled")
         if any(piece in last["stage"] for piece in ("l2_", "arp_re")):
-            yield from (*receivers, *without_neighbor(way))
+            disabled = [cause for cause in [dropped(ended, last)] if cause.code == "router_disabled"]  # the packet ends before its receiver
+            yield from (*disabled, *receivers, *without_neighbor(way))
         if last["outport"] in way.ends and last["outport"] not in (one.port for one in (*way.meant.via, *way.meant.receivers)):
             yield from duplicates.of_ends(way)  # the rule is that of the wrong port
         if not (way.traced["verdict"] == "unresolved" and last["stage"].endswith("arp_request")):

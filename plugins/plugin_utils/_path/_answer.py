@@ -119,11 +119,12 @@ def _own_packets(seen: Observed, findings: Findings, predicted: Sequence[Cause])
         yield from (cause for one in failed[:1] for cause in _workloads.sender(seen).misdirected(one.packet, (seen.packet["destination_mac"],)))
     yield from checksums(seen, [*failed, *seen.find(("own",), ("request",), True, seen.own)])
     if is_lossless:  # otherwise a few packets can fail by chance
-        for end, _count in () if seen.answers(_LIKE_CLIENTS) else seen.ends(_LIKE_CLIENTS):
+        for end, _count in (found for role in _LIKE_CLIENTS if not seen.answers((role,)) for found in seen.ends((role,))):
             located = cause_at(seen, findings, end, False)
             yield from predicted
             if located:
-                yield located._replace(seen=f"{located.seen} Only packets from the ports of clients end there, so check rules that match the source port.")
+                which = "the sender's own packets" if seen.answers(("usual",)) else "packets with the source ports of clients"
+                yield located._replace(seen=f"{located.seen} This only happens to {which}.")
         if any(one.packet["number"] in seen.answers(("attempt",)) for one in failed):
             yield _workloads.stalls("The server repeats its answer to the sender's own attempt, so the end of the handshake does not reach it.")
         for one in failed[:1]:

@@ -33,8 +33,8 @@ def _causes(seen: Observed, findings: Findings, end: Sighting, is_total: bool) -
     if packet["kind"] == "refused":
         yield _workloads.refused(seen, end)
     if packet["kind"] == "expired":
-        evidence, remedy = f"{packet['source']} reports that its TTL has expired.", "Correct the routes that point at each other."
-        yield Cause("wrong_route", "The packet is routed in a loop.", evidence, remedy)
+        evidence, remedy = f"{packet['source']} reports that its TTL has expired.", "Check for routes in a loop, and the sender's TTL."
+        yield Cause("wrong_route", "The packet runs out of hops.", evidence, remedy)
     yield from checksums(seen, seen.journey(packet["number"]))
     yield from _other_source(seen.journey(packet["number"]))
     if packet["inbound"]:

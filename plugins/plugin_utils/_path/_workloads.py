@@ -173,7 +173,7 @@ def silent_receiver(seen: Observed, arrived: Sighting) -> Iterator[Cause]:
     right = ["its address", "its MAC address", *([f"a route to {host.far}"] if host.inside or host.has_sent("far") else [])]
     evidence = f"{passed}. {host.name} has {', '.join(right[:-1])} and {right[-1]}."
     if len(right) > 2:
-        remedy = f"Check the firewall of {host.name}, and whether its service is overloaded."
+        remedy = f"Check the firewall and the routing rules of {host.name}, and whether its service is overloaded."
     else:
         evidence += f" It answers pings from its gateway, but not from {host.far}." if host.answers_only_nearby else ""
         checks = [f"its route to {host.far}", "its firewall"]
