@@ -19,7 +19,7 @@ from .._program._run import Run
 from .._vswitch._namespaces import inside, namespace_of
 from . import _ears
 from ._filter import TUNNELS, Program, for_frames, for_tunnels
-from ._probe import ATTEMPT, Probe
+from ._probe import ATTEMPT, SMALL, Probe
 
 Row = dict[str, Any]
 WORKLOAD, PHYSICAL, UNDERLAY, TUNNEL = "workload", "physical", "underlay", "tunnel"
@@ -104,7 +104,7 @@ class Place:
 
     def shown(self) -> Row:
         """Return what the module returns."""
-        sizes = {"small": ("first", "small"), "large": ("large",)}
+        sizes = {"small": SMALL, "large": ("large",)}
         place = {"kind": self.kind, "interface": self.interface["name"], "type": self.interface.get("type"), "bridge": self.interface.get("bridge")}
         replies = {size: self.passed(roles, _REPLIES, True) + self.passed(roles, _REPLIES, False) for size, roles in sizes.items()}
         return {

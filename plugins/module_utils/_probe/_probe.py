@@ -28,6 +28,7 @@ ROLES = {
     "near": range(18, 19),  # the same with the address of its gateway
     "small": range(19, 19 + MOST),
 }
+SMALL = ("first", "small")  # the roles of the packets that show whether anything passes
 ATTEMPT = "attempt"  # the role of packets that others send to the same service
 _USUAL = range(ROLES["own"].start, ROLES["usual"].stop)
 _HEADERS = {"tcp": 20, "udp": 8, "icmp": 8, "sctp": 32}

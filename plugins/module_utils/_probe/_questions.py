@@ -11,7 +11,7 @@ from typing import Any, NamedTuple, Optional
 from .._addresses import link_local
 from .._packets._frames import request
 from ._places import PHYSICAL, WORKLOAD, Place, listen
-from ._probe import ROLES, Probe
+from ._probe import ROLES, SMALL, Probe
 from ._switch import Bridges
 
 _ASKING = "02:00:5e:00:53:02"  # asks workloads for their addresses; no port has it
@@ -37,13 +37,13 @@ class Questions:
     def __init__(self, bridges: Bridges, probe: Probe, places: Sequence[Place], vlans: Mapping[str, Optional[int]]) -> None:
         self._bridges, self._probe, self._places, self._vlans = bridges, probe, places, vlans
 
-    def addresses(self, places: Sequence[Place], vlan: Optional[int] = None, rounds: int = _ROUNDS) -> None:
+    def addresses(self, places: Sequence[Place], vlan: Optional[int] = None) -> None:
         """Ask for the wanted addresses that no host has answered for. In a VLAN, the last round has no tag, which shows a wrong one."""
 
         def missing() -> list[tuple[Place, str]]:
             return [(place, address) for place in places if place.ear for address in place.wanted if not place.mac_of(address)]
 
-        for number in range(rounds):
+        for number in range(_ROUNDS):
             for place, address in missing():
                 # A physical switch can refuse unknown MAC addresses. And OVN must not learn from the answer, which would hide an old one.
                 mac = _ASKING if place.kind == WORKLOAD else place.interface["mac_in_use"] or _ASKING
@@ -72,7 +72,7 @@ class Questions:
 
     def wait_for_replies(self, places: Sequence[Place]) -> None:
         """Wait until the hosts have shown that they can send to the other end."""
-        listen(self._places, self._probe, 2 * _PAUSE, lambda: all(place.passed(("far", "first", "small"), ("answered", "reset"), True) for place in places))
+        listen(self._places, self._probe, 2 * _PAUSE, lambda: all(place.passed(("far", *SMALL), ("answered", "reset"), True) for place in places))
 
 
 def host_of(given: Mapping[str, Any]) -> Host:

@@ -11,12 +11,11 @@ from typing import Any
 
 from ._ears import Heard
 from ._places import Place, listen
-from ._probe import ROLES, Probe
+from ._probe import ROLES, SMALL, Probe
 from ._switch import Bridges
 
 _AGAIN, _GAP = 0.25, 0.01  # seconds between the first packets, and between the others
 _REPLIES = ("answered", "refused", "too_big", "expired")
-_SMALL = ("first", "small")
 
 
 class Sender:
@@ -39,15 +38,15 @@ class Sender:
         probe = self._probe
         for index in ROLES["first"]:
             self._put(probe, [index])
-            if self._wait(_AGAIN, lambda: self._replies(_SMALL)):
+            if self._wait(_AGAIN, lambda: self._replies(SMALL)):
                 break
         if count and probe.protocol != "icmp":
             self._put(probe.ping, ROLES["ping"])
             self._put(probe, ROLES["usual"])
         self._put(probe, ROLES["small"][:count])
-        patience = seconds if self._replies(_SMALL) else seconds / 2  # otherwise the first packets have waited already
-        self._wait(patience, lambda: self._is_answered("small") and self._is_answered("usual") and self._replies(_SMALL) and is_done())
-        answers = [one for one in self._replies(_SMALL) if one["kind"] == "answered"]
+        patience = seconds if self._replies(SMALL) else seconds / 2  # otherwise the first packets have waited already
+        self._wait(patience, lambda: self._is_answered("small") and self._is_answered("usual") and self._replies(SMALL) and is_done())
+        answers = [one for one in self._replies(SMALL) if one["kind"] == "answered"]
         if not answers or probe.protocol == "sctp":
             return 0
         size = min(mtu, *(one["mtu"] or mtu for one in answers))  # what fits into the interface of a server that has told its MTU
@@ -67,7 +66,7 @@ class Sender:
 
     def _wait(self, seconds: float, until: Callable[[], Any]) -> bool:
         def check() -> Any:
-            for index in self._open & {one["number"] for one in self._replies((*_SMALL, "usual", "large")) if one["kind"] == "answered"}:
+            for index in self._open & {one["number"] for one in self._replies((*SMALL, "usual", "large")) if one["kind"] == "answered"}:
                 self._open.remove(index)
                 self._bridges.receive(self._entry, self._probe.reset(index))
             return until()

@@ -14,12 +14,11 @@ from .._program._run import Run
 from .._vswitch._conntrack import fill
 from . import _ears, _keeper, _switch
 from ._places import PHYSICAL, TUNNEL, WORKLOAD, Place, Row, listen, open_places
-from ._probe import ATTEMPT, Probe
+from ._probe import ATTEMPT, SMALL, Probe
 from ._questions import Host, Questions, host_of
 from ._send import Sender
 from ._workload import Connections, workload_of
 
-_SMALL = ("first", "small")
 _REPEAT = 1.5  # seconds after which a server has repeated its answer, if the handshake does not end
 
 
@@ -79,7 +78,7 @@ class Test:
         questions.addresses(own, probe.vlan)
         if "answered" not in self._result["own"]:
             self._call_back(questions, own)
-        replies = {one["role"] for place in own for one in place.passed((*_SMALL, "large"), ("answered", "too_big"), False)}
+        replies = {one["role"] for place in own for one in place.passed((*SMALL, "large"), ("answered", "too_big"), False)}
         self._result["answered"] = "large" in replies
         if params["watch"] and listen(self._places, probe, params["watch"], lambda: any(map(_has_answered_attempt, own))):
             listen(self._places, probe, _REPEAT, lambda: False)
@@ -127,8 +126,8 @@ class Test:
         """Ask the hosts that have received packets but not accepted them all."""
         questions, silent = self._questions(bridges), []
         for place in self._places:
-            requests = place.passed(_SMALL, ("request",), False)
-            accepted = {one["number"] for one in place.passed(_SMALL, ("answered",), True)}
+            requests = place.passed(SMALL, ("request",), False)
+            accepted = {one["number"] for one in place.passed(SMALL, ("answered",), True)}
             if place.kind in (WORKLOAD, PHYSICAL) and any(one["number"] not in accepted for one in requests):
                 silent.append((place, requests[0]))
         for place, request in silent:
@@ -146,7 +145,7 @@ class Test:
             if workload:
                 found = workload.describe(self._run, self._probe, request["source"], (request["ports"] or (0, 0))[1])
                 self._result["workloads"].setdefault(place.port, found)
-        if host and not place.passed(_SMALL, ("answered", "refused"), True):
+        if host and not place.passed(SMALL, ("answered", "refused"), True):
             questions.ping(place, host, request["source"], request["source_mac"])
             questions.wait_for_replies([place])
 
@@ -174,5 +173,5 @@ class Test:
     def _traces(self, place: Place) -> Iterator[tuple[str, Optional[Row]]]:
         """Yield what Open vSwitch does with the last request and the last answer that entered it at a place."""
         for kind in ("request", "answered") if place.kind != TUNNEL else ():
-            for packet in place.passed(_SMALL, (kind,), True)[-1:]:
+            for packet in place.passed(SMALL, (kind,), True)[-1:]:
                 yield kind, _switch.trace(self._run, self._interfaces, place.interface, packet)

@@ -66,7 +66,7 @@ def _flows(run: Run, status: Status) -> Status:
     ports = {one["ofport"] for one in own if _tunnels.peer(one["port"]) or one["external_ids"].get("ovn-installed") == "true"}
     flows, missing = number("flow_count=", total), 0
     for pause in (0, 1) if flows and ports else ():
-        time.sleep(pause)
+        time.sleep(pause)  # before the second look, so that ovn-controller can install the flows of new ports
         code, first, _err = run(["ovs-ofctl", TIMEOUT, "--no-names", "--no-stats", "dump-flows", bridge, "table=0"])
         missing = len(ports - {int(port) for port in re.findall(r"\bin_port=(\d+)\S* actions=(?!drop)", first)})
         if code or 2 * missing <= len(ports):

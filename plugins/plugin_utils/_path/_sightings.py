@@ -13,7 +13,6 @@ from ._options import interface_port, sending_chassis
 
 Row = Mapping[str, Any]
 SMALL = ("first", "small")
-REPLIES = ("answered", "refused", "too_big", "expired")
 TUNNELS = ("underlay", "tunnel")
 
 
