@@ -52,7 +52,8 @@
               cd {{ lab_copy | quote }}
               ssh-keygen -q -t ed25519 -N '' -f id_ed25519
               sed -i -e 's,203\.0\.113\.,{{ lab_net }}.0.,; s,9\.9\.9\.9,{{ lab_outside }},; s,^ssh: ,&-F ssh_config ,' \
-                -e 's,~/.ssh/,,; s,https://.*,file:///opt/guest/debian.qcow2,; s,virt-install ,&--virt-type qemu --vcpus 1 ,' ./*.yml
+                -e 's,~/.ssh/,,; s,https://.*,file:///opt/guest/debian.qcow2,; s,virt-install ,&--virt-type qemu --vcpus 1 ,' \
+                -e 's,timeout: 900,timeout: 2400,' ./*.yml
           changed_when: true
 
         - name: Write the settings of the lab

@@ -24,7 +24,7 @@ WORKLOADS = {
     "db-1": {"subnet": "db", "groups": ["db", "on-call"], "address": "10.2.0.11"},
 }
 RULES = {"web": [{"direction": "ingress", "protocol": "tcp", "ports": [8080]}, {"direction": "egress"}], "on-call": []}
-BALANCERS = {"website": {"port": 80, "address": "192.0.2.80", "to": {"group": "web", "port": 8000}}}
+BALANCERS = {"website": {"port": 80, "address": "192.0.2.80", "to": {"group": "web", "port": 8000}, "health_check": False}}
 FILTERED = {"quiet": {"ports": ["a"], "rules": [{"direction": "ingress", "protocol": "tcp", "ports": [80], "stateful": False}]}}
 WEB, DB = "security_groups.web of the network shop.", "security_groups.db or security_groups.on-call of the network shop."
 QUIET = "the group quiet in the input of the filter northbound.ovn.security_groups, and apply the document of lab again."

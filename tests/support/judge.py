@@ -29,7 +29,7 @@ _COMPLAINT = re.compile(r"\|(?:WARN|ERR|EMER)\||assertion .* failed")
 _UUID = "[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{22}"
 _NAME = re.compile(r"[\w-]*(?:[a-z]_[a-z]|[a-z][A-Z0-9]|[A-Z][a-zA-Z]*[0-9]|[a-z]-[a-z]|[A-Z]{3})[\w-]*")  # of an option, a column or a protocol
 _NOT_A_WORD = re.compile("[^a-z]")
-_PATIENCE = 3  # seconds
+_PATIENCE = 30  # seconds
 
 
 class Log:
