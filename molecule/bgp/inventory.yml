@@ -77,7 +77,9 @@ lab:
       - name: address outside of the prefixes
         host: c1
         cause: ovn-nbctl lr-nat-add edge dnat_and_snat 198.18.7.7 10.1.0.77
-        says: ["warning  h1, h2: 198.18.7.7/32 not announced. Add their networks to `prefixes`"]
+        says:
+          - "warning  h1, h2: 198.18.7.7/32 not announced. Add their networks to `prefixes`"
+          - "warning  switch .web.: no port has the address 10.1.0.77"
         repair: ovn-nbctl lr-nat-del edge dnat_and_snat 198.18.7.7
 
       - name: router without an entry

@@ -1,5 +1,11 @@
 ---
 # The playbook backs up on a follower and copies the backups to other hosts. The timer backs up on all followers.
+- name: Remove the backups of the first deployment
+  ansible.builtin.command: find /var/backups -path '/var/backups/ovn/*' -type f -delete
+  changed_when: true
+  loop: "{{ groups['ovn_central'] }}"
+  delegate_to: "{{ item }}"
+
 - name: Back up, with copies
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars:

@@ -61,7 +61,7 @@
     run:
       playbook: record_connections
       options: [-eovn_record_connections_seconds=5, "-eovn_record_connections_file={{ lab_directory.path }}/connections.json"]
-      says: "Ports with connections: 3"
+      says: "Ports with connections: [34]" # on a fast machine, the DHCP reply of an earlier check is still tracked
 
 - name: Propose security groups
   ansible.builtin.command:
