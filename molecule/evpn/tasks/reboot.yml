@@ -1,5 +1,11 @@
 ---
 # The chassis connect to the fabric again without a run of the roles.
+- name: Let zebra start later than bgpd could
+  ansible.builtin.shell: mkdir -p {{ lab_late }} && printf '[Service]\nExecStartPre=sleep 1\n' > {{ lab_late }}/late.conf
+  changed_when: true
+  delegate_to: h2
+  vars: {lab_late: /etc/systemd/system/ovn-frr-zebra.service.d}
+
 - name: Reboot the chassis
   ansible.builtin.command:
     argv: "{{ ['podman', 'restart', '--time', '20'] + groups['ovn_chassis'] | map('extract', hostvars, 'ansible_host') }}"
@@ -40,6 +46,11 @@
   delay: 1
   changed_when: false # it only reads
   delegate_to: t1
+
+- name: Let zebra start at once again
+  ansible.builtin.shell: rm -r /etc/systemd/system/ovn-frr-zebra.service.d && systemctl daemon-reload
+  changed_when: true
+  delegate_to: h2
 
 - name: Check that no unit has needed a second start
   ansible.builtin.shell: for unit in ovn-evpn@10 'ovn-frr-*'; do systemctl show --property=NRestarts --value "$unit"; done
