@@ -1,6 +1,6 @@
 ---
 # The chassis connect to the fabric again without a run of the roles.
-- name: Let zebra start later than bgpd could
+- name: Delay the start of zebra
   ansible.builtin.shell: mkdir -p {{ lab_late }} && printf '[Service]\nExecStartPre=sleep 1\n' > {{ lab_late }}/late.conf
   changed_when: true
   delegate_to: h2
@@ -47,7 +47,7 @@
   changed_when: false # it only reads
   delegate_to: t1
 
-- name: Let zebra start at once again
+- name: Remove the delay of zebra
   ansible.builtin.shell: rm -r /etc/systemd/system/ovn-frr-zebra.service.d && systemctl daemon-reload
   changed_when: true
   delegate_to: h2
