@@ -65,6 +65,7 @@ def test_options_of_other_releases() -> None:
         ("NB_Global", {}, "options", "", {"ipsec_forceencaps": True, "ipsec_ike": None}, {"ipsec_ike": "aes256"}, "26.09"),
         ("Copp", {"name": "web"}, "meters", "", {"arp": "slow"}, {"dhcpv4-relay": "slow"}, "25.09"),
         ("SSL", {}, "ssl_protocols", "", "TLSv1.2", "TLSv1.2+", "25.03"),
+        ("SSL", {}, "ssl_protocols", "", "TLSv1.1,TLSv1.2", "TLSv1.2,TLSv1.3", "25.03"),
         ("ACL", {"switch": "web", "direction": "to-lport", "priority": 1}, "match", "", "ip4", "ip4.src == ^own", "22.12"),
     ],
 )
@@ -76,6 +77,7 @@ def test_values_of_later_releases(table: str, row: dict[str, Any], column: str, 
     before = max(release for release in RELEASES if release < since)
     assert f"needs OVN {since} or newer; this server has OVN {before}" in warnings(new, before)
     assert "needs OVN" not in warnings(old, before) + warnings(new, since)
+    assert warnings(new, "22.03").count("needs OVN") == 1  # not for both the key and its value
 
 
 @pytest.mark.parametrize(
@@ -90,6 +92,7 @@ def test_values_of_later_releases(table: str, row: dict[str, Any], column: str, 
         ("Logical_Switch_Port", {**PORT, "type": "virtual", "options": {"virtual-ip": "10.1.0.5"}}, "virtual-parents is missing"),
         ("Logical_Switch_Port", {**PORT, "type": "router", "options": {"router-port": "edge-web"}, "addresses": []}, 'set them to ["router"]'),
         ("Logical_Switch", {"name": "web", "other_config": {"mcast_snoop": True, "mcast_querier": True}}, "without mcast_eth_src and mcast_ip4_src"),
+        ("Logical_Switch", {"name": "web", "other_config": {"dynamic-routing-vni": 10}}, "since OVN 26.03, dynamic-routing-vni has no effect without"),
         ("NAT", {**NAT, "type": "dnat"}, "sends connections to all ports of external_ip"),
         ("NAT", {**NAT, "type": "dnat_and_snat"}, "sends connections to all ports of external_ip"),
         ("NAT", {**NAT, "type": "dnat_and_snat", "options": {"stateless": True}}, "external_port_range: has no effect with stateless"),

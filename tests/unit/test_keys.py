@@ -23,7 +23,9 @@ _STALE = {"use_parallel_build": "22.03", "use_logical_dp_groups": "22.06"}
 UNDOCUMENTED = {
     "event": "ovn-northd has always read it; documented since 26.09",
     "install_ls_lb_from_router": "ovn-northd reads it",
-    "ipsec_*": "ovn-controller reads ipsec_encapsulation and ipsec_forceencaps; documented since 26.09",
+    "ipsec_*": "ovn-controller passes all of them on since 26.09",
+    "ipsec_encapsulation": "ovn-controller reads it",
+    "ipsec_forceencaps": "ovn-controller reads it",
     "lsp_learn_fdb": "replaced lsp_learn_mac in 26.03.2; documented since 26.09",
     "override-connected": "ovn-northd reads it since 26.09",
     "vif-plug:*": "the page describes such keys only in the text of vif-plug-type",

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import difflib
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Optional
 
@@ -13,7 +14,7 @@ from .._match._acl_conflicts import STOPS
 from .._match._warnings import only_exempt
 from .._ovsdb._schema import Schema
 from .._tables._declare import Column, Entity
-from .._tables._later_values import later_values
+from .._tables._keys import Addition
 from .._tables._needs import NEEDS
 from .._tables._releases import lacks, release
 from ._desired import Desired
@@ -30,10 +31,10 @@ def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = 
     for column in entity.known_maps:
         for key, value in desired.columns.get(column.name, {}).items():
             if value is not None:
-                text = _ignored(entity, column, key, schema)
-                if text:
-                    yield f"{column.option}: {key} {text}"
-    yield from later_values(entity.table, desired.columns, schema.name, schema.version)
+                yield from (f"{column.option}: {text}" for text in _ignored(entity, column, key, value, schema))
+    for column in entity.columns:
+        if column.additions:
+            yield from (f"{column.option}: {text}" for text in _too_new(column.additions, desired.columns.get(column.name), schema))
     if entity.table == "ACL" and desired.columns.get("action") in STOPS and only_exempt(desired.columns.get("match") or ""):
         yield "match: OVN always allows neighbor discovery and MLD of IPv6, so this rule drops nothing; remove it"
     if entity.table in NEEDS:
@@ -64,17 +65,29 @@ def spaces(desired: Desired, option: str = "name") -> Iterator[str]:
         yield f'{option}: "{name}" begins or ends with a space; remove it if "{name.strip()}" is meant'
 
 
-def _ignored(entity: Entity, column: Column, name: str, schema: Schema) -> str:
-    """Return why this server ignores a key of a map; empty if it does not."""
-    key, stops = column.keys.get(name), entity.table == "DHCP_Options"
+def _ignored(entity: Entity, column: Column, name: str, value: Any, schema: Schema) -> Iterator[str]:
+    """Return why this server ignores a key of a map, or its value."""
+    key = column.keys.get(name) or next((key for known, key in column.keys.items() if known.endswith("*") and name.startswith(known[:-1])), None)
+    stops = entity.table == "DHCP_Options"
     if key is None:
-        prefixes = tuple(known[:-1] for known in column.keys if known.endswith("*"))
-        if name.startswith(prefixes) or any(other.key == name and other.name == column.name for other in entity.columns):
-            return ""
-        near = difflib.get_close_matches(name, [known for known in column.keys if not known.endswith("*")], 1)
-        remedy = f"did you mean {near[0]}?" if near else "see ovn-nb(5) for the known names"
-        return f"is unknown, so OVN {'answers no requests' if stops else 'probably ignores it'}; {remedy}"
-    if not lacks(schema.name, key.since, key.until, schema.version):
-        return ""
-    change = f"was removed after OVN {key.until}" if lacks(schema.name, "", key.until, schema.version) else f"needs OVN {key.since} or newer"
-    return f"{change}; this server has OVN {release(schema.name, schema.version)}, which {'answers no requests with it' if stops else 'ignores it'}"
+        if not any(other.key == name and other.name == column.name for other in entity.columns):
+            near = difflib.get_close_matches(name, [known for known in column.keys if not known.endswith("*")], 1)
+            remedy = f"did you mean {near[0]}?" if near else "see ovn-nb(5) for the known names"
+            yield f"{name} is unknown, so OVN {'answers no requests' if stops else 'probably ignores it'}; {remedy}"
+    elif lacks(schema.name, key.since, key.until, schema.version):
+        yield f"{name} {_releases(key.since, key.until, schema)}, which {'answers no requests with it' if stops else 'ignores it'}"
+    elif key.additions:
+        yield from (f"{name}: {text}" for text in _too_new(key.additions, value, schema))
+
+
+def _too_new(additions: Iterable[Addition], value: Any, schema: Schema) -> Iterator[str]:
+    """Return what this server does not understand in a text, or in a list of texts."""
+    texts = [value] if isinstance(value, str) else value or []
+    for addition in additions:
+        if lacks(schema.name, addition.since, "", schema.version) and any(re.search(addition.pattern, text) for text in texts):
+            yield f"{addition.what} {_releases(addition.since, '', schema)}"
+
+
+def _releases(since: str, until: str, schema: Schema) -> str:
+    change = f"was removed after OVN {until}" if lacks(schema.name, "", until, schema.version) else f"needs OVN {since} or newer"
+    return f"{change}; this server has OVN {release(schema.name, schema.version)}"

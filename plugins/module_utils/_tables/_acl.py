@@ -11,6 +11,7 @@ from typing import Any
 from . import _syntax
 from ._columns import EXTERNAL_IDS, OPTIONS
 from ._declare import Child, Children, Column, Entity, Parent, Ref
+from ._keys import TEMPLATES
 from ._sample_collector import SAMPLE
 from ._service_keys import RULE
 
@@ -40,7 +41,7 @@ ACL = Entity(
     columns=(
         Column("direction", choices=("from-lport", "to-lport"), required=True),
         Column("priority", "int", required=True),
-        Column("match", check=_syntax.expression, match=True, required=True),
+        Column("match", check=_syntax.expression, match=True, required=True, additions=TEMPLATES),
         Column("tier", "int", since="23.06", empty=0),
         Column("action", choices=ACTIONS, later={"pass": "23.06"}, required=True),
         Column("name", check=_syntax.quoted),

@@ -8,6 +8,7 @@ from __future__ import annotations
 from . import _syntax
 from ._columns import EXTERNAL_IDS
 from ._declare import Column, Entity
+from ._keys import Key
 
 # The schema allows any key; ovn-northd uses these.
 PROTOCOLS = (
@@ -30,6 +31,7 @@ PROTOCOLS = (
     "svc-monitor",
     "tcp-reset",
 )
+_METERS = {**dict.fromkeys(PROTOCOLS, Key(_syntax.meter_name)), "dhcpv4-relay": Key(_syntax.meter_name, "25.09")}
 
 COPP = Entity(
     table="Copp",
@@ -37,7 +39,7 @@ COPP = Entity(
     unique=True,
     columns=(
         Column("name", check=_syntax.non_empty),
-        Column("meters", "dict", choices=PROTOCOLS, check=_syntax.meter_name),
+        Column("meters", "dict", choices=PROTOCOLS, check=_syntax.meter_name, keys=_METERS),
         EXTERNAL_IDS,
     ),
 )

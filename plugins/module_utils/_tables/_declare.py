@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any, Callable, Optional
 
 from ._forms import Check, formed
-from ._keys import Key
+from ._keys import Addition, Key
 
 _TYPES = ("str", "int", "float", "bool", "list", "dict")
 
@@ -46,7 +46,8 @@ class Column:
     :param elements: the type of the elements of a list.
     :param values: the type of the values of a map: `str` or `int`.
     :param choices: the allowed values; for a list its elements, for a map its keys.
-    :param later: the first release of each choice that is newer than the column.
+    :param later: the first release of each choice that is newer than the column. Older servers refuse it.
+    :param additions: other values, or elements of a list, that are newer than the column. They only cause a warning.
     :param key: the option sets only this key of the map column `name`.
     :param option: the option's name; by default the column's.
     :param check: returns the canonical form of a value, of an element of a list or of a value of a map.
@@ -75,6 +76,7 @@ class Column:
     values: str = "str"
     choices: tuple[str, ...] = ()
     later: Mapping[str, str] = field(default_factory=dict)
+    additions: tuple[Addition, ...] = ()
     check: Optional[Check] = None
     key_check: Optional[Check] = None
     keys: Mapping[str, Key] = field(default_factory=dict, repr=False)
@@ -325,5 +327,4 @@ class Entity:
                 if column.required or (column.option in child.entity.identity and column.empty is None):
                     options[column.option]["required"] = True
             spec[child.option] = {"type": "list", "elements": "dict", "options": options}
-        spec.update({a.option: {"type": "list", "elements": "str"} for a in self.attachments})
-        return spec
+        return spec | {a.option: {"type": "list", "elements": "str"} for a in self.attachments}

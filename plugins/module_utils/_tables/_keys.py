@@ -6,10 +6,23 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from . import _syntax
 from ._forms import Check, ListOf, Number
+
+
+class Addition(NamedTuple):
+    """Values that are newer than their key or column. Older releases accept them, but do not understand them.
+
+    :param pattern: a regular expression that such a value contains.
+    :param what: their name in the warning.
+    :param since: the first release that reads them.
+    """
+
+    pattern: str
+    what: str
+    since: str
 
 
 @dataclass(frozen=True)
@@ -20,12 +33,14 @@ class Key:
     :param since: the first release that reads it.
     :param until: the last release that reads it.
     :param match: the value is a match expression.
+    :param additions: its values that need a later release.
     """
 
     check: Optional[Check] = None
     since: str = "22.03"
     until: str = ""
     match: bool = False
+    additions: tuple[Addition, ...] = ()
 
 
 BOOLEAN = _syntax.boolean
@@ -36,6 +51,7 @@ DATAPATH_KEY = Number(1, 2**24 - 1)  # the range of Datapath_Binding.tunnel_key;
 PORT_KEY = Number(1, 2**15 - 1)  # the range of Port_Binding.tunnel_key
 NAMES = ListOf(_syntax.quoted)
 PREFIXES = ListOf(_syntax.cidr)
+TEMPLATES = (Addition(r"\^\w", "a template variable", "22.12"),)
 
 
 def device(text: str) -> str:

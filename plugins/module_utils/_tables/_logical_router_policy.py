@@ -11,6 +11,7 @@ from . import _syntax
 from ._bfd import BFD_SESSION, check_sessions
 from ._columns import EXTERNAL_IDS
 from ._declare import Children, Column, Entity, Parent, Ref
+from ._keys import TEMPLATES
 from ._router_keys import POLICY
 
 _CHECKED = ("action", "chain", "jump_chain", "nexthops", "output_port", "bfd_sessions")
@@ -60,7 +61,7 @@ LOGICAL_ROUTER_POLICY = Entity(
     parents=(Parent("router", "Logical_Router", "policies"),),
     columns=(
         Column("priority", "int", required=True),
-        Column("match", check=_syntax.expression, match=True, required=True),
+        Column("match", check=_syntax.expression, match=True, required=True, additions=TEMPLATES),
         Column("chain", empty="", since="25.03"),
         Column("action", choices=("allow", "drop", "reroute", "jump"), later={"jump": "25.03"}, required=True),
         Column("jump_chain", since="25.03"),

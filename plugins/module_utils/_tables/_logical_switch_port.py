@@ -13,6 +13,7 @@ from .._addresses import parse_entry
 from . import _syntax
 from ._columns import EXTERNAL_IDS, OPTIONS
 from ._declare import Child, Children, Column, Entity, Foreign, Parent, Ref
+from ._keys import Addition
 from ._named import NAMED_DHCP_OPTIONS
 from ._service_keys import HEALTH_CHECK
 from ._switch_keys import SWITCH_PORT
@@ -121,7 +122,7 @@ LOGICAL_SWITCH_PORT = Entity(
         Column("name", check=_syntax.non_empty),
         Column("type", choices=PORT_TYPES, later={"switch": "25.03"}),
         Column("addresses", "list", check=_syntax.port_addresses),
-        Column("port_security", "list", check=_syntax.port_security),
+        Column("port_security", "list", check=_syntax.port_security, additions=(Addition("^VRRPv3 ", "VRRPv3", "24.03"),)),
         Column("options", "dict", daemon_keys=frozenset({"interconn-tsp"}), keys=SWITCH_PORT),
         Column("enabled", "bool", empty=True),
         Column("parent_name"),

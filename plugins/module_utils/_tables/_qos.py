@@ -10,6 +10,7 @@ from typing import Any
 from . import _syntax
 from ._columns import EXTERNAL_IDS
 from ._declare import Children, Column, Entity, Parent
+from ._keys import TEMPLATES
 
 _RANGES = {"dscp": range(64), "mark": range(1, 1 << 32)}  # newer schemas allow the range of mark for dscp too
 
@@ -39,7 +40,7 @@ QOS = Entity(
     columns=(
         Column("direction", choices=("from-lport", "to-lport"), required=True),
         Column("priority", "int", required=True),
-        Column("match", check=_syntax.expression, match=True, required=True),
+        Column("match", check=_syntax.expression, match=True, required=True, additions=TEMPLATES),
         Column("action", "dict", values="int", choices=("dscp", "mark"), later={"mark": "24.03"}),
         Column("bandwidth", "dict", values="int", choices=("rate", "burst")),
         EXTERNAL_IDS,

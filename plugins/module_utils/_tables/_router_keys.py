@@ -9,7 +9,7 @@ import re
 
 from . import _syntax
 from ._forms import ListOf, Number, Words
-from ._keys import BOOLEAN, COUNT, DATAPATH_KEY, PORT_KEY, PREFIXES, SECONDS, Key, device, two_addresses
+from ._keys import BOOLEAN, COUNT, DATAPATH_KEY, PORT_KEY, PREFIXES, SECONDS, Addition, Key, device, two_addresses
 
 MARK = Number(0, 2**32 - 1)
 REDISTRIBUTED = ListOf(Words("connected", "connected-as-host", "static", "nat", "lb", "hub-spoke"))
@@ -40,12 +40,12 @@ ROUTER = {
     "always_learn_from_arp_request": Key(BOOLEAN),
     "requested-tnl-key": Key(DATAPATH_KEY),
     "snat-ct-zone": Key(Number(0, 65535)),
-    "mac_binding_age_threshold": Key(ListOf(age, ";"), "22.09"),
+    "mac_binding_age_threshold": Key(ListOf(age, ";"), "22.09", additions=(Addition("[:;]", "a network", "24.03"),)),
     "disable_garp_rarp": Key(BOOLEAN, "24.03"),
     "ct-zone-limit": Key(COUNT, "24.09"),
     "ct-commit-all": Key(BOOLEAN, "25.03"),
     "dynamic-routing": Key(BOOLEAN, "25.03"),
-    "dynamic-routing-redistribute": Key(REDISTRIBUTED, "25.03"),
+    "dynamic-routing-redistribute": Key(REDISTRIBUTED, "25.03", additions=(Addition("hub-spoke", "hub-spoke", "26.09"),)),
     "dynamic-routing-redistribute-local-only": Key(BOOLEAN, "25.03"),
     "dynamic-routing-vrf-name": Key(device, "25.03"),
     "dynamic-routing-vrf-id": Key(Number(1, 2**32 - 1), "25.03"),
@@ -73,7 +73,7 @@ ROUTER_PORT = {
     "routing-protocol-redirect": Key(since="24.09"),
     "routing-protocols": Key(ListOf(Words("BGP", "BFD")), "24.09"),
     "requested-chassis": Key(since="25.03"),
-    "dynamic-routing-redistribute": Key(REDISTRIBUTED, "25.03"),
+    "dynamic-routing-redistribute": Key(REDISTRIBUTED, "25.03", additions=(Addition("hub-spoke", "hub-spoke", "26.09"),)),
     "dynamic-routing-redistribute-local-only": Key(BOOLEAN, "25.03"),
     "dynamic-routing-maintain-vrf": Key(BOOLEAN, "25.03"),
     "dynamic-routing-port-name": Key(since="25.03"),

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from . import _syntax
 from ._forms import Number, Words
-from ._keys import BOOLEAN, COUNT, MILLISECONDS, PREFIXES, Key, two_addresses
+from ._keys import BOOLEAN, COUNT, MILLISECONDS, PREFIXES, Addition, Key, two_addresses
 
 GLOBAL = {
     # daemons
@@ -25,7 +25,9 @@ GLOBAL = {
     "bfd-mult": Key(Number(1, 255)),
     "always_tunnel": Key(BOOLEAN, "24.09"),
     "vxlan_mode": Key(BOOLEAN, "24.09"),
-    "ipsec_*": Key(),
+    "ipsec_encapsulation": Key(),
+    "ipsec_forceencaps": Key(),
+    "ipsec_*": Key(since="26.09"),
     # addresses
     "mac_prefix": Key(_syntax.mac_prefix),
     "svc_monitor_mac": Key(_syntax.mac),
@@ -68,7 +70,7 @@ BALANCER = {
     "hairpin_snat_ip": Key(two_addresses),
     "skip_snat": Key(BOOLEAN),
     "add_route": Key(BOOLEAN),
-    "neighbor_responder": Key(Words("all", "reachable", "none"), "22.06"),
+    "neighbor_responder": Key(Words("all", "reachable", "none"), "22.06", additions=(Addition("none", "none", "22.12"),)),
     "template": Key(BOOLEAN, "22.12"),
     "address-family": Key(Words("ipv4", "ipv6"), "22.12"),
     "affinity_timeout": Key(Number(0, 65535, "a number of seconds"), "22.12"),

@@ -10,7 +10,7 @@ from contextlib import suppress
 
 from . import _dhcp_values, _syntax
 from ._forms import ListOf, Number, Words
-from ._keys import BOOLEAN, COUNT, DATAPATH_KEY, NAMES, PORT_KEY, SECONDS, Key, device
+from ._keys import BOOLEAN, COUNT, DATAPATH_KEY, NAMES, PORT_KEY, SECONDS, Addition, Key, device
 
 RATE = Number(0, 2**64 - 1, "a number of bits per second")
 
@@ -84,7 +84,7 @@ SWITCH = {
     "requested-tnl-key": Key(DATAPATH_KEY),
     # EVPN
     "dynamic-routing-vni": Key(Number(0, 2**24 - 1), "25.09"),
-    "dynamic-routing-redistribute": Key(ListOf(Words("fdb", "ip", "nat")), "25.09"),
+    "dynamic-routing-redistribute": Key(ListOf(Words("fdb", "ip", "nat")), "25.09", additions=(Addition("ip", "ip", "26.03"), Addition("nat", "nat", "26.09"))),
     "dynamic-routing-fdb-prefer-local": Key(BOOLEAN, "25.09"),
     "dynamic-routing-arp-prefer-local": Key(BOOLEAN, "26.03", until="26.03"),
     "dynamic-routing-bridge-ifname": Key(device, "26.03"),
@@ -98,7 +98,7 @@ SWITCH_PORT = {
     "nat-addresses": Key(nat_addresses),
     "exclude-lb-vips-from-garp": Key(BOOLEAN),
     "exclude-router-ips-from-garp": Key(BOOLEAN, "25.09"),
-    "arp_proxy": Key(arp_proxy),
+    "arp_proxy": Key(arp_proxy, additions=(Addition("[:/]", "a MAC address, a network or IPv6", "23.06"),)),
     "enable_router_port_acl": Key(BOOLEAN, "24.03"),
     # ports of the types localnet, l2gateway and vtep
     "network_name": Key(),
@@ -111,8 +111,8 @@ SWITCH_PORT = {
     "virtual-ip": Key(_syntax.ip),
     "virtual-parents": Key(NAMES),
     # ports of workloads
-    "requested-chassis": Key(ListOf(str)),
-    "activation-strategy": Key(ListOf(Words("rarp", "garp", "na")), "22.06"),
+    "requested-chassis": Key(ListOf(str), additions=(Addition(",", "a list", "22.06"),)),
+    "activation-strategy": Key(ListOf(Words("rarp", "garp", "na")), "22.06", additions=(Addition("garp|na", "garp or na", "25.09"),)),
     "iface-id-ver": Key(),
     "qos_min_rate": Key(RATE),
     "qos_max_rate": Key(RATE),

@@ -34,6 +34,7 @@ def _cases(tool: str, **database: str) -> tuple[Case, ...]:
         Case(f"set-ssl {_FILES}", ssl(**_SERVER), tool=tool),
         Case(f"--bootstrap set-ssl {_FILES}", ssl(**_SERVER, bootstrap_ca_cert=True), tool=tool),
         Case(f"set-ssl {_FILES} TLSv1.1,TLSv1.2 HIGH", ssl(**_SERVER, ssl_protocols="TLSv1.1,TLSv1.2", ssl_ciphers="HIGH"), tool=tool),
+        Case(f"set-ssl {_FILES} TLSv1.2,TLSv1.3 HIGH", ssl(**_SERVER, ssl_protocols="TLSv1.2,TLSv1.3", ssl_ciphers="HIGH"), since="25.03", tool=tool),
         Case(
             f"set-ssl {_FILES} TLSv1.2+ HIGH TLS_AES_256_GCM_SHA384",
             ssl(**_SERVER, ssl_protocols="TLSv1.2+", ssl_ciphers="HIGH", ssl_ciphersuites="TLS_AES_256_GCM_SHA384"),
