@@ -6,6 +6,12 @@
     apply:
       delegate_to: h1
 
+- name: Forget the connections of earlier checks
+  ansible.builtin.command: ovs-appctl dpctl/flush-conntrack
+  changed_when: false
+  delegate_to: "{{ item }}"
+  loop: [h1, h2]
+
 - name: Start connections that are older than their tracking
   ansible.builtin.include_tasks: ../streams/begin.yml
 
@@ -61,7 +67,7 @@
     run:
       playbook: record_connections
       options: [-eovn_record_connections_seconds=5, "-eovn_record_connections_file={{ lab_directory.path }}/connections.json"]
-      says: "Ports with connections: [34]" # on a fast machine, the DHCP reply of an earlier check is still tracked
+      says: "Ports with connections: 3"
 
 - name: Propose security groups
   ansible.builtin.command:
