@@ -211,6 +211,26 @@ def test_who_reaches_a_port(host: Host) -> None:
     assert not host.file.exists()
 
 
+def test_changes_by_other_programs(host: Host) -> None:
+    """The list of `nft` has another order than the file, and ranges for adjacent addresses."""
+    refused = [CHASSIS, CLIENT, "192.0.2.13", "192.0.2.100", "198.51.100.0/25", "198.51.100.128/26", CHASSIS6, "2001:db8::12", "2001:db8:1::/64"]
+    options: dict[str, Any] = {"ports": [{"port": 6641, "admitted": [MEMBER]}, {"port": 6642}, {"port": 6643, "others": False}], "refused": refused}
+    assert host.guard(**options)["changed"]
+    chain = "inet northbound_ovn input"
+    for command in (
+        f"flush chain {chain}",
+        f"insert rule {chain} ip saddr != {MEMBER} accept",
+        f"replace rule {chain} handle 3 tcp dport 6641 ip saddr {CHASSIS} accept",
+        "add table inet northbound_ovn { flags dormant; }",
+    ):
+        assert not host.guard(**options)["changed"]
+        run(*host.enter, "nft", command)
+        assert CHASSIS in host.open(6641), command
+        assert host.unguarded()
+        assert host.guard(**options)["changed"]
+        assert host.open(6641) == {MEMBER, STRANGER}
+
+
 def test_host_without_the_right(host: Host) -> None:
     """The module says why it cannot refuse a host, and does not fail."""
     host.enter += ["setpriv", "--bounding-set", "-net_admin", "--inh-caps", "-net_admin"]

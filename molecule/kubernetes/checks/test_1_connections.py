@@ -74,6 +74,12 @@ def test_node_ports_at_the_addresses_of_nodes() -> None:
             answers(client, f"{target}:{own}", "h1 ")
 
 
+def test_emptied_rules_return() -> None:
+    on("h2", "nft flush chain ip ovn_kubernetes prerouting")
+    until(lambda: on("h2", "nft list chain ip ovn_kubernetes prerouting"), "dnat")
+    answers("c2", f"{NODES['h2']}:30080")
+
+
 def test_node_without_forwarding() -> None:
     def node_state() -> str:
         return on("h2", "systemctl show --property=StatusText --value ovn-kubernetes-node")

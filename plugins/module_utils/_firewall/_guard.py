@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import ipaddress
 import os
 import re
@@ -63,18 +62,12 @@ def turned_away(guard: Guard) -> set[str]:
 
 
 def render(guard: Guard) -> str:
-    """The rules as a file for `nft`, which replaces the table in one step. The name of an empty chain tells whether the kernel has these rules."""
+    """The rules as a file for `nft`, which replaces the table in one step."""
     rules = "".join(f"\t\t{rule}\n" for rule in _rules(guard))
     if "reject" not in rules:
         return ""
-    lines = [f"table {TABLE}", f"delete table {TABLE}", f"table {TABLE} {{", f"\tchain {mark(rules)} {{", "\t}", "\tchain input {"]
+    lines = [f"table {TABLE}", f"delete table {TABLE}", f"table {TABLE} {{", "\tchain input {"]
     return "\n".join([*lines, "\t\ttype filter hook input priority -10; policy accept;", '\t\tiif "lo" accept', rules + "\t}", "}", ""])
-
-
-def mark(text: str) -> str:
-    """The name of the empty chain, given the rules or the whole file."""
-    found = re.search(r"chain (rules_\w+)", text)
-    return found[1] if found else "rules_" + hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
 def stored(path: str) -> str:
@@ -86,8 +79,25 @@ def stored(path: str) -> str:
 
 def loaded(run: Run, nft: str, text: str) -> bool:
     """Whether the kernel has these rules, or none if the text is empty."""
-    found = run([nft, "list", "chain", *TABLE.split(), mark(text)] if text else [nft, "list", "table", *TABLE.split()])[0] == 0
-    return found == bool(text)
+    status, listed, _error = run([nft, "--numeric", "list", "table", *TABLE.split()])
+    return not text if status else _meaning(listed) == _meaning(text)
+
+
+def _meaning(text: str) -> list[str]:
+    """The words of a table, in one form for the file and for the list of `nft`, which sorts addresses and joins adjacent ones to ranges."""
+    table = text.partition(f"table {TABLE} {{")[2]
+    return re.findall(r"[^\s{},;]+", re.sub(r"(?<=saddr )(\{.*?\}|\S+)", lambda found: _collapsed(found[0]), table))
+
+
+def _collapsed(sources: str) -> str:
+    networks: list[Any] = []
+    try:
+        for source in re.findall(r"[^\s{},]+", sources):
+            first, _dash, last = source.partition("-")
+            networks += ipaddress.summarize_address_range(ipaddress.ip_address(first), ipaddress.ip_address(last)) if last else [ipaddress.ip_network(first)]
+    except ValueError:  # a rule of somebody else, with a named set for instance
+        return sources
+    return " ".join(map(str, ipaddress.collapse_addresses(networks)))
 
 
 def in_force(run: Run, guard: Guard, prune: bool) -> bool:

@@ -48,7 +48,7 @@ def daemons(report: Report, answers: Answers, runs: Mapping[str, Collection[str]
             text = f"{unit} runs with {', '.join(settings['running'])}; {', '.join(settings['configured'])} takes effect when it restarts."
             report.add(WARNING, "daemons", text, host)
         if answer.get("unguarded"):
-            text = "the rules that keep chassis away from the databases were deleted. Run systemctl restart northbound-ovn-guard."
+            text = "the rules that keep chassis away from the databases were deleted or changed. Run systemctl restart northbound-ovn-guard."
             report.add(PROBLEM, "firewalls", text, host)
         controller = answer["daemons"]["ovn-controller"]
         if southbound and host in runs["ovn-controller"] and host not in checked and controller["running"] and controller["status"] != "connected":

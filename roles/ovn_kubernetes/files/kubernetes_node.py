@@ -80,7 +80,7 @@ def connect(port: Port, is_new: bool) -> None:
     commands += [["rule", "delete", "from", source, "table", ROUTES] for source in sources if source != own]
     commands += [] if own in sources else [["rule", "add", "from", own, "table", ROUTES, "priority", ROUTES]]
     devices.run_batch(["ip", "-4"], commands)
-    if port.node_address and (is_new or f"table ip {TABLE}" not in devices.run("nft", "list", "tables")):
+    if port.node_address and (is_new or not has_rules()):
         forward = f"ip daddr {port.node_address} meta l4proto {{ tcp, udp, sctp }} th dport 30000-32767 dnat to {port.services[0]}"
         replace_rules(RULES.format(table=TABLE, device=DEVICE, forward=forward, target=port.services[0], source=port.address.network[3]))
 
@@ -95,6 +95,13 @@ def announce() -> None:
 def ip(*words: str) -> list[Row]:
     """Return what the command ip shows of IPv4."""
     return list(json.loads(devices.run("ip", "-4", "-json", *words) or "[]"))
+
+
+def has_rules() -> bool:
+    """Return whether no rule of the table is missing."""
+    with contextlib.suppress(Problem):  # no such table
+        return devices.run("nft", "list", "table", "ip", TABLE).count("nat to ") == RULES.count(" hook ")
+    return False
 
 
 def replace_rules(rules: str) -> None:
