@@ -140,11 +140,11 @@ def test_wrong_input(ports: Bench) -> None:
         ports.refused(MODULE, {**FW, "id": number}, f"id: {number} is not allowed", "1 to 255", code="invalid_value")
     ports.refused(MODULE, {"name": "fw"}, "id, inport, outport: needed to create Network_Function 'fw'", code="invalid_value")
     ports.refused(MODULE, {**FW, "inport": "nowhere"}, "inport: no Logical_Switch_Port named 'nowhere'", "create it first", code="not_found")
-    ports.refused(MODULE, {**FW, "outport": ""}, "outport: must not be empty on this server", code="invalid_value")
+    ports.refused(MODULE, {**FW, "outport": ""}, "outport: an empty value needs OVN 26.09", code="schema_mismatch")
     ports.refused(MODULE, {**FW, "name": ""}, "name: must not be empty", code="invalid_value")
     ports.refused(MODULE, {**FW, "health_check": {"name": ""}}, "health_check", "name", "must not be empty", code="invalid_value")
     ports.both("nf-add fw 1 fw-in fw-out")
-    ports.refused(MODULE, {"name": "fw", "outport": ""}, "outport: must not be empty on this server", code="invalid_value")
+    ports.refused(MODULE, {"name": "fw", "outport": ""}, "outport: an empty value needs OVN 26.09", code="schema_mismatch")
 
 
 @oldest

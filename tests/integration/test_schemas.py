@@ -140,6 +140,7 @@ def test_oldest_release_names_the_first_one_with_a_feature(oldest: Networks) -> 
     run_module("logical_router", {**remotes, "name": "edge"})
     port = {**remotes, "router": "edge", "name": "edge-web", "mac": "02:00:00:00:00:01"}
     assert "networks is optional since OVN 25.03" in run_module("logical_router_port", port, fails=True)["msg"]
+    assert "networks: an empty value needs OVN 25.03" in run_module("logical_router_port", {**port, "networks": []}, fails=True)["msg"]
 
 
 def examples(module: str) -> Iterator[tuple[str, dict[str, Any]]]:

@@ -42,10 +42,13 @@ def check_release(desired: Desired, schema: Schema) -> None:
 
 
 def too_new(desired: Desired, row: Optional[StoredRow], schema: Schema) -> str:
-    """Return the message about values that this release silently ignores; empty if there are none.
+    """Return the message about values that this release silently ignores, or requires; empty if there are none.
 
     :param row: the current row, if it exists.
     """
+    for column in desired.entity.columns:
+        if column.optional_since and not desired.columns.get(column.name, True) and column.name in schema.needed(desired.entity.table):
+            return f"{column.option}: an empty value {needs(schema.name, column.optional_since, schema.version)}"
     newer = desired.entity.newer(desired.columns, row.values if row else {}) if desired.entity.newer else None
     return f"{newer[0]} {needs(schema.name, newer[1], schema.version)}" if newer and older(schema.name, newer[1], schema.version) else ""
 
