@@ -32,8 +32,8 @@ def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
     try:
         gateway = {**options, "settings": {**options["settings"], "gateway": True, "bridge_mappings": [{"network": "public", "bridge": "br-ex"}]}}
         found = host.module("deployment_info", gateway)
-        assert "ovn-cms-options changes from None to enable-chassis-as-gw" in found["differences"]["chassis"]
-        assert "br-ex changes from None to {'datapath_type': 'netdev', 'interfaces': []}" in found["differences"]["chassis"]
+        assert "ovn-cms-options is missing" in found["differences"]["chassis"]
+        assert "br-ex is missing" in found["differences"]["chassis"]
         host.module("chassis", {"db": host.ovs.unix, **host.module("deployment_info", options)["options"]})
         wait_for(lambda: not differences(), "the chassis has all its settings")
 

@@ -54,6 +54,18 @@ def plan(facts: dict[str, Any] | None = None, **settings: Any) -> dict[str, Any]
     return chassis_plan(FACTS if facts is None else facts, {**SETTINGS, **settings})
 
 
+@pytest.mark.parametrize("option", [{"encap_interface": "eth2"}, {"encap_network": "203.0.113.0/24"}, {"address": "203.0.113.21"}])
+def test_tunnel_address_outside_the_underlay_bridge(option: dict[str, str]) -> None:
+    def on(device: str) -> dict[str, Any]:
+        facts = {**FACTS, "interfaces": [*FACTS["interfaces"], "br-phy"], "br_phy": {"device": "br-phy"}}
+        return plan({**facts, device: {**facts[device], "ipv4": {"address": "203.0.113.21"}}} if device else facts, **option, **settings)
+
+    settings = {"datapath": "netdev", "underlay_interface": "eth2"}
+    assert (on("br_phy")["outside_bridge"], on("eth2")["outside_bridge"]) == ([], ["203.0.113.21"])
+    assert on("br_phy")["problems"] == on("eth2")["problems"] == []
+    assert "br-phy has no address. Try systemctl restart ovn-underlay" in on("")["problems"][-1]
+
+
 @pytest.mark.parametrize(
     ("settings", "ips"),
     [
@@ -203,7 +215,7 @@ def test_second_run_finds_the_address_on_the_bridge() -> None:
         "br_phy": {"device": "br-phy", "macaddress": "02:00:00:00:00:02", "ipv4": {"address": "198.51.100.21"}},
     }
     settings = {"datapath": "netdev", "encap_interface": "eth-1", "underlay_interface": "eth-1"}
-    assert plan(moved, **settings) == plan(FACTS, **settings)
+    assert plan(moved, **settings) == {**plan(FACTS, **settings), "outside_bridge": []}
     assert plan(moved, **settings)["problems"] == []
     assert plan(moved, **{**settings, "datapath": "system"})["problems"] != []
 

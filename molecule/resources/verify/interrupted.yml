@@ -36,6 +36,7 @@
       echo '# changed' >> /etc/systemd/system/ovn-controller.service.d/northbound.conf
       ovs-vsctl remove Open_vSwitch . external_ids ovn-cms-options
       systemctl disable ovn-host
+      python3 /usr/local/lib/ovn-underlay.py down br-phy phy0
   changed_when: false # the next deployment undoes it
   delegate_to: h1
 
@@ -47,7 +48,7 @@
       chmod 644 /usr/local/sbin/ovn-backup.sh
       systemctl stop ovn-backup@OVN_Southbound.timer
       systemctl disable ovn-central northbound-ovn-guard
-      nft delete table inet northbound_ovn
+      nft flush chain inet northbound_ovn input
       ovsdb-client transact unix:/run/ovn/ovnsb_db.sock \
         '["Local_Config", {"op": "update", "table": "Connection", "where": [], "row": {"inactivity_probe": 61000}}]'
   changed_when: false # the next deployment undoes it
@@ -93,7 +94,8 @@
   loop:
     - the running ovn-controller has --certificate=/run/cert.pem
     - /etc/systemd/system/ovn-controller.service.d/northbound.conf differs
-    - ovn-cms-options changes from None to enable-chassis-as-gw
+    - ovn-cms-options is missing
+    - the tunnel address {{ hostvars.h1.lab_phy_address }} is not on the underlay bridge
     - ovn-host is not enabled
     - "c1: the running ovn-ovsdb-server-nb has -vfile:warn"
     - "c1: the running ovn-northd lacks -vfile:info"

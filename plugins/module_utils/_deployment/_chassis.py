@@ -66,7 +66,7 @@ def _configuration(client: Client, wanted: Mapping[str, Any], needed: Mapping[st
         _refuse_uplink(bridge, now, needed)
     attempt = _controller_config.attempt(wanted, bridges, now, running)
     changed = [
-        f"{name} changes from {attempt.before[part].get(name)} to {attempt.after[part].get(name)}"
+        _change(name, attempt.before[part].get(name), attempt.after[part].get(name))
         for part in ("external_ids", "bridges")
         for name in sorted({*attempt.before[part], *attempt.after[part]})
         if attempt.before[part].get(name) != attempt.after[part].get(name)
@@ -74,6 +74,12 @@ def _configuration(client: Client, wanted: Mapping[str, Any], needed: Mapping[st
     names = [name for bridge in bridges for name in bridge["interfaces"]]
     down = [f"{name} is down" for name in _interfaces.down(_interfaces.read(client, names))]
     return (changed or ["the Open vSwitch configuration changes"] if attempt.operations else []) + down
+
+
+def _change(name: str, before: object, after: object) -> str:
+    if before is None or after is None:
+        return f"{name} is {'missing' if before is None else 'no longer wanted'}"
+    return f"{name} changes from {before} to {after}"
 
 
 def _refuse_uplink(bridge: Mapping[str, Any], now: _snapshot.Snapshot, needed: Mapping[str, str]) -> None:

@@ -91,6 +91,20 @@ def _encap_ips(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> list[st
     return wanted
 
 
+def _lost(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> list[str]:
+    """The likely reason for a missing tunnel address: the underlay bridge has lost it."""
+    names = (_underlay(settings), settings.get("underlay_interface"))
+    if names[0] not in (facts.get("interfaces") or []) or set(names) & set(_own(facts).values()):
+        return []
+    return [f"The underlay bridge {names[0]} has no address. Try systemctl restart ovn-underlay first, which restores its last addresses and routes."]
+
+
+def _outside_bridge(facts: Mapping[str, Any], settings: Mapping[str, Any], ips: list[str]) -> list[str]:
+    """The tunnel addresses that the service ovn-underlay has yet to move to the bridge."""
+    own = _own(facts)
+    return [ip for ip in ips if ip not in own or own[ip] == settings.get("underlay_interface")] if _underlay(settings) else []
+
+
 def _default(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> str:
     address = settings.get("address") or (facts.get("default_ipv4") or {}).get("address") or (facts.get("default_ipv6") or {}).get("address")
     if not address:
@@ -278,6 +292,8 @@ def plan(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any
             made["problems"].append(str(problem))
         except Refused as problem:
             made["problems"].append(f"ovn_controller_bridge_mappings: {problem}")
+    made["problems"] += [] if made["encap_ips"] else _lost(facts, settings)
+    made["outside_bridge"] = _outside_bridge(facts, settings, made["encap_ips"])
     made["cms_options"] += _underlay_mtu(facts, settings, made["encap_ips"])
     made["cms_options"] += _inside_host.options(made["uplinks"])
     owners = ((name, what) for name in facts.get("interfaces") or [] if made["bridge_mappings"] and (what := needed(facts, settings, name)))
