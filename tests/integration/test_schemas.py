@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.plugins.module_utils._cluster._content import read_content
 from ansible_collections.northbound.ovn.tests.support.network import site_with
 from ansible_collections.northbound.ovn.tests.support.networks import Networks
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
@@ -137,10 +138,26 @@ def test_oldest_release_checks_only_ipv4_backends(oldest: Networks) -> None:
 def test_oldest_release_names_the_first_one_with_a_feature(oldest: Networks) -> None:
     remotes = {"remotes": oldest.nb.remotes}
     assert "Mirror needs OVN 22.12" in run_module("mirror", {**remotes, "name": "tap"}, fails=True)["msg"]
+    assert "Mirror needs OVN 25.09" in run_module("mirror", {**remotes, "name": "tap", "type": "lport"}, fails=True)["msg"]
     run_module("logical_router", {**remotes, "name": "edge"})
     port = {**remotes, "router": "edge", "name": "edge-web", "mac": "02:00:00:00:00:01"}
     assert "networks is optional since OVN 25.03" in run_module("logical_router_port", port, fails=True)["msg"]
     assert "networks: an empty value needs OVN 25.03" in run_module("logical_router_port", {**port, "networks": []}, fails=True)["msg"]
+
+
+def test_conversion_changes_no_table_of_a_backup(oldest: Networks, directory: Path) -> None:
+    """The playbook restore names the tables that differ as a loss."""
+
+    def tables() -> dict[str, Any]:
+        (directory / "backup.db").write_text(run(program("ovsdb-client"), "backup", oldest.nb.remotes[0], "OVN_Northbound").strip() + "\n")
+        return read_content(str(directory / "backup.db")).described()
+
+    oldest.apply(SHOP)
+    before, port = tables(), oldest.nb.rows("Logical_Switch_Port")[0]["name"]
+    run(program("ovsdb-client"), "convert", oldest.nb.remotes[0], schema_of(NEWEST, NAMES[0], directory))
+    assert tables() == before
+    run_module("logical_switch_port", {"remotes": oldest.nb.remotes, "name": port, "enabled": False})
+    assert [name for name, table in tables().items() if table != before[name]] == ["Logical_Switch_Port"]
 
 
 def examples(module: str) -> Iterator[tuple[str, dict[str, Any]]]:

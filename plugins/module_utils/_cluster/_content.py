@@ -105,10 +105,16 @@ def _digester(schema: Mapping[str, Any]) -> Callable[[list[tuple[str, Any]]], An
     All rows of a database can be in one record. This way only a few parsed rows are in memory at a time.
     """
     left_out = frozenset().union(*(columns_of_daemons(schema["name"], table) for table in schema["tables"]))
+    types = [(name, column["type"]) for table in schema["tables"].values() for name, column in table["columns"].items()]
+    optional = {name for name, type_ in types if isinstance(type_, dict) and type_.get("min") == 0}
+
+    def is_set(column: str, value: Any) -> bool:
+        """A conversion to a newer schema adds columns with their defaults, which changes no row."""
+        return value not in (["set", []], ["map", []]) and (bool(value) or column in optional)
 
     def digest(pairs: list[tuple[str, Any]]) -> Any:
         # Names with a leading underscore are metadata of the backup, such as its date.
-        shown = sorted((key, value) for key, value in pairs if key not in left_out and not key.startswith("_"))
+        shown = sorted((key, value) for key, value in pairs if key not in left_out and not key.startswith("_") and is_set(key, value))
         if any(isinstance(value, Table) for dummy, value in shown):
             return dict(shown)
         if shown and all(isinstance(value, _Row) for dummy, value in shown):
