@@ -345,6 +345,8 @@
     - name: Fail if there are problems
       ansible.builtin.assert:
         that: __ovn_health.healthy
-        fail_msg: "{{ __ovn_health.problems | length }} problems with: {{ __ovn_health.problems | map(attribute='about') | unique | join(', ') }}"
+        fail_msg: >-
+          {{ __ovn_health.problems | length }} {{ 'problems' if __ovn_health.problems[1:] else 'problem' }} with:
+          {{ __ovn_health.problems | map(attribute='about') | unique | join(', ') }}
         quiet: true
       run_once: true
