@@ -45,7 +45,7 @@
     run:
       playbook: restore
       options: "{{ lab_back }}"
-      refuses: "Changed since then: .*Logical_Switch \\([0-9]+ rows?, [0-9]+ then\\).* It returns to its state of"
+      refuses: "Changed since then: .*Logical_Switch \\([0-9]+ rows, [0-9]+ then\\).* It returns to its state of"
     lab_back: &back ["--extra-vars=ovn_restore_time={{ lab_fetched.newest.OVN_Northbound.time }}"]
 
 - name: Roll back in check mode

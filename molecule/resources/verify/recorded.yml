@@ -8,7 +8,7 @@
 
 - name: Forget the connections of earlier checks
   ansible.builtin.command: ovs-appctl dpctl/flush-conntrack
-  changed_when: false
+  changed_when: false # tracked connections are no setting, and expire by themselves
   delegate_to: "{{ item }}"
   loop: [h1, h2]
 

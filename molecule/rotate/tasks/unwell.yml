@@ -21,7 +21,7 @@
     run:
       playbook: health
       options: ["--extra-vars=ovn_health_file={{ lab_cache }}/health.json", "--inventory={{ playbook_dir }}/lost.yml"]
-      refuses: problems? with
+      refuses: problems with
       changes: true # the file of the report
 
 - name: Check that the report has every problem

@@ -90,14 +90,14 @@ def _meaning(text: str) -> list[str]:
 
 
 def _collapsed(sources: str) -> str:
-    networks: list[Any] = []
+    found: list[object] = []
     try:
         for source in re.findall(r"[^\s{},]+", sources):
             first, _dash, last = source.partition("-")
-            networks += ipaddress.summarize_address_range(ipaddress.ip_address(first), ipaddress.ip_address(last)) if last else [ipaddress.ip_network(first)]
-    except ValueError:  # a rule of somebody else, with a named set for instance
+            found += ipaddress.summarize_address_range(ipaddress.ip_address(first), ipaddress.ip_address(last)) if last else [first]
+        return " ".join(merged(map(str, found)))
+    except (ValueError, InvalidValue):  # a rule of somebody else, with a named set for instance
         return sources
-    return " ".join(map(str, ipaddress.collapse_addresses(networks)))
 
 
 def in_force(run: Run, guard: Guard, prune: bool) -> bool:

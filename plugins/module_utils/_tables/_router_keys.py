@@ -12,7 +12,9 @@ from ._forms import ListOf, Number, Words
 from ._keys import BOOLEAN, COUNT, DATAPATH_KEY, PORT_KEY, PREFIXES, SECONDS, Addition, Key, device, two_addresses
 
 MARK = Number(0, 2**32 - 1)
-REDISTRIBUTED = ListOf(Words("connected", "connected-as-host", "static", "nat", "lb", "hub-spoke"))
+REDISTRIBUTE = Key(
+    ListOf(Words("connected", "connected-as-host", "static", "nat", "lb", "hub-spoke")), "25.03", additions=(Addition("hub-spoke", "hub-spoke", "26.09"),)
+)
 
 
 def force_snat_ip(text: str) -> str:
@@ -45,7 +47,7 @@ ROUTER = {
     "ct-zone-limit": Key(COUNT, "24.09"),
     "ct-commit-all": Key(BOOLEAN, "25.03"),
     "dynamic-routing": Key(BOOLEAN, "25.03"),
-    "dynamic-routing-redistribute": Key(REDISTRIBUTED, "25.03", additions=(Addition("hub-spoke", "hub-spoke", "26.09"),)),
+    "dynamic-routing-redistribute": REDISTRIBUTE,
     "dynamic-routing-redistribute-local-only": Key(BOOLEAN, "25.03"),
     "dynamic-routing-vrf-name": Key(device, "25.03"),
     "dynamic-routing-vrf-id": Key(Number(1, 2**32 - 1), "25.03"),
@@ -73,7 +75,7 @@ ROUTER_PORT = {
     "routing-protocol-redirect": Key(since="24.09"),
     "routing-protocols": Key(ListOf(Words("BGP", "BFD")), "24.09"),
     "requested-chassis": Key(since="25.03"),
-    "dynamic-routing-redistribute": Key(REDISTRIBUTED, "25.03", additions=(Addition("hub-spoke", "hub-spoke", "26.09"),)),
+    "dynamic-routing-redistribute": REDISTRIBUTE,
     "dynamic-routing-redistribute-local-only": Key(BOOLEAN, "25.03"),
     "dynamic-routing-maintain-vrf": Key(BOOLEAN, "25.03"),
     "dynamic-routing-port-name": Key(since="25.03"),

@@ -82,7 +82,7 @@ def _loss(database: str, seen: Mapping[str, Member], host: Optional[str], backup
 def _difference(now: Backup, backup: Backup) -> str:
     """The tables in which two databases differ."""
     tables = sorted(name for name in {*now["tables"], *backup["tables"]} if now["tables"].get(name) != backup["tables"].get(name))
-    changes = (f"{name} ({_rows(now, name)} row{'' if _rows(now, name) == 1 else 's'}, {_rows(backup, name)} then)" for name in tables)
+    changes = (f"{name} ({_counted(_rows(now, name), 'row')}, {_rows(backup, name)} then)" for name in tables)
     return f"Changed since then: {', '.join(changes) or 'its schema'}."
 
 
@@ -93,5 +93,8 @@ def _rows(content: Backup, table: str) -> int:
 def _ago(seconds: int) -> str:
     """A duration in its largest unit."""
     size, unit = next((size, unit) for size, unit in _UNITS if seconds >= size or size == 1)
-    count = seconds // size
+    return _counted(seconds // size, unit)
+
+
+def _counted(count: int, unit: str) -> str:
     return f"{count} {unit}{'' if count == 1 else 's'}"
