@@ -91,7 +91,7 @@ def test_router_port_without_networks(bench: Bench) -> None:
     port = {"router": "edge", "name": "edge-web", "mac": "02:00:00:00:00:01"}
     if bench.db.schema["version"] == OLD:
         bench.refused("logical_router_port", port, "networks", "create")
-        bench.refused("logical_router_port", {**port, "networks": []}, "networks", "at least 1")
+        bench.refused("logical_router_port", {**port, "networks": []}, "networks", "needs OVN 25.03")
     else:
         bench.run("logical_router_port", [Step(port, row={"networks": []})])
 

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.dump import canonical
-from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
+from ansible_collections.northbound.ovn.tests.support.process import Daemon, MissingRow, run
 from ansible_collections.northbound.ovn.tests.support.programs import program, program_of
 from ansible_collections.northbound.ovn.tests.support.rpc import Row, Rpc
 from ansible_collections.northbound.ovn.tests.support.tls import Identity
@@ -131,7 +131,10 @@ class Ovsdb:
 
     def row(self, table: str, *where: Any) -> Row:
         """Return the only matching row of a table."""
-        (row,) = self.rows(table, *where)
+        rows = self.rows(table, *where)
+        if not rows:
+            raise MissingRow(table, *where)
+        (row,) = rows
         return row
 
     def init(self) -> None:

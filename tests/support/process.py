@@ -18,11 +18,15 @@ from pathlib import Path
 LEASH = ["setpriv", "--pdeathsig", "TERM"] if shutil.which("setpriv") else []
 
 
+class MissingRow(LookupError):
+    """A table does not have the row yet."""
+
+
 def wait_for(ready: Callable[[], object], what: str, seconds: float = 60.0) -> None:
-    """Wait until ready() returns true. A connection error counts as false."""
+    """Wait until ready() returns true. A connection error or a missing row counts as false."""
     deadline = time.monotonic() + seconds
     while True:
-        with contextlib.suppress(ConnectionError):
+        with contextlib.suppress(ConnectionError, MissingRow):
             if ready():
                 return
         if time.monotonic() > deadline:
