@@ -28,6 +28,18 @@
         apt-get update -q && apt-get install -qy --no-install-recommends {{ lab_wanted | join(' ') }}
       changed_when: true
 
+    # With a scrape every second, the other collectors take more than half a CPU.
+    - name: Limit node_exporter to the textfile collector
+      ansible.builtin.copy:
+        content: ARGS="--collector.disable-defaults --collector.textfile --web.disable-exporter-metrics"
+        dest: /etc/default/prometheus-node-exporter
+        mode: "0644"
+
+    - name: Restart node_exporter
+      ansible.builtin.systemd_service:
+        name: prometheus-node-exporter
+        state: restarted
+
     - name: Keep the test packets of the health check in the lab
       ansible.builtin.command: ip route flush exact 0.0.0.0/0
       changed_when: true
