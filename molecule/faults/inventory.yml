@@ -98,7 +98,7 @@ lab:
       - name: interface down
         host: h1
         cause: ip link set dev ext0 down
-        says: ["PROBLEM  h1: Bridge br-ex: ext0 is down, .* ip link set dev ext0 up"]
+        says: ["PROBLEM  h1: Bridge br-ex: ext0 is down. .* ip link set dev ext0 up"]
         repair: systemctl restart ovn-controller
 
       - name: interface missing
@@ -110,13 +110,13 @@ lab:
       - name: cable
         host: h1
         cause: ip link set dev cable0 down
-        says: ["warning  h1: ext0 has no link. Check its cable"]
+        says: ["warning  h1: ext0 has no link. .* Check its cable"]
         repair: ip link set dev cable0 up
 
       - name: bridge missing
         host: h2
         cause: ovs-vsctl set Open_vSwitch . external_ids:ovn-bridge-mappings=public:br-out
-        says: ["PROBLEM  h2: ovn-bridge-mappings: bridge br-out does not exist. Create it"]
+        says: ["PROBLEM  h2: ovn-bridge-mappings: bridge br-out does not exist. .* Create it"]
         repair: ovs-vsctl set Open_vSwitch . external_ids:ovn-bridge-mappings=public:br-ex
 
       - name: mtu
