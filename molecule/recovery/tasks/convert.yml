@@ -18,11 +18,20 @@
   changed_when: false
   delegate_to: c3
 
+- name: Record the start of the conversions
+  ansible.builtin.set_fact:
+    lab_conversions_start: "{{ now().timestamp() }}"
+
 - name: Convert to plain TCP, and back to TLS
   ansible.builtin.include_tasks: convert_to.yml
   loop: [tcp, ssl]
   loop_control:
     loop_var: lab_protocol
+
+# The stream of writes uses TLS, so it stops while the databases use plain TCP.
+- name: Record the duration of the conversions
+  ansible.builtin.set_fact:
+    lab_conversions_seconds: "{{ now().timestamp() - lab_conversions_start }}"
 
 - name: Reduce the clusters to standalone databases on c1
   ansible.builtin.include_tasks: alone.yml
@@ -40,4 +49,4 @@
 - name: Evaluate the streams
   ansible.builtin.include_tasks: ../../resources/streams/end.yml
   # ovn-controller restarts twice and keeps its flows. Without them, about 7 pings would be lost.
-  vars: {streams: {what: convert, packets: {lost: 4}, writes: {still: 900}}}
+  vars: {streams: {what: convert, packets: {lost: 4}, writes: {still: "{{ lab_conversions_seconds }}"}}}
