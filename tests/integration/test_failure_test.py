@@ -14,8 +14,10 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._failures._open_ports import _allowed
+from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
@@ -374,6 +376,21 @@ def test_gateways_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> N
     install(NEWEST, monkeypatch)
     result = run_module("failure_test", {"src": file, "chassis": ["gw1"], "only": ["edge"], "interruption": 0})
     assert after(result, "gw1 fails") == dict.fromkeys(EDGE, (True, "gw2"))
+
+
+def test_probes_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The failover ends before the first probe, as with fast BFD on a busy machine. It is still an interruption."""
+    install(NEWEST, monkeypatch)
+    ask = Twin.ask_at_once
+
+    def ask_late(twin: Twin, *arguments: Any) -> Any:
+        wait_for(lambda: ask(twin, *arguments) is not None and twin.has_noticed(), "the gateways have noticed")  # BFD packets pass while it asks
+        return ask(twin, *arguments)
+
+    monkeypatch.setattr(Twin, "ask_at_once", ask_late)
+    result = run_module("failure_test", {"src": file, "chassis": ["gw1"]})
+    assert {entry["name"] for entry in result["failures"][0]["services"] if entry["seconds"]} == EDGE
+    assert result["summary"][1].startswith("gw1 fails: 3 continue through gw2 after ")
 
 
 def test_nothing_to_test(file: str, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -144,10 +144,13 @@ class FailureTest:
         while services:
             is_noticed = bool(failure.network) or self._twin.has_noticed()
             waited = time.monotonic() - start
-            seconds = waited if found else 0.0  # what answers at once was not interrupted
+            seconds = waited if found else 0.0
             for service, answer in zip(services, self._ask(services)):
                 if not (answer.connects and service in found and found[service].answers):
-                    found[service] = self._outcome(service, answer, seconds)
+                    outcome = found[service] = self._outcome(service, answer, seconds)
+                    # A failover can end before the first probe does. A service that has left the chassis was still interrupted.
+                    if outcome.answers and not outcome.seconds and self._before[service].gateway == failure.chassis != outcome.gateway:
+                        outcome.seconds = max(round(time.monotonic() - start, 1), 0.1)
             if waited >= patience + (0 if was_noticed else RETURN) or (is_noticed and all(outcome.answers for outcome in found.values())):
                 break
             was_noticed = is_noticed
