@@ -5,9 +5,16 @@
   changed_when: false # it only reads
   failed_when: false # the next task reports the reason
   check_mode: false
-  until: __ovn_daemon_status.stdout is search('active|standby')
+  until: __ovn_daemon_status.stdout is search('active|standby|paused')
   retries: 60
   delay: 1
+
+# The pause may be intended, so the role does not end it.
+- name: Verify that nobody has paused {{ ovn_daemon.name }}
+  ansible.builtin.assert:
+    that: __ovn_daemon_status.stdout is not search('paused')
+    fail_msg: "{{ ovn_daemon.name }} on {{ inventory_hostname }} is paused. To resume it, run there: ovn-appctl -t {{ ovn_daemon.name }} resume"
+    quiet: true
 
 - name: Verify the state of {{ ovn_daemon.name }}
   ansible.builtin.assert:
