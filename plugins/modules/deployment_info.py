@@ -154,7 +154,7 @@ def differences(module: AnsibleModule) -> dict[str, Any]:
         return {**result, "differences": {"chassis": ["the chassis is to be removed"]}}
     units = dict.fromkeys(params["units"], True)
     chassis = [*_host.packages(run, params["packages"]), *_host.units(run, units, units), *_host.files(params["files"])]
-    chassis += [f"the tunnel address {address} is not on the underlay bridge" for address in plan["outside_bridge"]]
+    chassis += plan["underlay_differences"]
     chassis += _host.uplinks(run, plan["uplinks"])
     chassis += ["only the role compares the DPDK settings"] if plan["dpdk"] else []
     chassis += ["only the role ovn_ipsec compares the IPsec settings"] if settings["ipsec"] else []

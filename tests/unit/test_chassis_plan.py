@@ -56,12 +56,14 @@ def plan(facts: dict[str, Any] | None = None, **settings: Any) -> dict[str, Any]
 
 @pytest.mark.parametrize("option", [{"encap_interface": "eth2"}, {"encap_network": "203.0.113.0/24"}, {"address": "203.0.113.21"}])
 def test_tunnel_address_outside_the_underlay_bridge(option: dict[str, str]) -> None:
-    def on(device: str) -> dict[str, Any]:
-        facts = {**FACTS, "interfaces": [*FACTS["interfaces"], "br-phy"], "br_phy": {"device": "br-phy"}}
+    def on(device: str, active: bool = True) -> dict[str, Any]:
+        facts = {**FACTS, "interfaces": [*FACTS["interfaces"], "br-phy"], "br_phy": {"device": "br-phy", "active": active}}
         return plan({**facts, device: {**facts[device], "ipv4": {"address": "203.0.113.21"}}} if device else facts, **option, **settings)
 
     settings = {"datapath": "netdev", "underlay_interface": "eth2"}
-    assert (on("br_phy")["outside_bridge"], on("eth2")["outside_bridge"]) == ([], ["203.0.113.21"])
+    assert on("br_phy")["underlay_differences"] == []
+    assert on("br_phy", active=False)["underlay_differences"] == ["br-phy is down"]
+    assert on("eth2")["underlay_differences"] == ["the tunnel address 203.0.113.21 is not on the underlay bridge"]
     assert on("br_phy")["problems"] == on("eth2")["problems"] == []
     assert "br-phy has no address. Try systemctl restart ovn-underlay" in on("")["problems"][-1]
 
@@ -215,7 +217,7 @@ def test_second_run_finds_the_address_on_the_bridge() -> None:
         "br_phy": {"device": "br-phy", "macaddress": "02:00:00:00:00:02", "ipv4": {"address": "198.51.100.21"}},
     }
     settings = {"datapath": "netdev", "encap_interface": "eth-1", "underlay_interface": "eth-1"}
-    assert plan(moved, **settings) == {**plan(FACTS, **settings), "outside_bridge": []}
+    assert plan(moved, **settings) == {**plan(FACTS, **settings), "underlay_differences": []}
     assert plan(moved, **settings)["problems"] == []
     assert plan(moved, **{**settings, "datapath": "system"})["problems"] != []
 

@@ -37,6 +37,7 @@
       ovs-vsctl remove Open_vSwitch . external_ids ovn-cms-options
       systemctl disable ovn-host
       python3 /usr/local/lib/ovn-underlay.py down br-phy phy0
+      ip link set dev br-phy down
   changed_when: false # the next deployment undoes it
   delegate_to: h1
 
@@ -96,6 +97,7 @@
     - /etc/systemd/system/ovn-controller.service.d/northbound.conf differs
     - ovn-cms-options is missing
     - the tunnel address {{ hostvars.h1.lab_phy_address }} is not on the underlay bridge
+    - br-phy is down
     - ovn-host is not enabled
     - "c1: the running ovn-ovsdb-server-nb has -vfile:warn"
     - "c1: the running ovn-northd lacks -vfile:info"

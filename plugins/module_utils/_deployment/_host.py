@@ -174,6 +174,7 @@ def facts(run: Run, settings: Mapping[str, Any]) -> dict[str, Any]:
         ipv4 = [entry for entry in addresses if entry["family"] == "inet"]
         found[one["ifname"].replace("-", "_")] = {
             "device": one["ifname"],
+            "active": "UP" in one["flags"],
             "macaddress": one.get("address"),
             "mtu": one.get("mtu"),
             "type": one.get("linkinfo", {}).get("info_kind"),

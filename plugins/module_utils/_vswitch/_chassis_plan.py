@@ -99,10 +99,14 @@ def _lost(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> list[str]:
     return [f"The underlay bridge {names[0]} has no address. Try systemctl restart ovn-underlay first, which restores its last addresses and routes."]
 
 
-def _outside_bridge(facts: Mapping[str, Any], settings: Mapping[str, Any], ips: list[str]) -> list[str]:
-    """The tunnel addresses that the service ovn-underlay has yet to move to the bridge."""
-    own = _own(facts)
-    return [ip for ip in ips if ip not in own or own[ip] == settings.get("underlay_interface")] if _underlay(settings) else []
+def _underlay_differences(facts: Mapping[str, Any], settings: Mapping[str, Any], ips: list[str]) -> list[str]:
+    """What a reload of the service ovn-underlay repairs."""
+    bridge, own = _underlay(settings), _own(facts)
+    if not bridge:
+        return []
+    outside = [ip for ip in ips if ip not in own or own[ip] == settings.get("underlay_interface")]
+    down = [] if _fact(facts, bridge).get("active", True) else [f"{bridge} is down"]
+    return [f"the tunnel address {ip} is not on the underlay bridge" for ip in outside] + down
 
 
 def _default(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> str:
@@ -293,7 +297,7 @@ def plan(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any
         except Refused as problem:
             made["problems"].append(f"ovn_controller_bridge_mappings: {problem}")
     made["problems"] += [] if made["encap_ips"] else _lost(facts, settings)
-    made["outside_bridge"] = _outside_bridge(facts, settings, made["encap_ips"])
+    made["underlay_differences"] = _underlay_differences(facts, settings, made["encap_ips"])
     made["cms_options"] += _underlay_mtu(facts, settings, made["encap_ips"])
     made["cms_options"] += _inside_host.options(made["uplinks"])
     owners = ((name, what) for name in facts.get("interfaces") or [] if made["bridge_mappings"] and (what := needed(facts, settings, name)))

@@ -23,7 +23,7 @@
 - name: Start the ovn-underlay service
   ansible.builtin.systemd_service:
     name: ovn-underlay
-    state: "{{ 'reloaded' if __ovn_controller_underlay_service is changed or __ovn_controller_plan.outside_bridge else 'started' }}"
+    state: "{{ 'reloaded' if __ovn_controller_underlay_service is changed or __ovn_controller_plan.underlay_differences else 'started' }}"
     enabled: true
     daemon_reload: "{{ __ovn_controller_underlay_service is changed }}"
   when: not (ansible_check_mode and __ovn_controller_underlay_service is changed)
