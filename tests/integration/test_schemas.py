@@ -138,7 +138,7 @@ def test_oldest_release_checks_only_ipv4_backends(oldest: Networks) -> None:
 def test_oldest_release_names_the_first_one_with_a_feature(oldest: Networks) -> None:
     remotes = {"remotes": oldest.nb.remotes}
     assert "Mirror needs OVN 22.12" in run_module("mirror", {**remotes, "name": "tap"}, fails=True)["msg"]
-    assert "Mirror needs OVN 25.09" in run_module("mirror", {**remotes, "name": "tap", "type": "lport"}, fails=True)["msg"]
+    assert "type: lport needs OVN 25.09" in run_module("mirror", {**remotes, "name": "tap", "type": "lport"}, fails=True)["msg"]
     run_module("logical_router", {**remotes, "name": "edge"})
     port = {**remotes, "router": "edge", "name": "edge-web", "mac": "02:00:00:00:00:01"}
     assert "networks is optional since OVN 25.03" in run_module("logical_router_port", port, fails=True)["msg"]

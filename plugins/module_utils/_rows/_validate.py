@@ -24,9 +24,10 @@ def check_release(desired: Desired, schema: Schema) -> None:
     """
     entity = desired.entity
     if not schema.has(entity.table):
-        values = [(column, desired.columns.get(column.name)) for column in entity.newer_choices if column.type == "str"]
-        since = max([entity.since, *(column.later.get(value, "") for column, value in values if value)])
-        raise SchemaMismatch(f"{entity.table} {needs(schema.name, since, schema.version)}", table=entity.table)
+        values = [(column, desired.columns.get(column.name, "")) for column in entity.newer_choices if column.type == "str"]
+        later = [(column.later[value], f"{column.option}: {value}") for column, value in values if value in column.later]
+        since, subject = max([(entity.since, entity.table), *later])
+        raise SchemaMismatch(f"{subject} {needs(schema.name, since, schema.version)}", table=entity.table)
     for column in entity.columns if not schema.has_all(entity.table, desired.columns) else ():
         if column.name in desired.columns and not schema.has(entity.table, column.name):
             if desired.columns[column.name] in (column.empty, "", [], {}):
