@@ -198,9 +198,9 @@ def attempt(options: dict[str, Any], controller_running: bool = True) -> engine.
 
 
 def test_required_keys_of_a_running_chassis() -> None:
-    with pytest.raises(Conflict, match=r"system_id: .* would leave the rows of h1 in the Southbound"):
+    with pytest.raises(Conflict, match=r"system_id: ovn-controller runs as h1; .* could leave the rows of h1 in the Southbound\. If h2 is the right name"):
         attempt({"system_id": "h2"})
-    with pytest.raises(Conflict, match="encap_types: this chassis has geneve; changing it to vxlan"):
+    with pytest.raises(Conflict, match=r'encap_types: this chassis has geneve; changing it to vxlan .* others already have vxlan, .*type="vxlan"'):
         attempt({"encap_types": ["vxlan"]})
     assert not attempt({"encap_types": ["geneve"], "system_id": "h1"}).operations
     assert attempt({"encap_types": ["vxlan"], "keep_encap_types": False}).operations

@@ -18,7 +18,7 @@
   loop:
     - vars: {ovn_address: !unsafe "{{ '192.0.2.99' if inventory_hostname == 'h1' else lab_mgmt_address }}"}
       says: "ovn_address: no interface of this host has the address 192.0.2.99"
-    - {vars: {ovn_system_id: h9}, says: "would leave the rows of h1"}
+    - {vars: {ovn_system_id: h9}, says: "could leave the rows of h1"}
     - {vars: {ovn_controller_encap_types: [vxlan]}, says: "this chassis has geneve"}
   loop_control:
     label: "{{ item.vars }}"

@@ -121,7 +121,8 @@ def _refuse_new_encap_types(keys: Keys, current: Mapping[str, str]) -> None:
     if old and new and not _same(name, new, old):
         raise Conflict(
             f"encap_types: this chassis has {old}; changing it to {new} would disconnect it from all chassis without a common type. Keep {old} (with the"
-            " role ovn_controller: ovn_controller_encap_types), or change all chassis in turn with the playbook northbound.ovn.migrate_encap",
+            " role ovn_controller: ovn_controller_encap_types), or change all chassis in turn with the playbook northbound.ovn.migrate_encap. If the others"
+            f" already have {new}, run on this host: ovs-vsctl set Open_vSwitch . 'external_ids:{name}=\"{new}\"'",
             table="Open_vSwitch",
             column="external_ids",
             object="encap_types",
@@ -129,12 +130,12 @@ def _refuse_new_encap_types(keys: Keys, current: Mapping[str, str]) -> None:
 
 
 def _refuse_new_system_id(keys: Keys, current: Mapping[str, str]) -> None:
-    """Refuse another system-id while the chassis is registered: the rows of the old one would stay in the Southbound."""
+    """Refuse another system-id while ovn-controller runs: any rows of the old one would stay in the Southbound."""
     old, new = current.get("system-id"), keys.get("system-id")
     if new and old and new != old:
         raise Conflict(
-            f'system_id: this chassis is registered as {old}; changing it to "{new}" would leave the rows of {old} in the Southbound. Keep {old}, or remove'
-            " the chassis first (ovn-appctl -t ovn-controller exit; with the role ovn_controller: ovn_controller_state: absent)",
+            f'system_id: ovn-controller runs as {old}; changing it to "{new}" could leave the rows of {old} in the Southbound. If {new} is the right name,'
+            " remove the chassis first (ovn-appctl -t ovn-controller exit; with the role ovn_controller: ovn_controller_state: absent), and run this again",
             table="Open_vSwitch",
             column="external_ids",
             object="system_id",
