@@ -156,7 +156,7 @@ def examine(run: Run, status: Status, needed: Mapping[str, Collection[str]], sil
         results += _openflow_settings.physical_flows(run, status)
         results += _port_moves.check(_connected(status))
         results += _conntrack_limits.check(run, status)
-    return [one for one in results if isinstance(one, Finding)], [one for one in results if isinstance(one, str)]
+    return [one for one in results if isinstance(one, Finding)], list(dict.fromkeys(one for one in results if isinstance(one, str)))
 
 
 def mtu(run: Run, status: Mapping[str, Any]) -> dict[str, Any] | None:
