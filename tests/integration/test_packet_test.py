@@ -71,3 +71,16 @@ def test_faults(host, path):
         host.run(*repair.split())
         assert (answer["connects"], answer["cause"]["code"]) == (False, code), answer["summary"]
         assert words in " ".join(answer["summary"])
+
+
+def test_rejected_ping(host, nb, sb):
+    """The ICMP error comes from the address of the receiver and quotes the whole ping, but is no reply."""
+    nb.ctl("--wait=hv", "sync")
+    question = {"from": "web-1", "to": "web-2", "protocol": "icmp", "answer_by": "simulation"}
+    path = run_module("path_info", {"remotes": sb.remotes, "nb_remotes": nb.remotes, **question})
+    assert explain(host, path, seconds=60)["summary"][0] == "web-1 -> web-2, icmp: connects."
+    rules = "table ip t { chain c { type filter hook input priority 0; reject with icmp type host-unreachable; }; }"
+    host.run("ip", "netns", "exec", "n2", "sh", "-ec", f"echo 0 >/proc/sys/net/ipv4/icmp_ratemask; nft '{rules}'")
+    answer = explain(host, path, seconds=5)
+    assert answer["summary"][0] == "web-1 -> web-2, icmp: does not connect.", answer["summary"]
+    assert answer["cause"]["code"] == "refused"

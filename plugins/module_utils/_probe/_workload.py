@@ -21,6 +21,7 @@ from ._probe import ROLES, Probe
 Row = dict[str, Any]
 _PENDING = ("silent", "stalled")  # results of a connection that can still change
 _OPEN, _SYN_SENT, _FIN_SENT = (1, 8), 2, 4  # states of TCP in Linux
+_ECHO_REPLIES = (0, 129)  # types of ICMP and ICMPv6
 
 
 class Workload(NamedTuple):
@@ -138,18 +139,21 @@ class Connections(ExitStack):
         return not self._waiting
 
     def _result(self, index: int, opened: socket.socket) -> str:
+        is_tcp = self._probe.protocol == "tcp"
+        # Read the state first: a refusal between the two calls would otherwise look like a connection that has ended normally.
+        state = opened.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 1)[0] if is_tcp else None
         error = opened.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
         if error:  # a server can reset a connection that it has accepted
             return {errno.ECONNREFUSED: "refused", errno.ECONNRESET: "answered", errno.EPIPE: "answered"}.get(error) or os.strerror(error)
-        if self._probe.protocol == "tcp":
-            state = opened.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 1)[0]
+        if is_tcp:
             if state in _OPEN:  # the acknowledgment of its end shows that later packets pass, too
                 with suppress(OSError):  # the server has been faster
                     opened.shutdown(socket.SHUT_WR)
             return "silent" if state == _SYN_SENT else "stalled" if state in (*_OPEN, _FIN_SENT) else "answered"
+        request = self._probe.packet(index).payload
         with suppress(OSError):
-            while True:  # a raw socket receives the replies to all pings
-                data = opened.recv(2000)
-                if self._probe.protocol == "udp" or data.endswith(self._probe.packet(index).payload[4:]):
+            while True:  # a raw socket receives the replies to all pings, and errors that quote the request
+                data = opened.recv(2000)[-len(request) :]
+                if self._probe.protocol == "udp" or (data[4:] == request[4:] and data[0] in _ECHO_REPLIES):
                     return "answered"
         return "silent"
