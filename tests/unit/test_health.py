@@ -62,7 +62,7 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
     for host in names:
         mtu = {"underlay": 1500, "encapsulation": 58, "workloads": 1442, "too_large": []}
         state = {"no_link": [], "cut_off": [], "encrypted": False, "mtu": mtu, "peers": 1, "connection": "connected", "missing_addresses": [], "unclaimed": {}}
-        state |= {"vlans": {}, "dropping": []}
+        state |= {"vlans": {}, "dropping": [], "encaps": [{"ip": f"ip-{host}"}]}
         hosts[host]["controller"] = {"chassis": state, "findings": [], "checked": [FLOWS]}
         others = [other for other in names if other != host]
         hosts[host]["sent"] = {"sent": {other: {"small": 100, "large": 20} for other in others}, "mtus": [1442]}
@@ -355,8 +355,10 @@ def test_bad_tunnels_of_one_host_are_one_problem() -> None:
     for host in chassis:
         put(hosts, f"{host}.arrived.silent", ["h1", "h2", "h4"] if host == "h3" else ["h3"])
         put(hosts, f"{host}.controller.findings", [] if host == "h3" else [finding("tunnel_down", peer="h3")])
+    put(hosts, "h4.controller.chassis.encaps.0.ip", "{text}")
     (text,) = problems(hosts, chassis)
     assert text.startswith("h3: no packet crosses the tunnels from h1 to h3, ")
+    assert ": h3 has ip-h3, h1 has ip-h1, h2 has ip-h2, h4 has {text}. northbound.ovn.deploy --check" in text
     put(hosts, "h3.controller.chassis.missing_addresses", ["ip-h3"])
     (text,) = problems(hosts, chassis)
     assert text.startswith("h3: No interface has the tunnel address ip-h3.")

@@ -89,14 +89,16 @@ def _delays(report: Report, read: Answers, hosts: Mapping[str, str]) -> None:
 
 
 def _silent(report: Report, pairs: Pairs, controllers: Answers) -> None:
-    involved = {host for pair in pairs for host in pair}
+    involved = Counter(host for pair in sorted(pairs) for host in pair)
     unaddressed = {host for host in involved if controllers[host]["chassis"]["missing_addresses"]}
     for host in sorted(unaddressed):
         report.add(PROBLEM, "tunnels", wrong_address(controllers[host]["chassis"]["missing_addresses"]).message, host)
     remedy = OPEN_PORTS
     if any(answer["chassis"]["encrypted"] for answer in controllers.values()):
         remedy += " For IPsec, open 500/udp and 4500/udp, and look at the output of: ipsec status."
-    remedy += " If they are open, check the routes between the tunnel addresses."
+    addresses = dict.fromkeys(f"{host} has {one['ip']}" for host, _count in involved.most_common() for one in controllers[host]["chassis"]["encaps"])
+    remedy += f" If they are open, check the tunnel addresses of both ends, and the routes between them: {few(addresses) or 'the addresses are unknown'}."
+    remedy += " northbound.ovn.deploy --check names an address that differs from the inventory."
     _add(report, PROBLEM, {pair: "" for pair in pairs if not unaddressed.intersection(pair)}, "no packet crosses the tunnels {}. " + remedy)
 
 
@@ -107,9 +109,9 @@ def _add(report: Report, severity: str, pairs: Pairs, text: str) -> None:
     for (source, receiver), detail in sorted(pairs.items()):
         host = min(source, receiver, key=lambda one: (-ends[one], -sources[one], one))
         by_host.setdefault(host, []).append(f"{detail}from {source} to {receiver}")
-    common = text.format(few(one for own in by_host.values() for one in own)) if len(by_host) > FEW else ""
+    common = text.replace("{}", few(one for own in by_host.values() for one in own), 1) if len(by_host) > FEW else ""
     for host, own in by_host.items():
-        report.add(severity, "tunnels", common or text.format(few(own)), host)
+        report.add(severity, "tunnels", common or text.replace("{}", few(own), 1), host)
 
 
 def _bfd(report: Report, controllers: Answers, silent: Pairs, names: Mapping[str, str], faulty: Collection[str], tested: set[str]) -> None:
