@@ -9,18 +9,15 @@
   retries: 60
   delay: 1
 
-# The pause may be intended, so the role does not end it.
-- name: Verify that nobody has paused {{ ovn_daemon.name }}
-  ansible.builtin.assert:
-    that: __ovn_daemon_status.stdout is not search('paused')
-    fail_msg: "{{ ovn_daemon.name }} on {{ inventory_hostname }} is paused. To resume it, run there: ovn-appctl -t {{ ovn_daemon.name }} resume"
-    quiet: true
-
+# A pause may be intended, so the role does not end it.
 - name: Verify the state of {{ ovn_daemon.name }}
   ansible.builtin.assert:
     that: __ovn_daemon_status.stdout is search('active|standby')
-    fail_msg: >-
-      {{ ovn_daemon.name }} on {{ inventory_hostname }} is neither active nor standby, but reports
-      '{{ __ovn_daemon_status.stdout | default('', true) }}{{ __ovn_daemon_status.stderr | default('', true) }}'.
-      Check /var/log/ovn/{{ ovn_daemon.name }}.log, and that the host reaches the databases that `systemctl cat {{ ovn_daemon.name }}` shows.
+    fail_msg: "{{ ovn_daemon.name }} on {{ inventory_hostname }} {{ __ovn_daemon_paused if 'paused' in __ovn_daemon_answer else __ovn_daemon_other }}"
     quiet: true
+  vars:
+    __ovn_daemon_answer: "{{ __ovn_daemon_status.stdout | default('', true) }}{{ __ovn_daemon_status.stderr | default('', true) }}"
+    __ovn_daemon_paused: "is paused. To resume it, run there: ovn-appctl -t {{ ovn_daemon.name }} resume"
+    __ovn_daemon_other: >-
+      is neither active nor standby, but reports '{{ __ovn_daemon_answer }}'.
+      Check /var/log/ovn/{{ ovn_daemon.name }}.log, and that the host reaches the databases that `systemctl cat {{ ovn_daemon.name }}` shows.
