@@ -32,9 +32,9 @@ def _host(directory, nb, sb):
 
 
 @pytest.fixture(name="path")
-def _path(host, nb, sb):
+def _path(host, nb, sb, request):
     nb.ctl("--wait=hv", "sync")
-    question = {"from": "web-1", "to": "web-2", "destination_port": 80, "answer_by": "simulation"}
+    question = {"from": "web-1", "to": "web-2", "answer_by": "simulation", **getattr(request, "param", {"destination_port": 80})}
     return run_module("path_info", {"remotes": sb.remotes, "nb_remotes": nb.remotes, **question})
 
 
@@ -73,11 +73,9 @@ def test_faults(host, path):
         assert words in " ".join(answer["summary"])
 
 
-def test_rejected_ping(host, nb, sb):
+@pytest.mark.parametrize("path", [{"protocol": "icmp"}], indirect=True)
+def test_rejected_ping(host, path):
     """The ICMP error comes from the address of the receiver and quotes the whole ping, but is no reply."""
-    nb.ctl("--wait=hv", "sync")
-    question = {"from": "web-1", "to": "web-2", "protocol": "icmp", "answer_by": "simulation"}
-    path = run_module("path_info", {"remotes": sb.remotes, "nb_remotes": nb.remotes, **question})
     assert explain(host, path, seconds=60)["summary"][0] == "web-1 -> web-2, icmp: connects."
     rules = "table ip t { chain c { type filter hook input priority 0; reject with icmp type host-unreachable; }; }"
     host.run("ip", "netns", "exec", "n2", "sh", "-ec", f"echo 0 >/proc/sys/net/ipv4/icmp_ratemask; nft '{rules}'")

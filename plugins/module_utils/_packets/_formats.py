@@ -17,7 +17,7 @@ from ._services import read_bfd, read_dhcp, read_dhcp6, read_dns, write_bfd, wri
 _SYN, RST, _PSH, _ACK = 2, 4, 8, 16
 _INIT, _INIT_ACK, _COOKIE_ECHO = 1, 2, 10
 _CHUNKS = {_INIT: Phase.OPEN, _INIT_ACK: Phase.OPENED, _COOKIE_ECHO: Phase.REQUEST, 11: Phase.REPLY, 6: Phase.REJECTED}  # of SCTP
-_ECHO = {8: Phase.REQUEST, 0: Phase.REPLY, 128: Phase.REQUEST, 129: Phase.REPLY}
+ECHO = {8: Phase.REQUEST, 0: Phase.REPLY, 128: Phase.REQUEST, 129: Phase.REPLY}
 _ERRORS = {ICMP: (3, 11), ICMPV6: (1, 3)}  # destination unreachable, time exceeded
 UNASSIGNED = range(146, 255)  # IP protocols without a meaning
 BFD = 3784
@@ -96,7 +96,7 @@ def _write_echo(request: int, reply: int, ports: Ports, said: Said) -> bytes:
 
 def _read_echo(data: bytes) -> Optional[Said]:
     """Read a request or reply. Others than ours have no number."""
-    step, mark = _ECHO.get(data[0]), _read_mark(data[8:])
+    step, mark = ECHO.get(data[0]), _read_mark(data[8:])
     return Said(step, mark.number if mark else 0, data[4:]) if step else None
 
 

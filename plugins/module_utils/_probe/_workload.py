@@ -13,7 +13,9 @@ from collections.abc import Mapping
 from contextlib import ExitStack, suppress
 from typing import Any, NamedTuple, Optional
 
+from .._packets._formats import ECHO
 from .._packets._frames import ICMP, ICMPV6, IpPacket
+from .._packets._message import Phase
 from .._program._run import Run
 from .._vswitch._namespaces import inside, namespace_of, numbered
 from ._probe import ROLES, Probe
@@ -21,7 +23,6 @@ from ._probe import ROLES, Probe
 Row = dict[str, Any]
 _PENDING = ("silent", "stalled")  # results of a connection that can still change
 _OPEN, _SYN_SENT, _FIN_SENT = (1, 8), 2, 4  # states of TCP in Linux
-_ECHO_REPLIES = (0, 129)  # types of ICMP and ICMPv6
 
 
 class Workload(NamedTuple):
@@ -154,6 +155,6 @@ class Connections(ExitStack):
         with suppress(OSError):
             while True:  # a raw socket receives the replies to all pings, and errors that quote the request
                 data = opened.recv(2000)[-len(request) :]
-                if self._probe.protocol == "udp" or (data[4:] == request[4:] and data[0] in _ECHO_REPLIES):
+                if self._probe.protocol == "udp" or (data[4:] == request[4:] and ECHO.get(data[0]) == Phase.REPLY):
                     return "answered"
         return "silent"
