@@ -66,7 +66,10 @@
       changed_when: false # it only reads
 
     - name: Delete the databases
-      ansible.builtin.shell: systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb && rm /var/lib/ovn/*.db
+      ansible.builtin.shell: |
+        set -e
+        systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb
+        rm /var/lib/ovn/*.db
       changed_when: true
       loop: *central
       delegate_to: "{{ item }}"

@@ -41,7 +41,12 @@
         cut: "{{ lab_unplugged | combine({'name': 'active-backup, link down'}) }}"
 
     - name: Disconnect the active member inside the switch
-      ansible.builtin.shell: ovs-vsctl set Port "sw$(ovs-appctl bond/show bond-br-ex | sed -n 's/^active member mac.*(eth\(.\))$/\1/p')" tag=99
+      ansible.builtin.shell:
+        cmd: |
+          set -eo pipefail
+          member=$(ovs-appctl bond/show bond-br-ex | sed -n 's/^active member mac.*(eth\(.\))$/\1/p')
+          ovs-vsctl set Port "sw$member" tag=99
+        executable: /bin/bash
       changed_when: true
       delegate_to: h2
 

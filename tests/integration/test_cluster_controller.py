@@ -204,7 +204,8 @@ def test_upgraded_schema(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     run(program("ovsdb-client"), "convert", nb.unix, schemas("ovn-nb")[-1])  # this ends all connections
     api.create(pod("shop/b", "h1"))
     wait_for(lambda: "tcp.dst == 8080" in nb.ctl("list", "ACL"), "the second pod may connect")
-    assert "shop_a_" in before == nb.ctl(*port)
+    assert "shop_a_" in before
+    assert nb.ctl(*port) == before
 
 
 def test_recreated_workload_gets_its_policy(api: ApiServer, nb: Ovsdb, start: Start) -> None:

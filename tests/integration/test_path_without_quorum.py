@@ -10,10 +10,10 @@ import signal
 import time
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any, cast
+from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, northd
-from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, Rpc
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Rpc
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
@@ -42,10 +42,10 @@ def test_members_fail(directory: Path) -> None:
             clusters.append(Cluster(directory / name, schemas(name)[0]))
             stack.callback(clusters[-1].stop)
         nb, sb = clusters
-        daemon = northd(directory, cast("Ovsdb", nb), sb)
+        daemon = northd(directory, nb, sb)
         stack.callback(daemon.stop)
         nbctl = [program("ovn-nbctl"), f"--db={nb.unix}", "--timeout=60"]
-        chassis = Chassis(directory, cast("Ovsdb", sb), "hv1")
+        chassis = Chassis(directory, sb, "hv1")
         stack.callback(chassis.stop)
         run(*nbctl, "--wait=hv", *shlex.split(NETWORK))
         for port in ("web-1", "web-2"):

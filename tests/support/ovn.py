@@ -13,7 +13,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import CACHE, pro
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 
 
-def northd(directory: Path, nb: Ovsdb, sb: Ovsdb | Cluster, suite: str | None = None) -> Daemon:
+def northd(directory: Path, nb: Ovsdb | Cluster, sb: Ovsdb | Cluster, suite: str | None = None) -> Daemon:
     """Start an ovn-northd between two databases, and wait until it has filled the Southbound. `suite` selects the release of a Debian suite."""
     argv = [
         program_of(suite, "ovn-northd") if suite else program("ovn-northd"),
@@ -54,7 +54,7 @@ def vswitchd(directory: Path, ovs: Ovsdb, suite: str | None = None) -> Daemon:
 class Chassis:
     """Open vSwitch without a datapath, and its ovn-controller: the installed one, or that of a Debian suite."""
 
-    def __init__(self, directory: Path, sb: Ovsdb, name: str, ip: str = "127.0.0.1", suite: str | None = None) -> None:
+    def __init__(self, directory: Path, sb: Ovsdb | Cluster, name: str, ip: str = "127.0.0.1", suite: str | None = None) -> None:
         self.name = name
         self.directory = directory / name
         self.directory.mkdir()

@@ -38,7 +38,7 @@
         privileged: true
         stop_timeout: 1
         volumes: "{{ [playbook_dir ~ '/../verify/files:/opt/lab:ro'] + hostvars[item].lab_volumes }}" # the programs of the checks, and others
-        network: "{{ lab_both[:1 if lab_single else 2] + hostvars[item].lab_links }}"
+        network: "{{ (lab_both[:1] if lab_single else lab_both) + hostvars[item].lab_links }}"
       vars:
         lab_ip: "{{ 'ip6' if lab_family == 'ipv6' else 'ip' }}"
         lab_mac: ",mac=02:1a:b0:00:00:{{ lab_ids[item] }}" # as that of a real card, it survives a reboot

@@ -52,7 +52,8 @@ def _rows(cases: list[Case]) -> Iterator[tuple[str, ...]]:
     """Return the rows of each module. Commands that need the same options share a row."""
     for module, own in _grouped((call.module, (_command(case), *call.args)) for case in cases for call in case.calls).items():
         options = _grouped((command, option) for command, *names in own for option in names)
-        basic = tuple(name for name in next(iter(options.values())) if name != "state")
+        first_command = own[0][0]
+        basic = tuple(name for name in options[first_command] if name != "state")
         further = ((tuple(name for name in names if name not in (*basic, "state")), command) for command, names in options.items())
         for names, commands in _grouped(further).items():
             yield _code(commands), _code([module]), _code(names or basic)
