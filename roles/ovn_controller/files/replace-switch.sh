@@ -19,7 +19,8 @@ undo() {
         systemctl stop ${new_socket:+"$new_socket"} "$NEW_CONTROLLER" "$NEW_SWITCH" "$NEW_DATABASE" || true
         [ -e "$OLD_FILE" ] || mv --no-target-directory "$NEW_FILE" "$OLD_FILE"
         systemctl enable ${old_socket:+"$old_socket"} "$OLD_DATABASE" "$OLD_SWITCH" "$OLD_CONTROLLER" || true # some cannot be enabled
-        systemctl start "$OLD_DATABASE" "$OLD_SWITCH" "$OLD_CONTROLLER"
+        systemctl start "$OLD_DATABASE" "$OLD_SWITCH" "$OLD_CONTROLLER" || true
+        OVS_RUNDIR="$OLD_RUN" ovs-vsctl --timeout=30 --retry --no-wait remove Open_vSwitch . other_config flow-restore-wait
     }
 }
 
