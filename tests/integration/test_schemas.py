@@ -145,6 +145,12 @@ def test_oldest_release_names_the_first_one_with_a_feature(oldest: Networks) -> 
     assert "networks: an empty value needs OVN 25.03" in run_module("logical_router_port", {**port, "networks": []}, fails=True)["msg"]
 
 
+def test_oldest_release_refuses_a_choice_once(oldest: Networks) -> None:
+    acl = {"direction": "to-lport", "priority": 1, "match": "ip4", "action": "pass"}
+    message = run_module("topology", {"remotes": oldest.nb.remotes, "document": {"logical_switches": [{"name": "web", "acls": [acl]}]}}, fails=True)["msg"]
+    assert (message.count("acls[0]"), "needs OVN 23.06" in message) == (1, True), message
+
+
 def test_conversion_changes_no_table_of_a_backup(oldest: Networks, directory: Path) -> None:
     """The playbook restore names the tables that differ as a loss."""
 

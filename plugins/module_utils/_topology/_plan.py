@@ -192,6 +192,8 @@ class TreePlanner:
             problem = too_new(desired, row, self.schema)
         except SchemaMismatch as e:
             problem = e.message
+        if problem and not self.problems.is_unchanged(node):
+            raise InvalidValue(problem)  # the schema would report the same value again
         if problem:
             self.problems.refuse(node, problem)
 
