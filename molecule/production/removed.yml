@@ -15,7 +15,7 @@
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
       loop:
         - {playbook: remove, refuses: "run the same command again with -e ovn_remove_confirm=3@{{ ovn_address }}"}
-        - {playbook: remove, options: ["--extra-vars=ovn_remove_confirm=5@192.0.2.1"], refuses: is another deployment than that of this inventory}
+        - {playbook: remove, options: ["--extra-vars=ovn_remove_confirm=5@192.0.2.1"], refuses: is not the name of the deployment in this inventory}
         - {playbook: remove, options: [--limit=h1], refuses: run northbound.ovn.remove_chassis}
       loop_control:
         loop_var: run

@@ -84,7 +84,7 @@ def test_confirmation() -> None:
     assert refusals[:2] == ["h2: unreachable, so it would keep OVN.", "h1: workloads would lose their network: web-1."]
     assert refusals[2].endswith(f"run the same command again with {options}")
     assert not plan(text, {**CONFIRMED, "unreachable": ["h2"], "lost": "h2,h3", "ports": True})["refusals"]
-    assert "another deployment" in plan(text, {**SETTINGS, "confirmed": "2@198.51.100.1", "ports": True})["refusals"][0]
+    assert "is not the name of the deployment" in plan(text, {**SETTINGS, "confirmed": "2@198.51.100.1", "ports": True})["refusals"][0]
 
 
 def test_nothing_to_remove() -> None:

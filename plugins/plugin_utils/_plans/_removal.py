@@ -49,7 +49,7 @@ def removal_plan(
 def _refusals(hosts: Mapping[str, Mapping[str, Any]], settings: Settings) -> Iterator[str]:
     """Yield what is wrong, or needs a confirmation of its own."""
     if settings["confirmed"] not in ("", settings["expected"]):
-        yield f"ovn_remove_confirm: {settings['confirmed']} is another deployment than that of this inventory, {settings['expected']}. Check the inventory."
+        yield f"ovn_remove_confirm: {settings['confirmed']} is not the name of the deployment in this inventory, {settings['expected']}. Check both."
     for host in settings["unreachable"]:
         if host not in settings["lost"].split(","):
             yield f"{host}: unreachable, so it would keep OVN."
