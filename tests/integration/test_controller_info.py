@@ -210,6 +210,19 @@ def test_frozen_open_vswitch_and_deleted_flows(host: Sandbox) -> None:
     assert codes(host) == ["no_flows"]
 
 
+def test_open_vswitch_waits_for_flows(host: Sandbox) -> None:
+    """The key stops packets only after a restart, and the remedy needs none."""
+    host.ovs.ctl("set", "open_vswitch", ".", "other_config:flow-restore-wait=true")
+    assert codes(host) == []
+    host.vswitchd.kill()
+    host.vswitchd.start()
+    wait_for(lambda: read(host).get("msg", "").startswith("ovs-vswitchd waits"), "the key is named")
+    done = read(host)
+    assert "flows of OVN" not in done["checked"]
+    host.ovs.ctl(*done["findings"][0]["remedy"].partition("ovs-vsctl ")[2].split())
+    recovered(host)
+
+
 def test_what_a_packet_needs(host: Sandbox, sb: Ovsdb) -> None:
     """Ports, peers and networks are only missed if they are named."""
     sb.ctl("chassis-add", "h2", "geneve", "127.0.0.2")

@@ -349,6 +349,15 @@ def test_untested_tunnels_are_not_ok() -> None:
         assert not [line for line in found["state"] if "tunnels" in line]
 
 
+def test_failed_sender_is_not_a_closed_port() -> None:
+    hosts = site()
+    put(hosts, "h2.arrived", {"msg": "revalidator/wait failed"})
+    put(hosts, "h1.arrived.silent", ["h2"])
+    (problem,) = report(hosts)["problems"]
+    assert problem["where"] == ["h2"]
+    assert problem["text"].startswith("no packet crosses the tunnels from h2 to h1. The test has also failed on the sending host")
+
+
 def test_bad_tunnels_of_one_host_are_one_problem() -> None:
     chassis = ["h1", "h2", "h3", "h4"]
     hosts = site(chassis)

@@ -19,7 +19,7 @@ Status = dict[str, Any]
 def local_status(client: Client) -> Status:
     """Return the configuration keys, the certificates, the bridges and the interfaces of this host."""
     files = Select("SSL", (), ("private_key", "certificate", "ca_cert"))
-    rows, bridges, ssl = client.select(Select("Open_vSwitch", (), ("external_ids",)), Select("Bridge", (), ("name", "datapath_type")), files)
+    rows, bridges, ssl = client.select(Select("Open_vSwitch", (), ("external_ids", "other_config")), Select("Bridge", (), ("name", "datapath_type")), files)
     if not rows:
         raise NotFound("the database Open_vSwitch is empty; start Open vSwitch, which initializes it", table="Open_vSwitch")
     keys = client.schema.column("Open_vSwitch", "external_ids").to_native(rows[0]["external_ids"])
@@ -28,6 +28,7 @@ def local_status(client: Client) -> Status:
     replaced = _interfaces.replaced(one for one in interfaces if datapaths.get(one["bridge"]) == "netdev")
     return {
         "external_ids": keys,
+        "restore_wait": dict(rows[0]["other_config"][1]).get("flow-restore-wait", "").lower() == "true",
         "bridges": sorted(datapaths),
         "datapath": datapaths.get(integration_bridge(keys)),
         "interfaces": [{**one, "replaced": one["name"] in replaced} for one in interfaces],

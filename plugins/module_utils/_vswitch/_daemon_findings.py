@@ -65,6 +65,10 @@ def _flows(status: Status) -> Optional[Finding]:
     if status["bridge_error"]:
         remedy = f"Read the reason in /var/log/openvswitch/ovs-vswitchd.log, and check the datapath type. Then run {DEPLOY}."
         return Finding("no_flows", f"Open vSwitch does not run the bridge {bridge}.", f"{status['bridge_error']}.", remedy, PACKETS)
+    if status["restore_wait"] and "revalidators:" not in status["daemons"]["ovs-vswitchd"].text:  # the key only acts from the start of the daemon
+        text = "ovs-vswitchd waits for its flows to be restored, so the chassis forwards no new connections."
+        remedy = "Unless a restart is in progress, run: ovs-vsctl remove Open_vSwitch . other_config flow-restore-wait"
+        return Finding("vswitchd_off", text, "It has started with other_config:flow-restore-wait.", remedy, PACKETS)
     if not status["flows"]:
         return Finding("no_flows", f"Bridge {bridge} has no flows, so it drops all packets.", "Open vSwitch counts 0 flows.", restart, PACKETS)
     if status["without_flows"]:

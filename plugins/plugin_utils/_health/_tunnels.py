@@ -21,6 +21,7 @@ Pairs = dict[tuple[str, str], str]  # a text for each sending and receiving host
 _CHANCE = 0.001  # below this probability, loss does not explain that no large packet arrived
 _LOSS = "Check the interfaces, cables and switches between these hosts for errors and congestion: ip -s link."
 _DELAY = "Check the load of these hosts, and the queues and routes between them. If they are far apart, raise round_trip_ms in ovn_health_limits."
+_SENDER = "The test has also failed on the sending host, so read /var/log/openvswitch/ovs-vswitchd.log there first."
 _SIZE = "Raise the MTU of the switches and routers between these hosts, or lower that of the underlay interfaces and the workloads."
 
 
@@ -56,7 +57,7 @@ def check(report: Report, controllers: Answers, sent: Answers, read: Answers, na
                 large[pair] = f"{min(dropped)} bytes "
     # Heavy loss can also take the few packets of a tunnel that is not measured. A faulty chassis may lack its end of a tunnel.
     losing = {host for host, count in Counter(host for pair in lossy[PROBLEM] for host in pair).items() if count > 2}
-    _silent(report, {pair: "" for pair in silent if not (losing.intersection(pair) or pair[0] in faulty)}, controllers)
+    _silent(report, {pair: "" for pair in silent if not (losing.intersection(pair) or pair[0] in faulty)}, controllers, read)
     for severity, pairs in lossy.items():
         _add(report, severity, pairs, "tunnels lose packets: {}. " + _LOSS)
     _add(report, PROBLEM, large, "tunnels pass small packets, but drop those of full size: {}. " + _SIZE)
@@ -88,7 +89,10 @@ def _delays(report: Report, read: Answers, hosts: Mapping[str, str]) -> None:
         report.state.append(f"the round-trip time of the measured tunnels is at most {max(longest, 1)} ms")
 
 
-def _silent(report: Report, pairs: Pairs, controllers: Answers) -> None:
+def _silent(report: Report, pairs: Pairs, controllers: Answers, read: Answers) -> None:
+    failed = {pair: "" for pair in pairs if read.get(pair[0], {}).get("msg")}
+    _add(report, PROBLEM, failed, "no packet crosses the tunnels {}. " + _SENDER)
+    pairs = {pair: "" for pair in pairs if pair not in failed}
     involved = Counter(host for pair in sorted(pairs) for host in pair)
     unaddressed = {host for host in involved if controllers[host]["chassis"]["missing_addresses"]}
     for host in sorted(unaddressed):
