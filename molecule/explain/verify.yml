@@ -14,10 +14,14 @@
   gather_facts: false
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
+    lab_log: "{{ lookup('ansible.builtin.env', 'OVN_CACHE') }}/ovn-explain.log"
   tasks:
-    - name: Run all cases
-      ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/run.py"]
+    - name: Run all cases, with their progress in {{ lab_log }}
+      ansible.builtin.shell:
+        cmd: set -o pipefail; {{ ansible_playbook_python | quote }} {{ playbook_dir | quote }}/run.py | tee {{ lab_log | quote }}
+        executable: /bin/bash
+      environment:
+        ANSIBLE_INVENTORY: "{{ ansible_inventory_sources | join(',') }}"
       register: lab_cases
       changed_when: false # each case repairs the site
 
