@@ -3,7 +3,7 @@
 - name: Wait for sshd
   ansible.builtin.wait_for_connection:
     sleep: 1
-    timeout: 1200 # a virtual machine without KVM boots for minutes
+    timeout: 3600 # a virtual machine without KVM boots for minutes, and gives way to all other processes
 
 - name: Wait for systemd
   ansible.builtin.raw: systemctl is-system-running --wait
