@@ -37,7 +37,7 @@ options:
   nexthop:
     description:
       - IP address of the next hop, or V(discard) to drop the packets.
-      - Required to create a route, unless O(output_port) is given. A next hop of another IP version than O(ip_prefix) needs OVN 24.09.
+      - Required to create a route, unless O(output_port) is given. A next hop of another IP version than O(ip_prefix) needs OVN 25.03.
     type: str
   policy:
     description: V(dst-ip) compares O(ip_prefix) with the destination address of packets, V(src-ip) with the source address. If not given, it is V(dst-ip).

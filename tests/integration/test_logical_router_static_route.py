@@ -123,7 +123,7 @@ def test_next_hop_of_the_other_family(bench: Bench) -> None:
     """An older ovn-northd ignores such a route."""
     route = {"router": "edge", "ip_prefix": "10.9.0.0/16", "nexthop": "2001:db8::1"}
     if bench.db.schema["version"] == "7.0.0":
-        words = "nexthop: a route between IPv4 and IPv6 (10.9.0.0/16 via 2001:db8::1) needs OVN 24.09 or newer (schema 7.6.0); this server has 7.0.0"
+        words = "nexthop: a route between IPv4 and IPv6 (10.9.0.0/16 via 2001:db8::1) needs OVN 25.03 or newer (schema 7.11.0); this server has 7.0.0"
         bench.refused(MODULE, route, words, code="schema_mismatch")
         bench.both(
             "--id=@route create Logical_Router_Static_Route ip_prefix=10.9.0.0/16 'nexthop=\"2001:db8::1\"' -- add Logical_Router edge static_routes @route"

@@ -63,6 +63,8 @@ def test_options_of_other_releases() -> None:
         ("Logical_Switch", {"name": "web"}, "other_config", "dynamic-routing-redistribute", "ip", "ip,nat", "26.09"),
         ("Load_Balancer", {"name": "web"}, "options", "neighbor_responder", "all", "none", "22.12"),
         ("NB_Global", {}, "options", "", {"ipsec_forceencaps": True, "ipsec_ike": None}, {"ipsec_ike": "aes256"}, "26.09"),
+        ("NB_Global", {}, "options", "", {}, {"ipsec_forceencaps": True}, "22.06"),
+        ("NB_Global", {}, "options", "", {}, {"install_ls_lb_from_router": True}, "22.09"),
         ("Copp", {"name": "web"}, "meters", "", {"arp": "slow"}, {"dhcpv4-relay": "slow"}, "25.09"),
         ("SSL", {}, "ssl_protocols", "", "TLSv1.2", "TLSv1.2+", "25.03"),
         ("SSL", {}, "ssl_protocols", "", "TLSv1.1,TLSv1.2", "TLSv1.2,TLSv1.3", "25.03"),
@@ -74,7 +76,7 @@ def test_values_of_later_releases(table: str, row: dict[str, Any], column: str, 
         schema = Schema(json.dumps({"name": "OVN_Northbound", "version": RELEASES[release][0], "tables": {}}))
         return _advice(table, {**row, column: {key: value} if key else value}, schema)
 
-    before = max(release for release in RELEASES if release < since)
+    before = max(release for release in RELEASES if release < since and RELEASES[release][0] != RELEASES[since][0])  # 22.06 and 22.09 share a schema
     assert f"needs OVN {since} or newer; this server has OVN {before}" in warnings(new, before)
     assert "needs OVN" not in warnings(old, before) + warnings(new, since)
     assert warnings(new, "22.03").count("needs OVN") == 1  # not for both the key and its value

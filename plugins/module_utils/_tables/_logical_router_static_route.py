@@ -52,7 +52,7 @@ def _newer_route(desired: dict[str, Any], current: dict[str, Any]) -> tuple[str,
     prefix, nexthop = (desired.get(column, current.get(column)) for column in ("ip_prefix", "nexthop"))
     if not prefix or nexthop in (None, "", "discard") or (":" in prefix) is (":" in nexthop):
         return None
-    return f"nexthop: a route between IPv4 and IPv6 ({prefix} via {nexthop})", "24.09"
+    return f"nexthop: a route between IPv4 and IPv6 ({prefix} via {nexthop})", "25.03"  # the NEWS of OVN says 24.09, which ignores it
 
 
 LOGICAL_ROUTER_STATIC_ROUTE = Entity(
