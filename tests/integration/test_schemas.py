@@ -151,6 +151,28 @@ def test_oldest_release_refuses_a_choice_once(oldest: Networks) -> None:
     assert (message.count("acls[0]"), "needs OVN 23.06" in message) == (1, True), message
 
 
+def test_oldest_release_has_nat_with_one_gateway_port(oldest: Networks) -> None:
+    """Whichever comes last is refused. A router that has both can still be changed."""
+    edge = {"remotes": oldest.nb.remotes, "router": "edge"}
+    first, second = (
+        {**edge, "name": f"up-{n}", "mac": f"02:00:00:00:00:0{n}", "networks": [f"10.{n}.0.1/24"], "gateway_chassis": [{"chassis_name": "h1", "priority": 1}]}
+        for n in (1, 2)
+    )
+    rule = {**edge, "type": "snat", "external_ip": "10.1.0.1", "logical_ip": "10.9.0.0/24"}
+    run_module("logical_router", {"remotes": oldest.nb.remotes, "name": "edge"})
+    run_module("logical_router_port", first)
+    run_module("nat", rule)
+    assert "several gateway ports, which needs OVN 22.06" in run_module("logical_router_port", second, fails=True)["msg"]
+    run_module("nat", {**rule, "state": "absent"})
+    run_module("logical_router_port", second)
+    assert "several gateway ports, which needs OVN 22.06" in run_module("nat", rule, fails=True)["msg"]
+    oldest.nb.transact(
+        {"op": "insert", "table": "NAT", "uuid-name": "rule", "row": {name: rule[name] for name in ("type", "external_ip", "logical_ip")}},
+        {"op": "update", "table": "Logical_Router", "where": [], "row": {"nat": ["named-uuid", "rule"]}},
+    )
+    assert run_module("logical_router_port", {**second, "mac": "02:00:00:00:00:03"})["changed"]
+
+
 def test_conversion_changes_no_table_of_a_backup(oldest: Networks, directory: Path) -> None:
     """The playbook restore names the tables that differ as a loss."""
 

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import Conflict
 from .._southbound._equal_routes import CONCERNED, equal_routes, repeated_addresses
-from .._tables._releases import older
+from .._tables._releases import needs, older
 from ._side_effects import side_effects
 
 Operations = list[dict[str, Any]]
@@ -57,7 +57,8 @@ def judge(client: Client, operations: Operations, tables: Collection[str]) -> tu
     if client.database != "OVN_Northbound":
         return [], []
     routes, known = _routes(client, operations, tables)
-    problems = [*_disabled_routers(client, operations), *_ports_without_mac(client, operations), *_unfixed_ports(client, operations), *map(Problem, routes)]
+    rules = (_disabled_routers, _ignored_nat, _ports_without_mac, _unfixed_ports)
+    problems = [*(problem for rule in rules for problem in rule(client, operations)), *map(Problem, routes)]
     return problems, known if problems else [*known, *side_effects(client, operations)]
 
 
@@ -101,6 +102,32 @@ def _blocked(client: Client, operations: Operations, table: str) -> dict[str, st
     router_of = {uuid: router["name"] for router in routers for uuid in held.to_native(router["ports"])}
     named = {row["logical_port"] for row in rows}
     return {port["name"]: router_of[port["_uuid"][1]] for port in ports if port["_uuid"][1] in router_of and port["name"] in named}
+
+
+# -- NAT with several gateway ports ----------------------------------------------------
+
+
+def _ignored_nat(client: Client, operations: Operations) -> Iterator[Problem]:
+    """Before OVN 22.06, ovn-northd ignores all NAT rules of a router with several gateway ports."""
+    schema = client.schema
+    if not older(schema.name, "22.06", schema.version) or not any(one.get("table") in ("Logical_Router", "Logical_Router_Port") for one in operations):
+        return
+    found = _several_gateways(client, operations)
+    for name in sorted(found - _several_gateways(client, []) if found else found):
+        text = f'router "{name}" would have NAT rules and several gateway ports, which {needs(schema.name, "22.06", schema.version)}'
+        yield Problem(text, "Logical_Router", "name", name)
+
+
+def _several_gateways(client: Client, operations: Operations) -> set[str]:
+    """Return the routers with NAT rules and several gateway ports, as they will be after the operations."""
+    routers, *ports = client.preview(
+        operations,
+        Select("Logical_Router", (("nat", "!=", ["set", []]),), ("name", "ports")),
+        *(Select("Logical_Router_Port", ((column, "!=", ["set", []]),), ("_uuid",)) for column in ("gateway_chassis", "ha_chassis_group")),
+    )
+    gateways = {port["_uuid"][1] for rows in ports for port in rows}
+    held = client.schema.column("Logical_Router", "ports")
+    return {router["name"] for router in routers if len(gateways.intersection(held.to_native(router["ports"]))) > 1}
 
 
 # -- DHCP relays -----------------------------------------------------------------------
