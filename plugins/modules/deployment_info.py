@@ -160,11 +160,12 @@ def differences(module: AnsibleModule) -> dict[str, Any]:
     chassis += ["only the role ovn_ipsec compares the IPsec settings"] if settings["ipsec"] else []
     if result["complete"] and importlib.util.find_spec("ovs"):
         wanted = [f"--{name.replace('_', '-')}={params[name]}" for name in ("private_key", "certificate", "ca_cert") if params[name]]
-        refused, changed = _chassis.compare(run, params, result["options"], plan["needed"], tls(params), running)
+        refused, changed, warnings = _chassis.compare(run, params, result["options"], plan["needed"], tls(params), running)
         # An interrupted run may have written files without restarting the daemon.
         others = other_options(PID_FILE, wanted, "--(private-key|certificate|ca-cert)=")
         chassis += [f"the running ovn-controller {'lacks' if option in wanted else 'has'} {option}" for option in others] + changed
         plan["problems"] += refused
+        plan["warnings"] += warnings
     if plan["problems"]:
         module.fail_json(msg=printable(" ".join(plan["problems"])))
     warn(module, plan["warnings"])

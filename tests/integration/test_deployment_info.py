@@ -73,3 +73,13 @@ def test_refused_settings(directory: Path, sb: Ovsdb) -> None:
     finally:
         host.stop()
     assert "ovn_controller_encap_ips: no interface of this host has the address 192.0.2.1" in message
+
+
+def test_overridden_setting(directory: Path, sb: Ovsdb) -> None:
+    host = Sandbox(directory, sb, "h1")
+    try:
+        host.ovs.ctl("set", "Open_vSwitch", ".", "external_ids:ovn-encap-ip-h1=127.0.0.9")
+        found = host.module("deployment_info", {"settings": {**SETTINGS, "sb_remotes": [sb.unix]}}, warnings=True)
+        assert "ovn-encap-ip-h1=127.0.0.9 overrides" in str(found["warnings"])
+    finally:
+        host.stop()

@@ -190,6 +190,14 @@ def test_warnings() -> None:
     assert "192.0.2.9 is not in encap_ips" in warnings_for({**both, "encap_ip_default": "192.0.2.9"}, "25.03")
 
 
+def test_key_for_one_chassis_overrides_a_setting() -> None:
+    both = {"encap_types": ["geneve"], "encap_ips": ["192.0.2.1"]}
+    other = {"ovn-encap-ip-h1": "192.0.2.9"}
+    assert "ovn-encap-ip-h1=192.0.2.9 overrides this setting on h1" in warnings_for(both, "25.03", **other)
+    assert warnings_for({**both, "external_ids": other}, "25.03") == ""
+    assert warnings_for(both, "25.03", **{"ovn-encap-ip-h1": "192.0.2.1", "ovn-encap-ip-h2": "192.0.2.9"}) == ""
+
+
 def attempt(options: dict[str, Any], controller_running: bool = True) -> engine.Attempt:
     """Plan a change of a chassis that is registered with Geneve."""
     keys = {"system-id": "h1", "ovn-remote": "ssl:192.0.2.1:6642", "ovn-encap-type": "geneve"}

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from .._ovsdb._client import Client, Select
 from .._ovsdb._connection import Tls
@@ -16,6 +16,14 @@ from .._vswitch import _bridge_ports, _bridges, _controller_config, _controller_
 from .._vswitch._host import open_vswitch, running_release
 
 Settings = Mapping[str, Any]
+
+
+class Comparison(NamedTuple):
+    """How a chassis differs from its settings. Problems forbid any change."""
+
+    problems: list[str]
+    differences: list[str]
+    warnings: list[str]
 
 
 def options(settings: Settings, plan: Mapping[str, Any]) -> dict[str, Any]:
@@ -33,8 +41,8 @@ def options(settings: Settings, plan: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def compare(run: Run, params: Settings, wanted: Mapping[str, Any], needed: Mapping[str, str], tls: Tls | None, running: bool) -> tuple[list[str], list[str]]:
-    """Return the problems, which forbid any change, and the differences.
+def compare(run: Run, params: Settings, wanted: Mapping[str, Any], needed: Mapping[str, str], tls: Tls | None, running: bool) -> Comparison:
+    """Compare Open vSwitch and ovn-controller with the settings.
 
     :param params: `db` and `timeout`.
     :param wanted: the options of the module chassis.
@@ -43,16 +51,19 @@ def compare(run: Run, params: Settings, wanted: Mapping[str, Any], needed: Mappi
     """
     problems: list[str] = []
     differences: list[str] = []
+    warnings: list[str] = []
     try:
         with open_vswitch(params) as client:
             problems += _overridden(client, tls) if tls and not running else []
             differences += _configuration(client, wanted, needed, running)
-        differences += _controller_state.problems(_controller_state.read(run, params, tls, running_release(run)))
+        status = _controller_state.read(run, params, tls, running_release(run))
+        differences += _controller_state.problems(status)
+        warnings += _controller_config.overrides(wanted, status["external_ids"])
     except Conflict as e:
         problems.append(e.message)
     except OvsdbError as e:  # a new host has no Open vSwitch, and a stopped one starts
         differences.append(e.message)
-    return problems, differences
+    return Comparison(problems, differences, warnings)
 
 
 def _configuration(client: Client, wanted: Mapping[str, Any], needed: Mapping[str, str], running: bool) -> list[str]:

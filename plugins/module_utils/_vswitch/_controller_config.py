@@ -149,7 +149,7 @@ def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) 
     :param running: the OVN release on this host, empty if unknown.
     """
     keys = desired(params, after.get("system-id", ""))
-    found = []
+    found = overrides(params, after)
     for name in sorted(keys):
         key = model.find(name, after.get("system-id", ""))
         if key is None and name.startswith("ovn-") and keys[name] is not None:
@@ -166,6 +166,19 @@ def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) 
     if "stt" in (keys.get("ovn-encap-type") or "").split(",") and running and model.release(running) > model.release(model.STT_UNTIL):
         found.append(f"encap_types: OVN {running} does not support stt, which was removed after {model.STT_UNTIL}; ovn-controller ignores it")
     return found
+
+
+def overrides(params: Mapping[str, Any], after: Mapping[str, str]) -> list[str]:
+    """Return warnings about keys `KEY-SYSTEM_ID` that the options do not name, and that contradict them."""
+    chassis = after.get("system-id", "")
+    keys = desired(params, chassis)
+    return [
+        f"{key.option}: since OVN 23.03, {name}={after[name]} overrides this setting on {chassis}. Name this key in external_ids: with null to remove it,"
+        " or with its value to keep it."
+        for key in model.KEYS
+        if key.per_chassis and (text := keys.get(key.key)) and (name := f"{key.key}-{chassis}") in after
+        if name not in keys and not key.same(text, after[name])
+    ]
 
 
 def _release_warnings(key: model.Key, name: str, running: str) -> list[str]:
