@@ -16,7 +16,7 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     lab_log: "{{ lookup('ansible.builtin.env', 'OVN_CACHE') }}/ovn-explain.log"
   tasks:
-    - name: Run all cases, with their progress in {{ lab_log }}
+    - name: Run all cases and log them to {{ lab_log }}
       ansible.builtin.shell:
         cmd: set -o pipefail; {{ ansible_playbook_python | quote }} {{ playbook_dir | quote }}/run.py | tee {{ lab_log | quote }}
         executable: /bin/bash
