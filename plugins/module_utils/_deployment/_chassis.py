@@ -58,7 +58,7 @@ def compare(run: Run, params: Settings, wanted: Mapping[str, Any], needed: Mappi
             differences += _configuration(client, wanted, needed, running)
         status = _controller_state.read(run, params, tls, running_release(run))
         differences += _controller_state.problems(status)
-        warnings += _controller_config.overrides(wanted, status["external_ids"])
+        warnings += _controller_config.overrides(_controller_options.desired(wanted, wanted["system_id"]), status["external_ids"])
     except Conflict as e:
         problems.append(e.message)
     except OvsdbError as e:  # a new host has no Open vSwitch, and a stopped one starts

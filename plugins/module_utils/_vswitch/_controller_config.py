@@ -149,7 +149,7 @@ def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) 
     :param running: the OVN release on this host, empty if unknown.
     """
     keys = desired(params, after.get("system-id", ""))
-    found = overrides(params, after)
+    found = overrides(keys, after)
     for name in sorted(keys):
         key = model.find(name, after.get("system-id", ""))
         if key is None and name.startswith("ovn-") and keys[name] is not None:
@@ -168,10 +168,9 @@ def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) 
     return found
 
 
-def overrides(params: Mapping[str, Any], after: Mapping[str, str]) -> list[str]:
+def overrides(keys: Keys, after: Mapping[str, str]) -> list[str]:
     """Return warnings about keys `KEY-SYSTEM_ID` that the options do not name, and that contradict them."""
     chassis = after.get("system-id", "")
-    keys = desired(params, chassis)
     return [
         f"{key.option}: since OVN 23.03, {name}={after[name]} overrides this setting on {chassis}. Name this key in external_ids: with null to remove it,"
         " or with its value to keep it."
