@@ -94,7 +94,7 @@ options:
   routers:
     description:
       - Names or UUIDs of the logical routers that use the load balancer. This is the whole list.
-      - Before OVN 24.03, a router with several gateway ports does not support load balancers.
+      - Before OVN 25.03, a router with several gateway ports does not support load balancers.
     type: list
     elements: str
 seealso:

@@ -61,7 +61,7 @@ options:
   gateway_port:
     description:
       - Name or UUID of the gateway port that translates, for a router with several gateway ports. An empty string removes it. Without it, OVN uses the gateway
-        port whose network contains O(external_ip).
+        port whose network contains O(external_ip); OVN 22.06 ignores the rule.
       - If not given, the rule is found whatever its gateway port is. Give it if rules differ in nothing else.
     type: str
   match:

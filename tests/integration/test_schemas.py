@@ -32,6 +32,10 @@ NEED_A_SITE = {"chassis_drain", "encap_info", "network", "network_info", "port_p
 NETWORK = yaml.safe_load((ROOT / "examples/tested-network/network.yml").read_text())
 NETWORK["logical_routers"][0]["ports"][2]["gateway_chassis"].append({"chassis_name": "h2", "priority": 5})
 SHOP = {"name": "shop", "subnets": {"app": {"cidr": ["10.7.0.0/24"]}}, "workloads": {"app-1": {"subnet": "app"}}}
+UPLINKS = [
+    {"name": f"up-{n}", "mac": f"02:00:00:00:00:0{n}", "networks": [f"10.{n}.0.1/24"], "gateway_chassis": [{"chassis_name": "h1", "priority": 1}]}
+    for n in (1, 2)
+]
 TO_DATABASE = {"from": "web-1", "to": "db-1", "protocol": "tcp", "destination_port": 5432}
 ENDS = {"from": {"ports": ["db-1"]}, "to": {"ports": ["web-1"]}}
 ALLOWED = {"expectations": [{**ENDS, "expect": "allow"}]}
@@ -154,10 +158,7 @@ def test_oldest_release_refuses_a_choice_once(oldest: Networks) -> None:
 def test_oldest_release_has_nat_with_one_gateway_port(oldest: Networks) -> None:
     """Whichever comes last is refused. A router that has both can still be changed."""
     edge = {"remotes": oldest.nb.remotes, "router": "edge"}
-    first, second = (
-        {**edge, "name": f"up-{n}", "mac": f"02:00:00:00:00:0{n}", "networks": [f"10.{n}.0.1/24"], "gateway_chassis": [{"chassis_name": "h1", "priority": 1}]}
-        for n in (1, 2)
-    )
+    first, second = ({**edge, **port} for port in UPLINKS)
     rule = {**edge, "type": "snat", "external_ip": "10.1.0.1", "logical_ip": "10.9.0.0/24"}
     run_module("logical_router", {"remotes": oldest.nb.remotes, "name": "edge"})
     run_module("logical_router_port", first)
@@ -171,6 +172,20 @@ def test_oldest_release_has_nat_with_one_gateway_port(oldest: Networks) -> None:
         {"op": "update", "table": "Logical_Router", "where": [], "row": {"nat": ["named-uuid", "rule"]}},
     )
     assert run_module("logical_router_port", {**second, "mac": "02:00:00:00:00:03"})["changed"]
+
+
+def test_oldest_release_has_load_balancers_with_one_gateway_port(oldest: Networks) -> None:
+    """Whichever comes last gets a warning."""
+
+    def warns(module: str, **options: Any) -> bool:
+        result = run_module(module, {"remotes": oldest.nb.remotes, **options}, warnings=True)
+        return "several gateway ports, which needs OVN 25.03" in str(warning_texts(result))
+
+    assert not warns("topology", document={"logical_routers": [{"name": "edge", "ports": UPLINKS[:1]}]})
+    assert not warns("load_balancer", name="web", routers=["edge"])
+    assert warns("logical_router_port", router="edge", **UPLINKS[1])
+    assert not warns("load_balancer", name="web", routers=[])
+    assert warns("load_balancer", name="web", routers=["edge"])
 
 
 def test_conversion_changes_no_table_of_a_backup(oldest: Networks, directory: Path) -> None:

@@ -9,6 +9,7 @@ Each rule compares what the database would contain after the operations with wha
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
+from functools import partial
 from itertools import permutations
 from typing import Any, NamedTuple
 
@@ -16,7 +17,7 @@ from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import Conflict
 from .._southbound._equal_routes import CONCERNED, equal_routes, repeated_addresses
 from .._tables._releases import needs, older
-from ._side_effects import side_effects
+from ._side_effects import caused, several_gateways, side_effects
 
 Operations = list[dict[str, Any]]
 
@@ -112,22 +113,9 @@ def _ignored_nat(client: Client, operations: Operations) -> Iterator[Problem]:
     schema = client.schema
     if not older(schema.name, "22.06", schema.version) or not any(one.get("table") in ("Logical_Router", "Logical_Router_Port") for one in operations):
         return
-    found = _several_gateways(client, operations)
-    for name in sorted(found - _several_gateways(client, []) if found else found):
+    for name in caused(partial(several_gateways, columns=("nat",)), client, operations):
         text = f'router "{name}" would have NAT rules and several gateway ports, which {needs(schema.name, "22.06", schema.version)}'
         yield Problem(text, "Logical_Router", "name", name)
-
-
-def _several_gateways(client: Client, operations: Operations) -> set[str]:
-    """Return the routers with NAT rules and several gateway ports, as they will be after the operations."""
-    routers, *ports = client.preview(
-        operations,
-        Select("Logical_Router", (("nat", "!=", ["set", []]),), ("name", "ports")),
-        *(Select("Logical_Router_Port", ((column, "!=", ["set", []]),), ("_uuid",)) for column in ("gateway_chassis", "ha_chassis_group")),
-    )
-    gateways = {port["_uuid"][1] for rows in ports for port in rows}
-    held = client.schema.column("Logical_Router", "ports")
-    return {router["name"] for router in routers if len(gateways.intersection(held.to_native(router["ports"]))) > 1}
 
 
 # -- DHCP relays -----------------------------------------------------------------------
@@ -140,8 +128,7 @@ def _ports_without_mac(client: Client, operations: Operations) -> Iterator[Probl
         return
     if "DHCP_Relay" not in tables and not client.select(Select("DHCP_Relay", (), ("_uuid",)))[0]:
         return
-    found = _without_mac(client, operations)
-    new = sorted(found - _without_mac(client, [])) if found else []
+    new = caused(_without_mac, client, operations)
     for switch in dict.fromkeys(switch for switch, _port in new):
         ports = ", ".join(f'"{port}"' for own, port in new if own == switch)
         yield Problem(
@@ -191,8 +178,7 @@ def _unfixed_ports(client: Client, operations: Operations) -> Iterator[Problem]:
     """
     if older(client.schema.name, "26.03", client.schema.version) or not any(map(_can_unfix, operations)):
         return
-    found = _unfixed(client, operations)
-    for switch, port in sorted(found - _unfixed(client, []) if found else found):
+    for switch, port in caused(_unfixed, client, operations):
         yield Problem(
             f'switch "{switch}" announces IP addresses (other_config: dynamic-routing-redistribute: ip), and port "{port}" has no fixed one, with which '
             "ovn-northd would crash; set addresses of the port to its MAC and IP address, or dynamic-routing-redistribute to fdb"

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from typing import Any, NamedTuple
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import Any, NamedTuple, TypeVar
 
 from .._addresses import ips_of, split_endpoint
 from .._match._check import check
@@ -17,14 +18,16 @@ from .._network._routers import balancers_of
 from .._ovsdb._client import MANY, Client, Select
 from .._southbound._equal_routes import is_within
 from .._southbound._read import Row, native_of
-from .._tables._releases import older
+from .._tables._releases import needs, older
 from ._advice import SHOWN
 
 Operations = list[dict[str, Any]]
+_Found = TypeVar("_Found", str, tuple[str, str])
 
 _MAPPING = re.compile(r"([^:]+):(\[[^]]+\]|[^:]+)")  # of a backend to its switch port and the source of its health checks
 _NAT = ("_uuid", "type", "external_ip", "logical_ip", "gateway_port", "match", "priority", "allowed_ext_ips", "exempted_ext_ips")
 _GATEWAYS = tuple(Select("Logical_Router_Port", ((column, "!=", ["set", []]),), ("_uuid", "networks")) for column in ("gateway_chassis", "ha_chassis_group"))
+_BALANCING = re.compile("load_balancer|gateway_chassis|ha_chassis_group")
 _BALANCERS = Select("Load_Balancer", (("health_check", "!=", ["set", []]),), ("_uuid", "ip_port_mappings"))
 _CHECKED_PORTS = Select("Logical_Switch_Port", (("health_checks", "!=", ["set", []]),), ("name", "health_checks"))
 _PORT_CHECKS = Select("Logical_Switch_Port_Health_Check", (), ("_uuid", "src_ip"))
@@ -55,11 +58,18 @@ def side_effects(client: Client, operations: Operations) -> list[str]:
         *_rules_without_ports(client, operations),
         *_sources_of_hosts(client, operations),
         *_addresses_of_routers(client, operations),
+        *_unsupported_balancers(client, operations),
         *_addresses_of_probes(client, operations),
         *_stateful_rules(client, operations),
     ]
     more = len(found) - SHOWN
-    return [*found[:SHOWN], f"and {more} more warnings about port groups, NAT rules, health checks and EVPN"] if more > 0 else found
+    return [*found[:SHOWN], f"and {more} more warnings about port groups, NAT rules, load balancers, health checks and EVPN"] if more > 0 else found
+
+
+def caused(find: Callable[[Client, Operations], set[_Found]], client: Client, operations: Operations) -> list[_Found]:
+    """Return what `find` finds after the operations, but not before."""
+    found = find(client, operations)
+    return sorted(found - find(client, [])) if found else []
 
 
 def _preview(client: Client, operations: Operations, *selects: Select) -> list[list[Row]]:
@@ -206,6 +216,25 @@ def _host(address: str) -> str:
     """Return a single address without the length of its prefix; empty for a network."""
     host, _slash, length = address.partition("/")
     return host if length in ("", "128" if ":" in host else "32") else ""
+
+
+# -- several gateway ports ---------------------------------------------------------------
+
+
+def _unsupported_balancers(client: Client, operations: Operations) -> Iterator[str]:
+    """Before OVN 25.03, load balancers work on one gateway port of a router at most."""
+    schema = client.schema
+    concerned = (one for one in operations if one.get("table") in ("Logical_Router", "Logical_Router_Port") and _BALANCING.search(str(one)))
+    if older(schema.name, "25.03", schema.version) and any(concerned):
+        for name in caused(partial(several_gateways, columns=("load_balancer", "load_balancer_group")), client, operations):
+            yield f'router "{name}" has load balancers and several gateway ports, which {needs(schema.name, "25.03", schema.version)}'
+
+
+def several_gateways(client: Client, operations: Operations, columns: tuple[str, ...]) -> set[str]:
+    """Return the routers with several gateway ports and with rows in one of these columns, as they will be after the operations."""
+    results = _preview(client, operations, *_GATEWAYS, *(Select("Logical_Router", ((column, "!=", ["set", []]),), ("name", "ports")) for column in columns))
+    gateways = {port["_uuid"] for rows in results[: len(_GATEWAYS)] for port in rows}
+    return {router["name"] for rows in results[len(_GATEWAYS) :] for router in rows if len(gateways.intersection(router["ports"])) > 1}
 
 
 # -- health checks -----------------------------------------------------------------------
