@@ -17,7 +17,7 @@ description:
   - Use it for ports that lead to the same network, such as the ports of several gateways. To distribute connections among servers, use
     M(northbound.ovn.load_balancer).
   - A group is identified by its switch and its name.
-  - With OVN 23.03, C(ovn-northd) uses only one of the forwarding groups of a switch.
+  - Before OVN 24.09, C(ovn-northd) may use only one of the forwarding groups of a switch.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:

@@ -37,6 +37,7 @@ options:
         the virtual address and all its backends have a port, or none of them has one. Write IPv6 addresses with a port in brackets.
       - Virtual addresses that are not given stay unchanged. The value V(null) removes a virtual address. An empty string removes its backends.
       - The virtual address must not be in the network of a switch that the load balancer is attached to.
+      - Before OVN 22.09, a router's own address only works as a virtual address if a rule for source NAT has it too.
       - With C(template=true) in O(options), addresses and ports can be template variables, for instance V(^VIP).
     type: dict
   protocol:
@@ -50,6 +51,7 @@ options:
       - Backends to check, by IP address. The value is the name of the backend's switch port and a source address for the health checks in the same network,
         separated by a colon, for instance V("10.1.0.11") with V("web-1:10.1.0.2"). Write IPv6 source addresses in brackets.
       - Backends that are not listed here are not checked. IPv6 backends need OVN 23.03.
+      - For a backend in another availability zone, add a colon and the name of the zone. Needs OVN 25.09.
       - If C(distributed) in O(options) is V(true), the name of the switch port is enough. Needs OVN 26.03.
     type: dict
   selection_fields:
@@ -62,9 +64,9 @@ options:
   options:
     description:
       - Additional settings, for instance C(reject), C(affinity_timeout), C(skip_snat), C(hairpin_snat_ip), C(neighbor_responder) or C(add_route).
-      - C(ovn-northd) of OVN 25.09 to 26.03 crashes once after C(hairpin_snat_ip) with a single IPv4 address was removed. Remove and create the load balancer
+      - Since OVN 25.09, C(ovn-northd) crashes once after C(hairpin_snat_ip) with a single IPv4 address was removed. Remove and create the load balancer
         instead.
-      - OVN 23.03 does not drop packets to an address without working backends on a router if C(skip_snat) is V(true).
+      - Before OVN 25.03, a router may not drop packets to an address without working backends, with C(skip_snat) or forced source NAT.
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
     type: dict
   external_ids:

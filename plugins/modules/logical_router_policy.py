@@ -64,7 +64,7 @@ options:
     description:
       - IP addresses of the next hops, either all IPv4 or all IPv6. OVN distributes connections among them. Required for the action V(reroute), and only
         allowed with it. This is the whole list.
-      - A policy in a O(chain) can only have one next hop. With several next hops, OVN 25.03 to 26.03 apply the policy to packets outside the chain as well.
+      - A policy in a O(chain) can only have one next hop. With several next hops, OVN applies the policy to packets outside the chain as well.
     type: list
     elements: str
   output_port:

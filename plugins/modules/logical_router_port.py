@@ -47,6 +47,7 @@ options:
   peer:
     description:
       - Name of the port of another router, to connect two routers directly. Both ports must refer to each other.
+      - Between a gateway router and a distributed router, this needs OVN 25.03. With earlier releases, connect them through a switch.
       - Ports that connect to a switch have no peer. An empty string removes it.
     type: str
   enabled:
@@ -59,7 +60,9 @@ options:
       - C(interconn-tr) belongs to C(ovn-ic) and cannot be set.
     type: dict
   ipv6_ra_configs:
-    description: Settings of the IPv6 router advertisements, for instance C(address_mode), C(send_periodic), C(mtu) or C(rdnss).
+    description:
+      - Settings of the IPv6 router advertisements, for instance C(address_mode), C(send_periodic), C(mtu) or C(rdnss).
+      - Periodic ones reach a physical network from a gateway router since OVN 25.03, and from a gateway port since OVN 26.09.
     type: dict
   ipv6_prefix:
     description:

@@ -67,6 +67,8 @@ options:
       - Additional settings, for instance C(router-port) for the type V(router), C(network_name) for V(localnet), C(virtual-ip) and C(virtual-parents) for
         V(virtual), or C(requested-chassis).
       - For DHCP, OVN needs double quotes around the value of C(hostname), as in V('"web-1"'). The module adds missing quotes.
+      - Addresses in C(nat-addresses) need OVN 22.06 for a gateway port. QoS values of more than 32 bits need OVN 23.06. C(requested-chassis) needs OVN 23.09
+        for the type V(remote).
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
       - C(interconn-tsp) belongs to C(ovn-ic) and cannot be set.
     type: dict

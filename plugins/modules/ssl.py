@@ -61,6 +61,7 @@ options:
   ssl_protocols:
     description:
       - Allowed TLS versions, as a list such as V(TLSv1.2,TLSv1.3), or a range such as V(TLSv1.2+). Ranges and V(TLSv1.3) need OVN 25.03.
+      - OVN 25.09 has removed V(TLSv1) and V(TLSv1.1).
       - An empty string restores the server's default.
     type: str
   ssl_ciphers:

@@ -56,7 +56,11 @@ def test_options_of_other_releases() -> None:
         ("Logical_Switch_Port", PORT, "options", "requested-chassis", "h1", "h1,h2", "22.06"),
         ("Logical_Switch_Port", PORT, "options", "arp_proxy", "10.5.0.1 10.5.0.2", "10.5.0.0/24", "23.06"),
         ("Logical_Switch_Port", PORT, "options", "activation-strategy", "rarp", "rarp,garp", "25.09"),
-        ("Logical_Switch_Port", PORT, "port_security", "", ["02:00:00:00:00:01"], ["VRRPv3 02:00:00:00:00:01"], "24.03"),
+        ("Logical_Switch_Port", PORT, "port_security", "", ["02:00:00:00:00:01"], ["VRRPv3 02:00:00:00:00:01"], "26.03"),
+        ("Logical_Switch_Port", PORT, "options", "ethtype", "802.11ad", "802.1AD", "24.03"),
+        ("Logical_Router", {"name": "edge"}, "options", "dynamic-routing-vrf-id", 2540, 254, "26.09"),
+        ("Load_Balancer", {"name": "web"}, "ip_port_mappings", "10.1.0.11", None, "web-1:10.1.0.2:west", "25.09"),
+        ("Load_Balancer", {"name": "web"}, "ip_port_mappings", "2001:db8::11", "web-1:[2001:db8::2]", "web-1:[2001:db8::2]:west", "25.09"),
         ("Logical_Router", {"name": "edge"}, "options", "mac_binding_age_threshold", "300", "10.0.0.0/24:60;300", "24.03"),
         ("Logical_Router", {"name": "edge"}, "options", "dynamic-routing-redistribute", "nat", "nat,hub-spoke", "26.09"),
         ("Logical_Switch", {"name": "web"}, "other_config", "dynamic-routing-redistribute", "fdb", "fdb,ip", "26.03"),
@@ -80,6 +84,12 @@ def test_values_of_later_releases(table: str, row: dict[str, Any], column: str, 
     assert f"needs OVN {since} or newer; this server has OVN {before}" in warnings(new, before)
     assert "needs OVN" not in warnings(old, before) + warnings(new, since)
     assert warnings(new, "22.03").count("needs OVN") == 1  # not for both the key and its value
+
+
+@pytest.mark.parametrize(("protocols", "removed"), [("TLSv1", True), ("TLSv1.1,TLSv1.2", True), ("TLSv1.2", False)])
+def test_values_of_earlier_releases(protocols: str, removed: bool) -> None:
+    assert _advice("SSL", {"ssl_protocols": protocols}, OLD) == ""
+    assert ("TLS before 1.2 was removed after OVN 25.03" in _advice("SSL", {"ssl_protocols": protocols}, NEW)) == removed
 
 
 @pytest.mark.parametrize(

@@ -34,7 +34,7 @@ def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = 
                 yield from (f"{column.option}: {text}" for text in _ignored(entity, column, key, value, schema))
     for column in entity.columns:
         if column.additions:
-            yield from (f"{column.option}: {text}" for text in _too_new(column.additions, desired.columns.get(column.name), schema))
+            yield from (f"{column.option}: {text}" for text in _not_understood(column.additions, desired.columns.get(column.name), schema))
     if entity.table == "ACL" and desired.columns.get("action") in STOPS and only_exempt(desired.columns.get("match") or ""):
         yield "match: OVN always allows neighbor discovery and MLD of IPv6, so this rule drops nothing; remove it"
     if entity.table in NEEDS:
@@ -77,15 +77,15 @@ def _ignored(entity: Entity, column: Column, name: str, value: Any, schema: Sche
     elif lacks(schema.name, key.since, key.until, schema.version):
         yield f"{name} {_releases(key.since, key.until, schema)}, which {'answers no requests with it' if stops else 'ignores it'}"
     elif key.additions:
-        yield from (f"{name}: {text}" for text in _too_new(key.additions, value, schema))
+        yield from (f"{name}: {text}" for text in _not_understood(key.additions, value, schema))
 
 
-def _too_new(additions: Iterable[Addition], value: Any, schema: Schema) -> Iterator[str]:
-    """Return what this server does not understand in a text, or in a list of texts."""
-    texts = [value] if isinstance(value, str) else value or []
+def _not_understood(additions: Iterable[Addition], value: Any, schema: Schema) -> Iterator[str]:
+    """Return what this server does not understand in a text, in a list of texts, or in the values of a map."""
+    texts = [value] if isinstance(value, str) else [text for text in value.values() if text] if isinstance(value, dict) else value or []
     for addition in additions:
-        if lacks(schema.name, addition.since, "", schema.version) and any(re.search(addition.pattern, text) for text in texts):
-            yield f"{addition.what} {_releases(addition.since, '', schema)}"
+        if lacks(schema.name, addition.since, addition.until, schema.version) and any(re.search(addition.pattern, text) for text in texts):
+            yield f"{addition.what} {_releases(addition.since, addition.until, schema)}"
 
 
 def _releases(since: str, until: str, schema: Schema) -> str:

@@ -13,16 +13,18 @@ from ._forms import Check, ListOf, Number
 
 
 class Addition(NamedTuple):
-    """Values that are newer than their key or column. Older releases accept them, but do not understand them.
+    """Values that fewer releases have than their key or column. The others accept them, but do not understand them.
 
     :param pattern: a regular expression that such a value contains.
     :param what: their name in the warning.
     :param since: the first release that reads them.
+    :param until: the last one.
     """
 
     pattern: str
     what: str
-    since: str
+    since: str = "22.03"
+    until: str = ""
 
 
 @dataclass(frozen=True)

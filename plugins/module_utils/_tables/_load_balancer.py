@@ -11,9 +11,11 @@ from typing import Any
 from . import _backends, _syntax
 from ._columns import EXTERNAL_IDS, OPTIONS
 from ._declare import Attachment, Child, Children, Column, Entity
+from ._keys import Addition
 from ._service_keys import BALANCER, HEALTH_CHECK
 
 SELECTION_FIELDS = ("eth_src", "eth_dst", "ip_src", "ip_dst", "ipv6_src", "ipv6_dst", "tp_src", "tp_dst")
+_ZONE = Addition(r"^[^:]*:([\d.]+|\[.*\]):", "a backend in another availability zone", "25.09")
 
 LOAD_BALANCER_HEALTH_CHECK = Entity(
     table="Load_Balancer_Health_Check",
@@ -95,7 +97,7 @@ LOAD_BALANCER = Entity(
         Column("name", check=_syntax.non_empty),
         Column("vips", "dict", check=_backends.backends, key_check=_backends.vip),
         Column("protocol", choices=("tcp", "udp", "sctp"), empty="tcp"),
-        Column("ip_port_mappings", "dict", check=_backends.port_mapping, key_check=_backends.mapped_address),
+        Column("ip_port_mappings", "dict", check=_backends.port_mapping, key_check=_backends.mapped_address, additions=(_ZONE,)),
         Column("selection_fields", "list", choices=SELECTION_FIELDS, later={"ipv6_src": "25.03", "ipv6_dst": "25.03"}),
         replace(OPTIONS, keys=BALANCER),
         EXTERNAL_IDS,

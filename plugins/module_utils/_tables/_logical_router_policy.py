@@ -43,7 +43,7 @@ def _check_reroute(row: dict[str, Any], nexthops: list[str], sessions: list[str]
     if row.get("output_port") and len(nexthops) > 1:
         raise ValueError(f"output_port: only for a policy with a single next hop, not {len(nexthops)} ({', '.join(nexthops)})")
     if row.get("chain") and len(nexthops) > 1:
-        # In this case, ovn-northd 25.03 to 26.03 omits the chain from the match of the flow.
+        # In this case, ovn-northd omits the chain from the match of the flow.
         raise ValueError(f"nexthops: a policy in a chain can have only one, not {len(nexthops)}: OVN would also apply it to packets outside the chain")
     check_sessions("bfd_sessions", sessions, nexthops)
 

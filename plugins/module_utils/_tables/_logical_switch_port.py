@@ -122,7 +122,7 @@ LOGICAL_SWITCH_PORT = Entity(
         Column("name", check=_syntax.non_empty),
         Column("type", choices=PORT_TYPES, later={"switch": "25.03"}),
         Column("addresses", "list", check=_syntax.port_addresses),
-        Column("port_security", "list", check=_syntax.port_security, additions=(Addition("^VRRPv3 ", "VRRPv3", "24.03"),)),
+        Column("port_security", "list", check=_syntax.port_security, additions=(Addition("^VRRPv3 ", "without a backport, VRRPv3", "26.03"),)),
         Column("options", "dict", daemon_keys=frozenset({"interconn-tsp"}), keys=SWITCH_PORT),
         Column("enabled", "bool", empty=True),
         Column("parent_name"),

@@ -50,7 +50,7 @@ ROUTER = {
     "dynamic-routing-redistribute": REDISTRIBUTE,
     "dynamic-routing-redistribute-local-only": Key(BOOLEAN, "25.03"),
     "dynamic-routing-vrf-name": Key(device, "25.03"),
-    "dynamic-routing-vrf-id": Key(Number(1, 2**32 - 1), "25.03"),
+    "dynamic-routing-vrf-id": Key(Number(1, 2**32 - 1), "25.03", additions=(Addition("^25[34]$", "the default or main routing table", "26.09"),)),
     "dynamic-routing-no-learning": Key(BOOLEAN, "26.03"),
     "dynamic-routing-v4-prefix-nexthop": Key(_syntax.ip, "26.03"),
     "dynamic-routing-v6-prefix-nexthop": Key(_syntax.ipv6, "26.03"),

@@ -14,6 +14,7 @@ from ._keys import Addition
 
 _PROTOCOL = r"TLSv1(?:\.[123])?"
 _PROTOCOLS = re.compile(rf"{_PROTOCOL}(?:\+|-{_PROTOCOL}|(?:[, ]+{_PROTOCOL})*)")
+_BY_RELEASE = (Addition(r"TLSv1\.3|[+-]", "a range or TLSv1.3", "25.03"), Addition(r"TLSv1(?!\.[23])", "TLS before 1.2", until="25.03"))
 
 
 def tls_protocols(text: str) -> str:
@@ -35,7 +36,7 @@ def _ssl(database: str, parent: str) -> Entity:
             Column("certificate", option="server_certificate", check=_syntax.non_empty, required=True),
             Column("ca_cert", option="server_ca_cert", check=_syntax.non_empty, required=True),
             Column("bootstrap_ca_cert", "bool"),
-            Column("ssl_protocols", check=tls_protocols, additions=(Addition(r"TLSv1\.3|[+-]", "a range or TLSv1.3", "25.03"),)),
+            Column("ssl_protocols", check=tls_protocols, additions=_BY_RELEASE),
             Column("ssl_ciphers"),
             Column("ssl_ciphersuites", since="25.03"),
             EXTERNAL_IDS,

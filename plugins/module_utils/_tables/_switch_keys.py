@@ -13,6 +13,7 @@ from ._forms import ListOf, Number, Words
 from ._keys import BOOLEAN, COUNT, DATAPATH_KEY, NAMES, PORT_KEY, SECONDS, Addition, Key, device
 
 RATE = Number(0, 2**64 - 1, "a number of bits per second")
+QINQ = (Addition(r"(?i)802\.1ad", "802.11ad works in all releases; without a backport, 802.1ad", "24.03"),)
 
 
 def subnet(text: str) -> str:
@@ -102,7 +103,7 @@ SWITCH_PORT = {
     "enable_router_port_acl": Key(BOOLEAN, "24.03"),
     # ports of the types localnet, l2gateway and vtep
     "network_name": Key(),
-    "ethtype": Key(Words("802.1q", "802.1ad", "802.11q", "802.11ad", any_case=True)),
+    "ethtype": Key(Words("802.1q", "802.1ad", "802.11q", "802.11ad", any_case=True), additions=QINQ),
     "localnet_learn_fdb": Key(BOOLEAN, "22.09"),
     "l2gateway-chassis": Key(),
     "vtep-physical-switch": Key(),
