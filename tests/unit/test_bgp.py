@@ -136,6 +136,7 @@ def test_router_in_another_network_is_a_note():
         ({"routers": {"edge": {"announce": ["nat"]}}}, "edge: announce: 'nat' must be one of floating_ips"),
         ({"routers": {"edge": {"prefixes": ["198.51.100.1/24"]}}}, "edge: prefixes: '198.51.100.1/24' is not a network"),
         ({"routers": {"edge": {"learn": True}}}, "edge: learn: this release of OVN does not let chassis write"),
+        ({"routers": {"later": {"learn": True}}}, "later: learn: this release of OVN does not let chassis write"),
     ],
 )
 def test_refused_settings(settings, message):

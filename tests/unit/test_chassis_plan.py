@@ -104,6 +104,7 @@ def test_tunnel_addresses(settings: dict[str, Any], ips: list[str]) -> None:
         ({"ipsec": True, "external_ids": {"ovn-enable-flow-based-tunnels": True}}, ("ovn_ipsec: OVN cannot encrypt flow-based tunnels",)),
         ({"evpn": True, "features": []}, ("ovn_bgp_evpn: not supported on the distribution of this host",)),
         ({"evpn": True, "release": "24.03"}, ("ovn_bgp_evpn: needs OVN 26.03 or later, but this host gets 24.03",)),
+        ({"bgp": True, "release": "24.03"}, ("ovn_bgp_as: needs OVN 25.03 or later, but this host gets 24.03",)),
         ({"podman_version": "4.9", "netavark_version": "1.4"}, ("ovn_controller_podman", "this host has netavark 1.4.")),
         ({"podman_version": "3.4", "netavark_version": ""}, ("ovn_controller_podman", "this host has podman 3.4.")),
         ({"kernel_datapath": False}, ("ovn_controller_datapath", "no module openvswitch", "set netdev", "ovn_controller_underlay_interface")),

@@ -109,7 +109,7 @@ def readings(run: Run, settings: Mapping[str, Any], packages: Iterable[str]) -> 
     stt = "stt" in settings["encap_types"] and settings["encap_checked"]
     if stt:
         found["vport_stt"] = bool(shutil.which("modinfo")) and _has_module(run, "vport_stt")
-    if stt or settings.get("evpn"):
+    if stt or settings.get("evpn") or settings.get("bgp"):
         found["release"] = _release(run, packages)
     if settings.get("podman"):
         found["podman_version"] = _version(run, ["podman", "--version"])

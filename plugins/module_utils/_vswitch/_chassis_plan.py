@@ -212,6 +212,8 @@ def _too_old(settings: Mapping[str, Any]) -> Iterator[str]:
         yield "ovn_bgp_evpn: not supported on the distribution of this host. Remove the variable."
     elif settings.get("evpn") and older("release", 26, 3):
         yield f"ovn_bgp_evpn: needs OVN 26.03 or later, but this host gets {settings['release']}. Upgrade OVN first, or remove the variable."
+    elif settings.get("bgp") and older("release", 25, 3):
+        yield f"ovn_bgp_as: needs OVN 25.03 or later, but this host gets {settings['release']}. Upgrade OVN first, or remove the variable."
     old = [f"{name} {settings[f'{name}_version']}" for name, least in (("podman", (4, 0)), ("netavark", (1, 6))) if older(f"{name}_version", *least)]
     if old:
         yield f"ovn_controller_podman: needs Podman with netavark 1.6 or later, but this host has {' and '.join(old)}. Upgrade Podman, or set it to false."

@@ -171,8 +171,8 @@ def _routers(
     return found
 
 
-def _check_learning(routers: Sequence[Mapping[str, Any]], controlled: bool, permissions: Rows) -> None:
-    learning = [router["name"] for router in routers if router["learn"]]
+def _check_learning(routers: Mapping[str, Any], controlled: bool, permissions: Rows) -> None:
+    learning = [name for name, given in routers.items() if isinstance(given, Mapping) and boolean(given.get("learn", False))]
     if learning and controlled and not permissions:
         raise Refused(
             f"ovn_bgp_routers: {learning[0]}: learn: this release of OVN does not let chassis write the routes that they learn, if access to the"
@@ -193,7 +193,7 @@ def bgp_plan(
             raise Refused("ovn_bgp_neighbors is empty. Name at least one fabric switch: [{address: 172.16.0.1, as: 65000}].")
         sessions = [_session(given, own, host) for given in settings["neighbors"]]
         routers = _routers(settings["routers"], sessions, northbound, southbound)
-        _check_learning(routers, settings["controlled"], southbound["RBAC_Permission"])
+        _check_learning(settings["routers"], settings["controlled"], southbound["RBAC_Permission"])
     except Refused as e:
         return {"refusals": [str(e)], "notes": []}
     compiled = {row["external_ids"].get("name") for row in southbound["Datapath_Binding"]}

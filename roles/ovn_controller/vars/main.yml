@@ -13,6 +13,7 @@ __ovn_controller_settings: >-
          'gateway': ovn_controller_gateway | bool,
          'ipsec': ovn_ipsec | default(0) | bool,
          'evpn': ovn_bgp_evpn | default({}) is truthy and ovn_bgp_state | default('present') == 'present',
+         'bgp': ovn_bgp_as | default(0) is truthy and ovn_controller_gateway | bool and ovn_bgp_state | default('present') == 'present',
          'podman': ovn_controller_podman | bool,
          'encap_types': __ovn_controller_encap_types,
          'encap_checked': not ovn_controller_encap_unchecked,

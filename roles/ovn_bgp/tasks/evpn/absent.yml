@@ -1,17 +1,19 @@
 ---
 - name: Find the FRR and network device units
   ansible.builtin.find:
-    paths: [/etc/systemd/system, /etc/systemd/system/ovn-controller.service.wants]
+    paths: [/etc/systemd/system]
+    recurse: true
+    depth: 2 # the devices only have links, in a directory that may be missing
     patterns: ["ovn-frr-*.service", "ovn-evpn@?*.service"]
     file_type: any
   register: __ovn_bgp_existing
 
 - name: Stop FRR and remove the network devices
   ansible.builtin.systemd_service:
-    name: "{{ item | basename }}"
+    name: "{{ item }}"
     state: stopped
     enabled: false
-  loop: "{{ __ovn_bgp_existing.files | map(attribute='path') | sort }}"
+  loop: "{{ __ovn_bgp_existing.files | map(attribute='path') | map('basename') | unique | sort }}"
 
 - name: Remove the settings of the tunnels from Open vSwitch
   northbound.ovn.chassis:
