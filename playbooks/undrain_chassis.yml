@@ -24,4 +24,5 @@
 
     - name: Show the gateways
       ansible.builtin.debug:
-        var: __ovn_undrained.carriers
+        msg:
+          gateways: "{{ __ovn_undrained.carriers }}"

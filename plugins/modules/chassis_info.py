@@ -181,6 +181,11 @@ missing:
   returned: success
   type: list
   elements: str
+gateway_networks:
+  description: The physical networks of each gateway port that leads to some. A chassis needs a bridge mapping for one of them to carry the port.
+  returned: success
+  type: dict
+  sample: {cr-edge-public: [public]}
 stale:
   description:
     - Names in C(Chassis_Private) without a chassis. They are left over from removed hosts.

@@ -174,3 +174,24 @@ def test_priorities_set_by_other_tasks(site: Site) -> None:
     assert port(30)["changed"] is True
     assert drain(site, "gw1", state="absent")["gateways"]["edge-public"] == {"gw1": 30, "gw2": 10, "gw3": 0}
     assert "northbound.ovn:drain" not in str(gateways(site))
+
+
+@pytest.mark.parametrize("port", ["cr-edge-public", "printer"])
+def test_chassis_without_the_physical_network(site: Site, port: str) -> None:
+    def info() -> Result:
+        return run_module("chassis_info", {"remotes": site.sb.remotes})
+
+    def connect(*names: str) -> None:
+        for name in GATEWAYS:
+            site.chassis[name].ovs.ctl("set", "open_vswitch", ".", f"external_ids:ovn-bridge-mappings={'public' if name in names else 'other'}:br-ex")
+        wait_for(lambda: tuple(one["name"] for one in info()["chassis"] if "public" in one["bridge_mappings"]) == names, "the mappings are registered")
+
+    if port != "printer":
+        nbctl(site, "lsp-add public public-edge -- lsp-set-type public-edge router -- lsp-set-options public-edge router-port=edge-public")
+    nbctl(site, "--wait=sb lsp-add public uplink -- lsp-set-type uplink localnet -- lsp-set-options uplink network_name=public")
+    assert info()["gateway_networks"] == ({} if port == "printer" else {port: ["public"]})
+    connect("gw1", "gw3")
+    assert f"{port} would move from gw1 to gw2, which lacks the physical network public" in refused(site, "gw1")
+    assert drain(site, "gw1", "gw2")["changed"]
+    assert f"{port} would move from gw3 to gw2" in drain(site, "gw2", state="absent", fails=True)["msg"]
+    assert drain(site, "gw1", "gw2", state="absent")["changed"]

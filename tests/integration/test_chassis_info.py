@@ -225,7 +225,7 @@ def test_nothing_is_written(sb: Ovsdb) -> None:
 
 
 def test_empty_database(sb: Ovsdb) -> None:
-    empty = {"chassis": [], "missing": [], "stale": [], "nb_cfg": 0, "northd_version": None, "learned_routes": None, "changed": False}
+    empty = {"chassis": [], "missing": [], "stale": [], "gateway_networks": {}, "nb_cfg": 0, "northd_version": None, "learned_routes": None, "changed": False}
     assert read(sb) == empty
     sb.wipe(init=False)
     assert read(sb) == empty

@@ -84,7 +84,7 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
             for name in names
         ]
         hosts[host]["databases"] = {"results": [member(name, host) for name in ("OVN_Northbound", "OVN_Southbound")]}
-        hosts[host]["chassis"] = {"chassis": chassis, "stale": [], "nb_cfg": 7, "learned_routes": False}
+        hosts[host]["chassis"] = {"chassis": chassis, "stale": [], "nb_cfg": 7, "learned_routes": False, "gateway_networks": {"cr-edge-public": ["public"]}}
         hosts[host]["changes"] = {"changed": False, "nb_cfg": 8}
         hosts[host]["backups"] = {"files": [{"path": f"/var/backups/ovn/{name}-20260102T030405Z.db.gz"} for name in BACKED_UP] if host == "c2" else []}
         hosts[host]["ports"] = {"ports": []}
@@ -237,6 +237,8 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         ("h1.controller.chassis.dropping", ["br-ex"], "warning", "h1: A flow of br-ex has dropped packets"),
         ("h1.controller.chassis.vlans", {"public": [77]}, "problem", 'h1: The interfaces of the physical network "public" do not transport untagged packets'),
         ("c1.networks.tables.Logical_Switch_Port.0.options.network_name", "publik", "warning", 'outside: no chassis has the physical network "publik"'),
+        ("c1.chassis.chassis.0.bridge_mappings", {}, "problem", "cr-edge-public: its active chassis h1 lacks the physical network public"),
+        ("c1.chassis.chassis.1.bridge_mappings", {}, "warning", "cr-edge-public: its standby chassis h2 lacks the physical network public"),
         ("c1.disabled.tables.Logical_Router", [{"name": "edge"}], "warning", "edge: the router learns no routes"),
         ("h1.daemons.daemons.ovn-controller.release", "25.09.1", "warning", "several releases of OVN are running: 25.03.0 on c1, c2, c3, h2; 25.09.1 on h1"),
         ("h1.daemons.system_id", "h2", "problem", "h1, h2 have the same system-id, h2"),

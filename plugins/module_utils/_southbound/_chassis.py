@@ -15,6 +15,7 @@ from collections.abc import Iterable
 from typing import Any, Optional
 
 from .._ovsdb._client import MANY, Client, Select
+from ._gateway_networks import gateway_networks
 from ._learned_routes import PERMISSIONS, permitted
 from ._read import GLOBAL, HA_CHASSIS, HA_GROUPS, PRIVATE, Progress, Row, candidates, items, native_rows, of_uuid, pairs, where
 
@@ -77,6 +78,7 @@ def chassis_info(client: Client, names: Optional[list[str]] = None, count_ports:
         "chassis": [{**_shown(row, tunnels, progress, gateways), "ports": ports[row["_uuid"]] if count_ports else None} for row in rows],
         "missing": sorted(wanted - {row["name"] for row in rows}) if wanted is not None else [],
         "stale": sorted(row["name"] for row in private_rows if not row["chassis"] and (wanted is None or row["name"] in wanted)),
+        "gateway_networks": gateway_networks(client, redirects + l3_gateways),
         "nb_cfg": progress.nb_cfg,
         "northd_version": progress.northd_version,
         "learned_routes": permitted(client.schema, permissions),

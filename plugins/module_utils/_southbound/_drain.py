@@ -17,7 +17,8 @@ from .._ovsdb._poll import wait_until
 from .._ovsdb._schema import Schema
 from .._tables._columns import DRAIN_KEY
 from .._tables._priorities import Member, arrange
-from ._read import GLOBAL, HA_CHASSIS, HA_GROUPS, Row, candidates, native_rows
+from ._gateway_networks import gateway_networks
+from ._read import GLOBAL, HA_CHASSIS, HA_GROUPS, Row, candidates, native_rows, pairs
 from ._running_chassis import running_chassis
 from ._wait import increment, incremented
 
@@ -29,6 +30,7 @@ _GATEWAYS = (("Logical_Router_Port", "gateway_chassis", "Gateway_Chassis"), ("HA
 _KINDS = ("chassisredirect", "external")
 _CARRIED = [Select("Port_Binding", (("type", "==", kind),), ("_uuid", "logical_port", "chassis", "ha_chassis_group")) for kind in _KINDS]
 _CHASSIS = Select("Chassis", (), ("_uuid", "name"))
+_MAPPINGS = Select("Chassis", (), ("_uuid", "name", "other_config"))
 _RELEASE = 0.2  # seconds after which the earlier chassis of a port has released it
 
 
@@ -64,7 +66,7 @@ def move_gateways(northbound: Client, southbound: Client, names: Collection[str]
     :param check: only plan the changes.
     :returns: whether there are changes, the plan, and the chassis that carries each port.
     :raises NotFound: a chassis does not exist.
-    :raises Conflict: a gateway would have no running chassis, or cannot move.
+    :raises Conflict: a gateway would have no running chassis, would lose its physical network, or cannot move.
     :raises Timeout: a gateway did not move in time.
     """
     running: set[str] = set()
@@ -78,6 +80,8 @@ def move_gateways(northbound: Client, southbound: Client, names: Collection[str]
         if drain and plan.changing:
             running.update(running_chassis(northbound, southbound, _chassis(plan.changing), contact=not check))
             _require_running(plan.changing, names, running)
+        if plan.changing:
+            _require_networks(southbound, plan, running)
         return plan
 
     def request(plan: Plan) -> list[dict[str, Any]]:
@@ -181,6 +185,27 @@ def _require_running(gateways: list[Gateway], names: Collection[str], running: s
             f"names: without {', '.join(names)}, no running chassis would remain for {', '.join(alone)}; add a chassis to it, or restore one",
             details=", ".join(alone),
         )
+
+
+def _require_networks(southbound: Client, plan: Plan, running: Collection[str]) -> None:
+    """Refuse to move a port from a chassis that has its physical network to one that lacks it.
+
+    :param running: the chassis that can take over; if empty, all registered ones.
+    """
+    chassis, groups, redirects, external = native_rows(southbound, _MAPPINGS, HA_GROUPS, *_CARRIED)
+    names = {row["_uuid"]: row["name"] for row in (*chassis, *groups)}  # ovn-northd names each group after its gateway
+    mapped = {row["name"]: set(pairs(row["other_config"].get("ovn-bridge-mappings"))) for row in chassis}
+    ports = {port["logical_port"]: port for port in redirects + external if port["chassis"] and names.get(port["ha_chassis_group"]) in plan.after}
+    for name, networks in gateway_networks(southbound, ports.values()).items():
+        old, ranking = names[ports[name]["chassis"]], plan.after[names[ports[name]["ha_chassis_group"]]]
+        new = next((one for one in ranking if one in (running or mapped)), old)
+        if mapped[old].intersection(networks) and not mapped[new].intersection(networks):
+            raise Conflict(
+                f"names: {name} would move from {old} to {new}, which lacks the physical network {' or '.join(networks)}; add it to the bridge mappings"
+                f" of {new}, or remove {new} from this gateway",
+                table="Chassis",
+                object=new,
+            )
 
 
 def _carriers(southbound: Client, names: Collection[str], running: Optional[Collection[str]], target: int = 0) -> dict[str, Optional[str]]:

@@ -151,6 +151,7 @@ class _Site:
         if chassis:
             _southbound.chassis(report, chassis, self.names, faulty)
             _southbound.switches(report, chassis["chassis"], self.switches)
+            _southbound.gateways(report, chassis["chassis"], chassis["gateway_networks"])
             _databases.relays(report, self.registered("relay", self.relays), chassis["nb_cfg"])
         if chassis and self.read("networks"):
             localnet = self.read("networks")["tables"]["Logical_Switch_Port"]

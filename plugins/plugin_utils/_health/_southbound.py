@@ -135,3 +135,18 @@ def networks(report: Report, chassis: Sequence[Mapping[str, Any]], localnet: Seq
         if network not in known:
             text = f'no chassis has the physical network "{network}", so the port connects nothing. Correct options:network_name, or the bridge mappings.'
             report.add(WARNING, "ports", text, port["name"])
+
+
+def gateways(report: Report, chassis: Sequence[Mapping[str, Any]], needed: Mapping[str, Sequence[str]]) -> None:
+    """Report gateway chassis that lack a physical network which others have.
+
+    :param needed: the physical networks of each gateway port.
+    """
+    known = {network for one in chassis for network in one["bridge_mappings"]}
+    for one in chassis:
+        for port in one["gateway_ports"]:
+            wanted = known.intersection(needed.get(port["port"], ()))
+            if wanted and wanted.isdisjoint(one["bridge_mappings"]):
+                level, role = (PROBLEM, "active") if port["active"] else (WARNING, "standby")
+                text = f"its {role} chassis {one['name']} lacks the physical network {' or '.join(sorted(wanted))}. Add it to the bridge mappings there."
+                report.add(level, "ports", text, port["port"])
