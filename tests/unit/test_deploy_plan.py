@@ -24,7 +24,15 @@ def plan(found, hosts=HOSTS, timer=10000, **options):
 
 
 def test_nothing_to_do():
-    assert plan(site()) == {"deploy": False, "firewall": [], "first": False, "backup": [], "notes": []}
+    assert plan(site()) == {"deploy": False, "firewall": [], "first": False, "backup": [], "notes": [], "refusals": []}
+
+
+def test_lost_database_is_not_created_empty():
+    def refusals(lost=HOSTS, reached=HOSTS, **other):
+        return plan({host: {**site()[host], **({"members": {DB: member()}} if host in lost else {}), **other} for host in reached})["refusals"]
+
+    assert "there are backups on c1, c2, c3. Run northbound.ovn.restore" in refusals()[0]
+    assert refusals(new=True) == refusals(backed_up=False) == refusals(lost=["c1", "c2"]) == refusals(reached=["c1"]) == []
 
 
 def test_limited_run_may_lack_the_leader():
@@ -63,12 +71,12 @@ def test_settings_of_the_cluster_start_the_roles():
 def test_firewall_needs_no_other_role():
     found = site()
     found["c3"]["differences"] = {"firewall": ["ufw is active"]}
-    assert plan(found) == {"deploy": False, "firewall": ["c3"], "first": False, "backup": [], "notes": ["c3: ufw is active"]}
+    assert plan(found) == {"deploy": False, "firewall": ["c3"], "first": False, "backup": [], "notes": ["c3: ufw is active"], "refusals": []}
 
 
 def test_new_site():
     found = {host: {"differences": None, "new": True, "members": {DB: member()}, "northd": "", "backed_up": False} for host in HOSTS}
-    assert plan(found) == {"deploy": True, "firewall": [], "first": True, "backup": ["c3"], "notes": ["c1, c2, c3: new central hosts"]}
+    assert plan(found) == {"deploy": True, "firewall": [], "first": True, "backup": ["c3"], "notes": ["c1, c2, c3: new central hosts"], "refusals": []}
     assert plan(found, backup=False)["backup"] == []
     found["c1"]["backed_up"] = True  # a backup of the empty databases would be newer than this one
     assert plan(found)["backup"] == []

@@ -13,6 +13,8 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._plans._databases i
 Found = Mapping[str, Mapping[str, Any]]  # the result of central_info or deployment_info, by host
 
 _SHOWN = 20  # hosts
+# By mode, the databases that only the playbook restore can recreate. Clients refill a standalone Southbound, but reject a new cluster.
+_RESTORED = {"raft": ("OVN_Northbound", "OVN_Southbound"), "standalone": ("OVN_Northbound",)}
 
 
 def chassis_differences(found: Found) -> dict[str, Any]:
@@ -43,7 +45,20 @@ def central_differences(found: Found, members: Mapping[str, Mapping[str, str]], 
         # The first host has created the cluster, and leads it. A leader does not respond while it writes a backup.
         "backup": hosts[-1:] if backup and whole and not any(there["backed_up"] for there in found.values()) else [],
         "notes": notes,
+        "refusals": list(_lost(found, mode)) if whole else [],
     }
+
+
+def _lost(found: Found, mode: str) -> Iterator[str]:
+    """Refuse to replace the lost databases of deployed hosts with empty ones while there are backups."""
+    kept = ", ".join(host for host, there in found.items() if there["backed_up"] and not there["new"])
+    for database in _RESTORED.get(mode, ()) if kept else ():
+        members = [there["members"][database] for there in found.values() if database in there["members"]]
+        if members and not any(member["running"] or member["storage"] != "none" for member in members):
+            yield (
+                f"{database}: all central hosts have lost its file, but there are backups on {kept}. Run northbound.ovn.restore. To start with an empty"
+                " network instead, run northbound.ovn.remove first."
+            )
 
 
 def _has_work(plan: Mapping[str, Any]) -> bool:
