@@ -31,3 +31,14 @@
         name: northbound.ovn.ovn_daemon
         tasks_from: verify
       vars: {ovn_daemon: {name: ovn-northd}}
+
+    # Without a connection, it is standby too.
+    - name: Wait until ovn-northd is connected to the databases
+      ansible.builtin.command: ovn-appctl --timeout=10 -t ovn-northd {{ item }}-connection-status
+      loop: [nb, sb]
+      register: __ovn_connection
+      changed_when: false # it only reads
+      when: not ansible_check_mode
+      until: __ovn_connection.stdout == 'connected'
+      retries: 120
+      delay: 1

@@ -12,6 +12,7 @@
     - name: Read the members of the clusters
       northbound.ovn.ovsdb_member_info:
         databases: "{{ __ovn_servers.databases }}"
+        files: true
       register: __ovn_found
       ignore_unreachable: true
 

@@ -61,6 +61,18 @@
         - name: Read releases, databases and chassis
           ansible.builtin.import_tasks: ../tasks/upgrade_state.yml
 
+        - name: Read the files of the database servers
+          northbound.ovn.ovsdb_member_info:
+            files: true
+          register: __ovn_files
+          when: inventory_hostname in __ovn_central
+
+    - name: Check that the database servers can restart
+      northbound.ovn.plan:
+        name: restart_check
+        reported: {found: __ovn_files.members}
+      run_once: true
+
     - name: Plan the procedure
       northbound.ovn.plan:
         name: upgrade_plan

@@ -41,6 +41,10 @@ options:
     description: Also read the last log entry from each member's file. This takes seconds for a large file.
     type: bool
     default: false
+  files:
+    description: Also check the files with which each running server would restart. This takes seconds for a large database.
+    type: bool
+    default: false
   data_directory:
     description: Directory of the database files.
     type: path
@@ -92,6 +96,8 @@ members:
     running: {description: Whether the server responds., type: bool}
     failed: {description: "Whether the server is running but has stopped working after a disk error. Restart it to continue.", type: bool}
     unit: {description: The systemd unit that runs the server., type: str, sample: ovn-ovsdb-server-nb.service}
+    file_state: {description: "V(ok), V(missing) or V(damaged); only with O(files), for a running server.", type: str}
+    tls_problem: {description: "Why the TLS files of its unit are unusable, or empty; only with O(files), for a running server.", type: str}
     status:
       description: Output of C(cluster/status); C(null) unless the server is running as a cluster member.
       type: dict
@@ -127,8 +133,9 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._addresses import split_remote
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._file_format import read_log
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._listeners import is_foreign
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import DATABASES, database, settle
+from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import DATABASES, database, file_state, settle
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._tls._unit import tls_problem
 
 
 def look(module: AnsibleModule) -> dict[str, Any]:
@@ -140,6 +147,9 @@ def look(module: AnsibleModule) -> dict[str, Any]:
         if params["logs"] and member["storage"] == "clustered":
             log = read_log(db.file)
             member["log"] = {"term": log.term, "index": log.index}
+        if params["files"] and member["running"]:
+            member["file_state"] = file_state(module.run_command, db)[0]
+            member["tls_problem"] = tls_problem(module.run_command, member["unit"]) if member["unit"] else ""
         member["stranded"] = bool(member["address"]) and is_foreign(split_remote(member["address"])[0])
     return {"changed": False, "members": members, "foreign_addresses": [address for address in params["addresses"] if is_foreign(address)]}
 
@@ -157,6 +167,7 @@ def main() -> None:
             "servers": {"type": "int", "default": 0},
             "timeout": {"type": "int", "default": 0},
             "logs": {"type": "bool", "default": False},
+            "files": {"type": "bool", "default": False},
             "data_directory": {"type": "path", "default": "/var/lib/ovn"},
             "run_directory": {"type": "path", "default": "/var/run/ovn"},
         },

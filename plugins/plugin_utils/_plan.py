@@ -62,6 +62,7 @@ FILES = {
     "recovery_plan": "_databases",
     "removal_plan": "_removal",
     "removal_script": "_removal_script",
+    "restart_check": "_databases",
     "restart_steps": "_databases",
     "restore_plan": "_databases",
     "rollback_report": "_documents",

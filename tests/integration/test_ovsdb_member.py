@@ -91,6 +91,15 @@ def test_addresses_of_the_host(hosts: list[Host]) -> None:
     assert run_module("ovsdb_member_info", args)["foreign_addresses"] == ["192.0.2.99", "2001:db8::99"]
 
 
+def test_files_of_a_running_server(hosts: list[Host]) -> None:
+    host = hosts[0]
+    host(create=True)
+    host.start()
+    assert host.info(files=True)["file_state"] == "ok"
+    host.file.unlink()
+    assert host.info(files=True)["file_state"] == "missing"
+
+
 def test_standalone(hosts: list[Host]) -> None:
     host = hosts[0]
     assert host(create=True, check=True)["changed"] is True

@@ -41,13 +41,13 @@ class CertificateAuthority:
         days = ["-days", "2"]
         run("openssl", "req", "-x509", "-new", "-key", self._key, "-out", self.certificate, "-subj", subject, *days)
 
-    def identity(self, common_name: str) -> Identity:
+    def identity(self, common_name: str, days: int = 2) -> Identity:
         """Create a key with a certificate of this CA."""
         stem = self._directory / f"{self._name}-{common_name}"
         key, request, certificate = (Path(f"{stem}-{part}.pem") for part in ("key", "req", "cert"))
         _new_key(key)
         run("openssl", "req", "-new", "-key", key, "-out", request, "-subj", f"/CN={common_name}")
-        signer = ["-CA", self.certificate, "-CAkey", self._key, "-CAcreateserial", "-days", "2"]
+        signer = ["-CA", self.certificate, "-CAkey", self._key, "-CAcreateserial", "-days", str(days)]
         run("openssl", "x509", "-req", "-in", request, "-out", certificate, *signer)
         return Identity(key, certificate, self.certificate)
 

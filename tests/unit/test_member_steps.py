@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._plans._databases import member_steps, restart_steps
+from ansible_collections.northbound.ovn.plugins.plugin_utils._plans._databases import member_steps, restart_check, restart_steps
 
 DB = "OVN_Northbound"
 
@@ -164,6 +164,19 @@ def test_a_standalone_server_is_restarted() -> None:
     alone = {**without_member("standalone"), "running": True, "unit": "nb.service"}
     result = restart_steps(["c1"], {"c1": {DB: alone}})
     assert ([step["host"] for step in result["order"]], result["refusals"]) == (["c1"], [])
+
+
+def test_no_restart_with_unusable_files() -> None:
+    for files, said in (
+        ({"tls_problem": "it has expired"}, "the server on c1 would refuse all clients: it has expired"),
+        ({"file_state": "missing"}, "nb.db on c1 is missing"),
+        ({"file_state": "damaged"}, "nb.db on c1 is damaged"),
+    ):
+        found = {"c1": {DB: member("c1", [], **files)}}
+        (refusal,) = restart_steps(["c1"], found)["refusals"]
+        assert said in refusal
+        assert restart_check(found) == {"refusals": [refusal]}
+    assert restart_check({"c1": {DB: member("c1", [])}, "c2": {DB: without_member()}, "h1": {}}) == {"refusals": []}
 
 
 def test_no_restart_if_all_hosts_are_unreachable() -> None:

@@ -14,6 +14,22 @@
   changed_when: false
   delegate_to: c3
 
+- name: Move a certificate aside
+  ansible.builtin.command: mv /etc/ovn/tls/cert.pem /root/
+  changed_when: true
+  delegate_to: c3
+
+- name: Check that no server is restarted without its certificate
+  ansible.builtin.include_tasks: operate.yml
+  vars: {operation: {playbook: "{{ lab_playbook }}", members: moved, refuses: "the server on c3 would refuse all clients"}}
+  loop: [rolling_restart, upgrade]
+  loop_control: {loop_var: lab_playbook}
+
+- name: Move the certificate back
+  ansible.builtin.command: mv /root/cert.pem /etc/ovn/tls/
+  changed_when: true
+  delegate_to: c3
+
 - name: Record the processes
   ansible.builtin.command: &processes cat /run/ovn/ovnnb_db.pid /run/ovn/ovnsb_db.pid /run/ovn/ovn-northd.pid
   register: lab_old

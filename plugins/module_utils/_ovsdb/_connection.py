@@ -34,16 +34,16 @@ class Tls(NamedTuple):
 
     def install(self) -> None:
         """Set the files in the `ovs` library, which keeps them for the whole process."""
-        for option, path in self._asdict().items():
-            if not os.access(path, os.R_OK):
-                raise TlsFailed(f"{option}: cannot read {path!r}; set the path of a PEM file that the user who runs the module can read")
-        self._check()
+        self.check()
         Stream.ssl_set_private_key_file(self.private_key)
         Stream.ssl_set_certificate_file(self.certificate)
         Stream.ssl_set_ca_cert_file(self.ca_cert)
 
-    def _check(self) -> None:
+    def check(self) -> None:
         """Find a wrong file. The library would only report it when it connects, and leave the socket open."""
+        for option, path in self._asdict().items():
+            if not os.access(path, os.R_OK):
+                raise TlsFailed(f"{option}: cannot read {path!r}; set the path of a PEM file that the user who runs the module can read")
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         try:
             context.load_verify_locations(self.ca_cert)

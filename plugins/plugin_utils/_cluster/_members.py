@@ -162,4 +162,15 @@ def restart(database: str, hosts: Sequence[str], seen: Mapping[str, Member]) -> 
         result["refusals"] += [f"{database}: the server {server} does not respond to the leader. Start it, or remove it first." for server in silent]
     for host in sorted(hosts, key=lambda host: host in leading or seen[host].get("replication") == "active"):
         result["order"].append({"host": host, "name": database, "unit": seen[host]["unit"]})
+        result["refusals"] += restart_obstacles(database, host, seen[host])
     return result
+
+
+def restart_obstacles(database: str, host: str, member: Mapping[str, Any]) -> list[str]:
+    """Return why a running server would not work after a restart."""
+    found = []
+    if member.get("tls_problem"):
+        found.append(f"{database}: after a restart, the server on {host} would refuse all clients: {member['tls_problem']}. Run northbound.ovn.deploy first.")
+    if member.get("file_state", "ok") != "ok":
+        found.append(f"{database}: {member['file']} on {host} is {member['file_state']}, so a restart would lose data. northbound.ovn.health has the remedy.")
+    return found

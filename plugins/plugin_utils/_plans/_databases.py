@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.filter.host_addresses import hos
 from ansible_collections.northbound.ovn.plugins.filter.remotes import remotes
 from ansible_collections.northbound.ovn.plugins.module_utils._cluster._problems import inventory_problems
 from ansible_collections.northbound.ovn.plugins.plugin_utils._cluster._deploy import plan
-from ansible_collections.northbound.ovn.plugins.plugin_utils._cluster._members import prepare, restart
+from ansible_collections.northbound.ovn.plugins.plugin_utils._cluster._members import prepare, restart, restart_obstacles
 from ansible_collections.northbound.ovn.plugins.plugin_utils._cluster._recovery import recover, serves
 from ansible_collections.northbound.ovn.plugins.plugin_utils._cluster._restore import restore
 from ansible_collections.northbound.ovn.plugins.plugin_utils._cluster._together import together
@@ -140,6 +140,11 @@ def restart_steps(hosts: Sequence[str], found: Mapping[str, Mapping[str, Any]]) 
     if not hosts:
         return {"order": [], "refusals": ["ovn_host: no host of the group ovn_central matches."]}
     return together({name: restart(name, hosts, {host: there.get(name, {}) for host, there in found.items()}) for name in databases}) or unseen
+
+
+def restart_check(found: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
+    """The reasons why servers would not work after a restart."""
+    return {"refusals": [text for host, there in found.items() for name, member in there.items() for text in restart_obstacles(name, host, member)]}
 
 
 def restore_plan(
