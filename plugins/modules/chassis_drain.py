@@ -19,7 +19,7 @@ description:
     drained. A task that gives another priority brings the gateway back.
   - The task fails before any change if a gateway would be left without a running chassis. It also fails for gateways that no priority can move, which are
     gateway routers (C(options:chassis)) and router ports with C(options:redirect-chassis).
-  - It also fails before any change if a gateway would move to a chassis without a bridge mapping for its physical network.
+  - It also fails before any change if a gateway would move to a chassis that does not respond, or that has no bridge mapping for its physical network.
   - The module does not move the interfaces of virtual machines and containers. M(northbound.ovn.port_binding_info) lists them.
 author:
   - The northbound.ovn authors (@northbound-ovn)

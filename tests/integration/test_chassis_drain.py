@@ -195,3 +195,20 @@ def test_chassis_without_the_physical_network(site: Site, port: str) -> None:
     assert drain(site, "gw1", "gw2")["changed"]
     assert f"{port} would move from gw3 to gw2" in drain(site, "gw2", state="absent", fails=True)["msg"]
     assert drain(site, "gw1", "gw2", state="absent")["changed"]
+
+
+def test_daemons_that_stop_after_the_drain(site: Site) -> None:
+    nbctl(site, "lrp-del-gateway-chassis edge-public gw3")
+    drain(site, "gw1")
+    before = gateways(site)
+    for daemon, state, said in (
+        (site.chassis["gw1"].controller, "absent", "gw1 does not respond, so it cannot carry gateways"),
+        (site.chassis["gw2"].controller, "present", "edge-public (gw2 does not respond)"),
+        (site.northd, "present", "ovn-northd did not update the Southbound"),
+    ):
+        daemon.pause()
+        try:
+            assert said in drain(site, "gw1", state=state, timeout=15, fails=True)["msg"]
+        finally:
+            daemon.resume()
+    assert gateways(site) == before

@@ -77,9 +77,11 @@ def move_gateways(northbound: Client, southbound: Client, names: Collection[str]
         if drain:
             _refuse_pinned(northbound, names)
         plan = _plan(northbound.schema, gateways, names, drain)
-        if drain and plan.changing:
-            running.update(running_chassis(northbound, southbound, _chassis(plan.changing), contact=not check))
-            _require_running(plan.changing, names, running)
+        running.update(running_chassis(northbound, southbound, _chassis(gateways), contact=not check and (drain or bool(plan.changing))))
+        if drain:
+            _require_running(gateways, names, running)
+        else:
+            _refuse_stopped(southbound, _chassis(plan.changing).intersection(names) - running)
         if plan.changing:
             _require_networks(southbound, plan, running)
         return plan
@@ -95,8 +97,6 @@ def move_gateways(northbound: Client, southbound: Client, names: Collection[str]
     if check:
         return bool(plan.operations), plan, _carriers(southbound, names, None)
     target = incremented(northbound, done.results) if done.results else 0
-    if not running:
-        running = running_chassis(northbound, southbound, _chassis(plan.gateways), contact=done.changed)
     return done.changed, plan, _carriers(southbound, names, running, target)
 
 
@@ -187,18 +187,22 @@ def _require_running(gateways: list[Gateway], names: Collection[str], running: s
         )
 
 
-def _require_networks(southbound: Client, plan: Plan, running: Collection[str]) -> None:
-    """Refuse to move a port from a chassis that has its physical network to one that lacks it.
+def _refuse_stopped(southbound: Client, silent: Collection[str]) -> None:
+    """Refuse to restore a registered chassis without ovn-controller. While its Open vSwitch answers BFD, the other chassis would leave the gateways to it."""
+    for row in native_rows(southbound, _CHASSIS)[0] if silent else ():
+        if row["name"] in silent:
+            raise Conflict(f"names: {row['name']} does not respond, so it cannot carry gateways; start ovn-controller there first", object=row["name"])
 
-    :param running: the chassis that can take over; if empty, all registered ones.
-    """
+
+def _require_networks(southbound: Client, plan: Plan, running: Collection[str]) -> None:
+    """Refuse to move a port from a chassis that has its physical network to one that lacks it."""
     chassis, groups, redirects, external = native_rows(southbound, _MAPPINGS, HA_GROUPS, *_CARRIED)
     names = {row["_uuid"]: row["name"] for row in (*chassis, *groups)}  # ovn-northd names each group after its gateway
     mapped = {row["name"]: set(pairs(row["other_config"].get("ovn-bridge-mappings"))) for row in chassis}
     ports = {port["logical_port"]: port for port in redirects + external if port["chassis"] and names.get(port["ha_chassis_group"]) in plan.after}
     for name, networks in gateway_networks(southbound, ports.values()).items():
         old, ranking = names[ports[name]["chassis"]], plan.after[names[ports[name]["ha_chassis_group"]]]
-        new = next((one for one in ranking if one in (running or mapped)), old)
+        new = next((one for one in ranking if one in running and one in mapped), old)
         if mapped[old].intersection(networks) and not mapped[new].intersection(networks):
             raise Conflict(
                 f"names: {name} would move from {old} to {new}, which lacks the physical network {' or '.join(networks)}; add it to the bridge mappings"

@@ -9,6 +9,7 @@ import time
 from collections.abc import Collection
 
 from .._ovsdb._client import Client, Select
+from .._ovsdb._errors import Timeout
 from ._read import GLOBAL, PRIVATE, Progress, native_rows
 from ._wait import increment, incremented
 
@@ -23,6 +24,7 @@ def running_chassis(northbound: Client, southbound: Client, names: Collection[st
     If chassis are configured not to report it, all registered chassis count as running.
 
     :param contact: increment the number. Without it, as in check mode, a chassis counts as running if it has reported the last number.
+    :raises Timeout: the number did not reach the Southbound, so that no chassis could report it.
     """
     target = incremented(northbound, northbound.transact(increment(northbound, "hv"))) if contact and names else None
     end = time.monotonic() + (southbound.deadline - time.monotonic()) * WAIT_SHARE
@@ -34,6 +36,9 @@ def running_chassis(northbound: Client, southbound: Client, names: Collection[st
             return set(registered)
         target = progress.nb_cfg if target is None else target
         running = {name for name, uuid in registered.items() if uuid in progress.reported and progress.reported[uuid]["nb_cfg"] >= target}
-        if len(running) == len(registered) or time.monotonic() > end:
+        late = time.monotonic() > end
+        if len(running) == len(registered) or (late and progress.nb_cfg >= target):
             return running
+        if late:
+            raise Timeout("cannot tell which chassis are running, since ovn-northd did not update the Southbound in time; check that one is active")
         time.sleep(POLL)
