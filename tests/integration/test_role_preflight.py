@@ -17,13 +17,13 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 
 
-def run_role(directory: Path, role: str, defaults: dict[str, Any] | None = None, **wrong: Any) -> str:
+def run_role(directory: Path, role: str, defaults: dict[str, Any] | None = None, hosts: str = "all", **wrong: Any) -> str:
     """Run a role on two hosts, with these defaults of modules. Only h1 has a wrong value. Return the output of the failed run."""
     own = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_pki_ca_directory": str(directory / "ca")}
     files = {f"ovn_tls_{name}": f"{directory}/{{{{ inventory_hostname }}}}/{name}.pem" for name in ("private_key", "certificate", "ca_cert")}
     inventory = {"ovn_central": {"vars": {**own, **files}, "hosts": {"h1": wrong, "h2": {}}}}
     (directory / "hosts.yml").write_text(yaml.safe_dump(inventory))
-    play = {"hosts": "all", "gather_facts": role == "ovn_controller", "module_defaults": defaults or {}, "roles": [f"northbound.ovn.{role}"]}
+    play = {"hosts": hosts, "gather_facts": role == "ovn_controller", "module_defaults": defaults or {}, "roles": [f"northbound.ovn.{role}"]}
     (directory / "play.yml").write_text(yaml.safe_dump([play]))
     paths = os.pathsep.join([str(ROOT / ".cache"), os.environ.get("ANSIBLE_COLLECTIONS_PATH", "")])
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": paths, "ANSIBLE_NOCOLOR": "true"}
@@ -42,6 +42,12 @@ def test_invalid_address_replaces_no_certificate(directory: Path, address: str, 
     output = run_role(directory, "ovn_pki", ovn_address=address)
     assert reason in output
     assert "would be issued" not in output, "the other host must not change either"
+
+
+def test_no_second_authority_beside_other_hosts(directory: Path) -> None:
+    """The hosts share their files here. A directory exists, but is not a certificate of h1."""
+    (directory / "h1/certificate.pem").mkdir(parents=True)
+    assert "but h2 already have certificates" in run_role(directory, "ovn_pki", hosts="h1", ovn_address="127.0.0.1")
 
 
 def test_certificates_that_open_vswitch_overrides(directory: Path) -> None:

@@ -6,6 +6,17 @@
       Start it, or set ovn_pki_ca_host to the host that has the CA.
   when: __ovn_pki_authority.unreachable | default(false)
 
+- name: Look for certificates on some hosts outside this run
+  ansible.builtin.stat:
+    path: "{{ ovn_pki_certificate }}"
+  register: __ovn_pki_outside
+  loop: "{{ ((groups['ovn_chassis'] | default([]) + groups['ovn_central'] | default([])) | reject('in', ansible_play_hosts_all) | list)[:3] }}"
+  delegate_to: "{{ item }}"
+  run_once: true
+  ignore_unreachable: true
+  ignore_errors: true # with run_once, ignore_unreachable alone ends the play
+  when: __ovn_pki_authorities | length == 0
+
 # Hosts with certificates of a second CA could not connect to hosts with certificates of the first one.
 - name: Check that no second CA would be created
   ansible.builtin.fail:

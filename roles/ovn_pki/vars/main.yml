@@ -59,7 +59,8 @@ __ovn_pki_authorities: >-
 # Whether certificates must be issued before new files can be activated.
 __ovn_pki_incomplete: "{{ __ovn_pki_plan.authority or __ovn_pki_plan.trust + __ovn_pki_plan.certificates != [] }}"
 
-# The hosts of this run that already have a certificate, of any CA.
+# The hosts that are known to have a certificate, of any CA.
 __ovn_pki_certified: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__ovn_pki_found', 'defined')
-     | selectattr('__ovn_pki_found.not_after') | map(attribute='inventory_hostname') | list }}
+     | selectattr('__ovn_pki_found.not_after') | map(attribute='inventory_hostname') | list
+     + __ovn_pki_outside.results | default([]) | selectattr('stat', 'defined') | selectattr('stat.exists') | map(attribute='item') | list }}
