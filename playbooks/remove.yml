@@ -79,6 +79,7 @@
   hosts: "{{ groups['ovn_remove_there'] | default([]) | intersect(query('ansible.builtin.inventory_hostnames', __ovn_servers)) }}"
   become: true
   gather_facts: false
+  any_errors_fatal: true
   vars_files: [vars/backups.yml]
   tasks:
     - name: Find the servers of the databases
