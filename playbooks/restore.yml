@@ -81,7 +81,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/backups.yml]
+  vars_files: [vars/backups.yml, vars/databases.yml]
   tasks:
     - name: Back up the current Northbound
       northbound.ovn.ovsdb_backup:
@@ -115,6 +115,7 @@
 
     - name: Recreate the databases and their clusters
       ansible.builtin.import_tasks: tasks/recreate_databases.yml
+      vars: {__ovn_from_backups: true}
 
 - name: Connect relays and chassis to the recreated Southbound
   ansible.builtin.import_playbook: plays/reconnect.yml

@@ -56,6 +56,13 @@
   gather_facts: false
   module_defaults: *northbound
   tasks:
+    - name: Give the Northbound the schema version of an earlier release
+      ansible.builtin.shell: |
+        set -e
+        sed '0,/"version": "[0-9.]*"/s//"version": "6.1.0"/' /usr/share/ovn/ovn-nb.ovsschema >/root/earlier.ovsschema
+        ovsdb-client convert unix:/run/ovn/ovnnb_db.sock /root/earlier.ovsschema
+      changed_when: true
+
     - name: Back up the databases
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
       vars: {run: {playbook: backup, changes: true}}
@@ -81,6 +88,12 @@
         - {playbook: deploy, refuses: Run northbound.ovn.restore}
         - {playbook: restore, options: [--extra-vars=ovn_restore_confirm=true], changes: true}
       loop_control: {loop_var: run}
+
+    - name: Check that the Northbound has the installed schema
+      northbound.ovn.ovsdb_cluster_info:
+        database: OVN_Northbound
+      register: lab_server
+      failed_when: lab_server.cluster.schema.needs_conversion
 
     - name: Check that the Northbound has the same rows
       ansible.builtin.command: *show

@@ -35,6 +35,12 @@
         name: northbound.ovn.ovn_databases
       vars: *sources
 
+    - name: Convert backups of an earlier release
+      ansible.builtin.include_tasks: convert_restored.yml
+      loop: "{{ __ovn_plan.source | list }}"
+      loop_control: {loop_var: __ovn_restored}
+      when: __ovn_from_backups | default(false) and __ovn_plan.source[__ovn_restored].host == inventory_hostname
+
     # ovn-northd rejects a database that is older than its copy until the copy is reset. The reset has no effect if it is connected.
     - name: Reset the database caches of ovn-northd
       ansible.builtin.command: ovn-appctl --timeout=10 -t ovn-northd {{ item }}-cluster-state-reset
