@@ -228,7 +228,10 @@ lab:
         cause: |
           mount -t tmpfs -o size=1M tmpfs /var/lib/ovn
           head -c 1000000 /dev/zero > /var/lib/ovn/full
-        says: ["PROBLEM  c1: only [0-9] % of the disk with /var/lib/ovn is free"]
+        says: # the mount also hides the files
+          - "PROBLEM  c1: only [0-9] % of the disk with /var/lib/ovn is free"
+          - "PROBLEM  c1: the file of OVN_Northbound is missing, .* Run northbound.ovn.backup now"
+          - "PROBLEM  c1: the file of OVN_Southbound is missing"
         repair: umount /var/lib/ovn
 
       - name: physical network

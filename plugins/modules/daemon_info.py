@@ -71,6 +71,7 @@ daemons:
       type: dict
       contains:
         running: {description: Whether the daemon responds., type: bool, sample: true}
+        disconnected: {description: The databases to which it has no connection., returned: for a running ovn-northd, type: list, elements: str}
         fault:
           description: Why a daemon that has a process does not respond. It is V(suspended) by a signal, V(frozen), V(busy), or V(stopped) without a socket.
           returned: if the daemon has a process, but does not respond
@@ -160,6 +161,12 @@ DAEMONS = {
     "ovn-controller-vtep": ("OVN_RUNDIR", "/var/run/ovn", ["sb-connection-status", "vtep-connection-status"]),
     "ovs-vswitchd": ("OVS_RUNDIR", "/var/run/openvswitch", []),
 }
+CONNECTIONS = {"nb": "OVN_Northbound", "sb": "OVN_Southbound"}
+
+
+def ask(module: AnsibleModule, name: str, command: str) -> str:
+    """The answer of a daemon; empty if there is none."""
+    return str(module.run_command(["ovn-appctl", "--timeout=5", "-t", name, command])[1]).strip().rpartition("Status: ")[2]
 
 
 def daemon(module: AnsibleModule, name: str) -> dict[str, Any]:
@@ -171,9 +178,11 @@ def daemon(module: AnsibleModule, name: str) -> dict[str, Any]:
         return {"running": False, "release": None, "replaced": False, "status": None, **({"fault": found["fault"]} if "fault" in found else {})}
     status = None
     for command in commands:
-        status = module.run_command(["ovn-appctl", "--timeout=5", "-t", name, command])[1].strip().rpartition("Status: ")[2]
+        status = ask(module, name, command)
         if status not in ("", "connected"):  # an older release does not have every command
             break
+    if name == "ovn-northd":  # its status does not show them
+        found["disconnected"] = [database for short, database in CONNECTIONS.items() if ask(module, name, f"{short}-connection-status") == "not connected"]
     return {"running": True, **found, "status": status}
 
 

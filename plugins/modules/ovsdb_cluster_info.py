@@ -154,7 +154,7 @@ fault:
 file:
   description:
     - State of the database file, which is V(ok), V(missing) or V(damaged). A full disk can damage the file of a member, and no server starts with it.
-    - V(null) if the file was not read, because the server works or is only frozen.
+    - V(null) if the file was not read, because the server works with it or is only frozen.
   returned: success
   type: str
   sample: damaged
@@ -270,7 +270,8 @@ def report(module: AnsibleModule) -> dict[str, Any]:
     except ClusterError as error:
         cluster, problems = {"running": False, "status": None}, [str(error)]
     status, file = cluster["status"], None
-    if (alive.fault == _liveness.STOPPED and not cluster["running"]) or gave_up(status) or params["check_file"]:
+    suspect = not os.path.exists(db.file) if cluster["running"] else alive.fault == _liveness.STOPPED
+    if suspect or gave_up(status) or params["check_file"]:
         file, damage = file_state(module.run_command, db)
         problems += [f"{db.name}: {db.file} is damaged: {damage}. Run northbound.ovn.replace_member, or restore a standalone database."] if damage else []
     members = gather(module.run_command, db, params)

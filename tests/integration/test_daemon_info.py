@@ -67,6 +67,7 @@ def test_replaced_program(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: py
         found = run_module("daemon_info", args)
         assert (found["system_id"], found["encap_ips"], found["clock"], found["disk_free"]) == (None, [], None, None)
         assert found["daemons"]["ovn-northd"]["replaced"] is False
+        wait_for(lambda: run_module("daemon_info", args)["daemons"]["ovn-northd"]["disconnected"] == [], "ovn-northd is connected")
         assert found["others"] == {"ovn-northd": ["--n-threads=4", command[-1]]}
         assert run_module("daemon_info", {**args, "commands": {"ovn-northd": command}})["others"] == {}
         shutil.copy2(copy, directory / "new")
@@ -78,3 +79,15 @@ def test_replaced_program(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: py
 
 def test_invalid_time() -> None:
     assert "write it as" in run_module("daemon_info", {"now": "noon"}, fails=True)["msg"]
+
+
+def test_northd_without_its_northbound(directory: Path, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("OVN_RUNDIR", str(directory))
+    pidfile = directory / "ovn-northd.pid"
+    command = [program("ovn-northd"), f"--ovnnb-db=unix:{directory}/none", f"--ovnsb-db={sb.unix}", f"--pidfile={pidfile}"]
+    northd = Daemon(command, directory, "northd", pidfile.exists)
+    try:
+        args = {"db": f"unix:{directory}/none"}
+        wait_for(lambda: run_module("daemon_info", args)["daemons"]["ovn-northd"].get("disconnected") == ["OVN_Northbound"], "only one connection is missing")
+    finally:
+        northd.stop()

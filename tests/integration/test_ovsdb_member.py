@@ -98,6 +98,9 @@ def test_files_of_a_running_server(hosts: list[Host]) -> None:
     assert host.info(files=True)["file_state"] == "ok"
     host.file.unlink()
     assert host.info(files=True)["file_state"] == "missing"
+    server = {"database": DB, "run_directory": str(host.directory)}
+    assert run_module("ovsdb_cluster_info", {**server, "data_directory": str(host.directory), "schema": str(schemas("ovn-nb")[0])})["file"] == "missing"
+    assert run_module("ovsdb_backup", {**server, "directory": str(host.directory / "backups")})["changed"]
 
 
 def test_standalone(hosts: list[Host]) -> None:

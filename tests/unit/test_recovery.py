@@ -138,6 +138,12 @@ def test_a_remaining_member_has_newer_data() -> None:
     assert "c1 still has all changes since the backup; northbound.ovn.recover_quorum keeps them" in plan["losses"][0]
 
 
+def test_a_standalone_server_has_newer_data() -> None:
+    backups = {"c1": backup("20260101")}
+    assert "c1 still has its file; start the server" in restoration([{**member("standalone"), "content": True}, member(), member()], backups)["losses"][0]
+    assert "OVN_Northbound" not in restoration([{**member(), "running": True}, member(), member()], backups)["source"], "its data is only in memory"
+
+
 def test_without_a_backup() -> None:
     assert "no intact backup" in restoration([member()] * 3, {})["refusals"][0]
     plan = restoration([member()] * 3, {"c1": None}, SB)

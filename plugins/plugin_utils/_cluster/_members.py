@@ -172,5 +172,6 @@ def restart_obstacles(database: str, host: str, member: Mapping[str, Any]) -> li
     if member.get("tls_problem"):
         found.append(f"{database}: after a restart, the server on {host} would refuse all clients: {member['tls_problem']}. Run northbound.ovn.deploy first.")
     if member.get("file_state", "ok") != "ok":
-        found.append(f"{database}: {member['file']} on {host} is {member['file_state']}, so a restart would lose data. northbound.ovn.health has the remedy.")
+        remedy = "Run northbound.ovn.backup now. Then stop this server, and follow the advice of northbound.ovn.health."
+        found.append(f"{database}: {member['file']} on {host} is {member['file_state']}, so a restart would lose data. {remedy}")
     return found

@@ -20,7 +20,7 @@ def serves(member: Member) -> bool:
     """Whether clients can read and write through this member."""
     if member["status"]:
         return bool(member["status"]["quorate"])
-    return bool(member["running"] and member["storage"] == "standalone" and member.get("replication") != "disconnected")
+    return bool(member["running"] and member["storage"] in ("standalone", "none") and member.get("replication") != "disconnected")
 
 
 def recover(database: str, mode: str, hosts: Iterable[str], seen: Mapping[str, Member], lost: Iterable[str]) -> dict[str, Any]:

@@ -76,6 +76,7 @@ def _loss(database: str, seen: Mapping[str, Member], host: Optional[str], backup
         return f"{database}: running on {', '.join(serving)}. {_difference(now, backup)} {becomes}"
     left = [name for name, member in seen.items() if member["storage"] == "clustered" and member["cid"]]
     more = f" {', '.join(left)} still has all changes since the backup; northbound.ovn.recover_quorum keeps them." if left else ""
+    more += "".join(f" {name} still has its file; start the server to keep all changes." for name, member in seen.items() if member["content"])
     return f"{database}: not running.{more} {becomes}"
 
 

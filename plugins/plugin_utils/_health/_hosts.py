@@ -81,6 +81,9 @@ def instances(report: Report, answers: Answers, name: str, hosts: Collection[str
             report.add(PROBLEM, name, f"{name} is not connected to the interconnection databases. {remedy}.", host)
         elif state not in ("active", "standby", "not connected", None):
             report.add(PROBLEM, name, f"{name} is {state}. To end a pause, run ovn-appctl -t {name} resume.", host)
+        elif served and active and (databases := answers[host]["daemons"][name].get("disconnected")):
+            level, effect = (PROBLEM, _EFFECTS[name]) if state == "active" else (WARNING, "it cannot take over")
+            report.add(level, name, f"{name} is not connected to {' and '.join(databases)}, so {effect}. Check /var/log/ovn/{name}.log.", host)
 
 
 def certificates(report: Report, answers: Answers) -> None:

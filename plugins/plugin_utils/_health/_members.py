@@ -62,9 +62,14 @@ class Database(NamedTuple):
         return any(one["connected"] for one in self.working.values())
 
 
+def _is_in_memory(answer: Mapping[str, Any]) -> bool:
+    """Whether the file of a server was deleted. The server works until it stops."""
+    return bool(answer["cluster"]["running"] and answer.get("file") == "missing")
+
+
 def _fault(answer: Mapping[str, Any]) -> Optional[str]:
     cluster = answer["cluster"]
-    if answer.get("file") in _LOST:
+    if answer.get("file") in _LOST and not _is_in_memory(answer):
         return "unsaved" if cluster["running"] else str(answer["file"])
     if not cluster["running"]:
         return str(answer.get("fault") or "stopped")
@@ -104,6 +109,9 @@ def check(report: Report, databases: Mapping[str, Database], mode: str, full: Ma
     for name, one in databases.items():
         for host, fault in one.faults.items():
             by_host.setdefault(host, {})[name] = fault
+        for host in (host for host, answer in one.answers.items() if _is_in_memory(answer)):
+            remedy = "Run northbound.ovn.backup now. Then stop the server, and run health again."
+            report.add(PROBLEM, "databases", f"the file of {name} is missing, so its server loses the data when it stops. {remedy}", host)
     causes: dict[str, list[str]] = {}
     for host, faults in by_host.items():
         lost_remedy = "" if clustered.issuperset(faults) else "run northbound.ovn.restore"

@@ -138,14 +138,14 @@ def networks(report: Report, chassis: Sequence[Mapping[str, Any]], localnet: Seq
 
 
 def gateways(report: Report, chassis: Sequence[Mapping[str, Any]], needed: Mapping[str, Sequence[str]]) -> None:
-    """Report gateway chassis that lack a physical network which others have.
+    """Report gateway chassis that lack a physical network. If all lack it, only the active one is reported.
 
     :param needed: the physical networks of each gateway port.
     """
     known = {network for one in chassis for network in one["bridge_mappings"]}
     for one in chassis:
         for port in one["gateway_ports"]:
-            wanted = known.intersection(needed.get(port["port"], ()))
+            wanted = {network for network in needed.get(port["port"], ()) if port["active"] or network in known}
             if wanted and wanted.isdisjoint(one["bridge_mappings"]):
                 level, role = (PROBLEM, "active") if port["active"] else (WARNING, "standby")
                 text = f"its {role} chassis {one['name']} lacks the physical network {' or '.join(sorted(wanted))}. Add it to the bridge mappings there."
