@@ -43,7 +43,7 @@
     ansible_connection: local
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     lab_example: "{{ ['ansible-playbook', '-e', lab_options | to_json] + lab_inventories }}"
-    lab_options: {switches: [web, db], directory: "{{ lab_directory.path }}", northbound: "{{ lab_nb }}"}
+    lab_options: {switches: [web, db], directory: "{{ lab_directory.path }}", northbound: "{{ lab_nb | combine({'timeout': 600}) }}"}
 
 - name: Open the connections that workloads need
   ansible.builtin.command: ip netns exec {{ item.from }} python3 /opt/lab/ask.py {{ item.to }}
@@ -61,6 +61,16 @@
   loop_control: &label
     label: "{{ item.from }} to {{ item.to }}"
 
+# Closed connections expire after 30 seconds, which a busy machine needs to start the playbook.
+- name: Repeat the connections until they are recorded
+  ansible.builtin.command: >-
+    systemd-run --quiet --collect --unit=lab-repeat-{{ item.from }} --property=RuntimeMaxSec=1800
+    sh -c 'while :; do ip netns exec {{ item.from }} python3 /opt/lab/ask.py {{ item.to }}; sleep 10; done'
+  changed_when: false # it ends below
+  delegate_to: "{{ item.host }}"
+  loop: *needed
+  loop_control: *label
+
 - name: Record the connections
   ansible.builtin.include_tasks: ../tasks/playbook.yml
   vars:
@@ -68,6 +78,12 @@
       playbook: record_connections
       options: [-eovn_record_connections_seconds=5, "-eovn_record_connections_file={{ lab_directory.path }}/connections.json"]
       says: "Ports with connections: 3"
+
+- name: Stop repeating the connections
+  ansible.builtin.systemd_service: {name: "lab-repeat-{{ item.from }}", state: stopped}
+  delegate_to: "{{ item.host }}"
+  loop: *needed
+  loop_control: *label
 
 - name: Propose security groups
   ansible.builtin.command:
