@@ -95,6 +95,7 @@ def test_files_of_a_running_server(hosts: list[Host]) -> None:
     host = hosts[0]
     host(create=True)
     host.start()
+    wait_for(lambda: host.info()["running"], "the control socket responds")
     assert host.info(files=True)["file_state"] == "ok"
     host.file.unlink()
     assert host.info(files=True)["file_state"] == "missing"
