@@ -12,6 +12,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
@@ -130,12 +131,12 @@ def _play(directory: Path, hosts: dict[str, dict[str, Any]], tasks: dict[str, li
 
 
 def test_examples(directory: Path, servers: dict[str, Ovsdb], others: dict[str, Ovsdb], sb: Ovsdb) -> None:
-    daemon = northd(directory, servers["sync"], sb)
     hosts = {name: {"nb_remotes": server.remotes} for name, server in servers.items()}
-    try:
+    with ExitStack() as stack:
+        for name, southbound in (("sync", sb), ("stale_chassis", others["OVN_Southbound"])):
+            (directory / name).mkdir()
+            stack.callback(northd(directory / name, servers[name], southbound).stop)
         _play(directory, hosts, {name: _run_first(server, _examples(name, others)) for name, server in servers.items()})
-    finally:
-        daemon.stop()
 
 
 def test_examples_of_traces(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
