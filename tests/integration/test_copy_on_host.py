@@ -10,6 +10,7 @@ import os
 import signal
 import subprocess
 import sys
+import time
 from contextlib import ExitStack, closing
 from pathlib import Path
 
@@ -103,6 +104,16 @@ def test_only_errors_of_the_copy_name_it() -> None:
             southbound.select(Select("Chassis", (), ("color",)))
         with pytest.raises(InvalidValue, match=r"^to: missing$"), daemons.explained():
             raise InvalidValue("to: missing")
+
+
+def test_server_that_misses_the_deadline_names_the_timeout() -> None:
+    with ExitStack() as stack:
+        daemons, created = stack.enter_context(site(NEWEST, {}))
+        os.kill(created.pid, signal.SIGSTOP)
+        stack.callback(os.kill, created.pid, signal.SIGCONT)
+        daemons.deadline = time.monotonic() + 0.5
+        with pytest.raises(OvsdbError, match=r"^in the copy of the network: .* does not respond in time; raise timeout"), daemons.explained():
+            stack.enter_context(closing(created.client("OVN_Southbound"))).select(Select("Chassis", (), ("name",)))
 
 
 def test_ovn_trace_ends_with_a_killed_task(directory: Path) -> None:

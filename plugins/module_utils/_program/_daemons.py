@@ -30,6 +30,7 @@ for way in "$drop --bounding-set=-all" "$drop" env; do
 done
 exec env OVN_NOT_ISOLATED=1 "$@"
 """
+_LATE = "does not respond in time; raise timeout"
 _NICE = 5  # the real daemons of the host get the CPU first, and the OOM killer takes those of the copy first
 _PATH = 80  # characters: a socket can have 107
 _LOG = 1000  # characters of a log in an error
@@ -97,6 +98,8 @@ class Daemons:
             _mark(error)
         elif self.folder in (error.remote or "") or (isinstance(error, Timeout) and not error.remote):  # not the options, and not the databases of the site
             self._check_daemons()
+            if isinstance(error, ConnectFailed) and self.left <= 0:
+                error.message = f"a daemon {_LATE}"
             _mark(error)
 
     @contextmanager
@@ -164,7 +167,7 @@ class Daemons:
     def failed(self, pid: int) -> DaemonFailed:
         """Return the error for a program that has ended or does not respond."""
         log = self._logs[pid]
-        what = "does not respond in time; raise timeout" if is_running(pid) else "has ended"
+        what = _LATE if is_running(pid) else "has ended"
         return DaemonFailed(f"{_COPY}{os.path.basename(log)[:-4]} {what}: {_end(log)}".removesuffix(": "), object=log)
 
     def are_busy(self) -> bool:

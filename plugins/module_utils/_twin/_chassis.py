@@ -97,16 +97,16 @@ class Chassis:
             rows.bridge(bridge, [rows.socket(self.networks[name])])
         both = _map({"vlan-limit": "0"})  # those of containers and of their ports
         rows.insert("Open_vSwitch", next_cfg=1, external_ids=_map(settings), other_config=both, bridges=["set", rows.bridges])
-        self._database = self._server.client("Open_vSwitch")
-        self._database.transact(rows.operations)
+        with closing(self._server.client("Open_vSwitch")) as database:
+            database.transact(rows.operations)
         self._control = f"{self._folder}/vswitchd.ctl"
         dummy = ["--enable-dummy=system", "--disable-system"]  # no interface of the machine
         self._switch = self._daemons.start(self._folder, [self._programs["ovs-vswitchd"], *QUIET, *dummy, f"--unixctl={self._control}", self._server.remote])
 
     def join(self, others: Iterable[Chassis]) -> None:
         """Wait for the interfaces, start ovn-controller, and connect the tunnels to other chassis."""
-        with closing(self._daemons.connect(self._switch, self._control)) as control, closing(self._database):
-            wait_until(self._database, Select("Open_vSwitch", (), ("cur_cfg",)), [{"cur_cfg": 1}])
+        with closing(self._daemons.connect(self._switch, self._control)) as control, closing(self._server.client("Open_vSwitch")) as database:
+            wait_until(database, Select("Open_vSwitch", (), ("cur_cfg",)), [{"cur_cfg": 1}])
             # Without the integration bridge, ovn-controller would only try again after a second.
             self._controller = self._daemons.start(self._folder, [self._programs["ovn-controller"], *QUIET, self._server.remote])
             calls = [["netdev-dummy/ip4addr", _TUNNELS, f"{self.ip}/15"], ["ovs/route/add", f"{self.ip}/15", _TUNNELS]]
