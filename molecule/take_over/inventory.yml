@@ -5,6 +5,7 @@ all:
     lab_prefix: ovn-taken
     lab_suite: trixie
     lab_net: "10.181"
+    lab_kolla_volumes: /var/lib/docker/volumes
 
     ovn_tls: false
 
@@ -16,7 +17,6 @@ ovn_central:
   vars:
     lab_daemons: [ovn-ovsdb-server-nb, ovn-ovsdb-server-sb, ovn-northd]
     # The command lines of kolla-ansible, without its logs.
-    lab_volumes: /var/lib/docker/volumes
     lab_kolla:
       - name: ovn_nb_db
         own: ovn-ovsdb-server-nb
@@ -58,7 +58,6 @@ lab:
 
 virtual:
   vars:
-    lab_volumes: /var/lib/docker/volumes
     lab_kolla:
       - name: openvswitch_db
         own: ovsdb-server

@@ -9,8 +9,8 @@
       cp "$(realpath "$(command -v {{ item.program }})")" /opt/kolla/{{ item.program }}
       systemctl disable --now {{ item.own }}
       {% if item.file is defined %}
-      mkdir -p {{ lab_volumes }}/{{ item.name }}/_data
-      mv "$(realpath {{ item.file }})" {{ lab_volumes }}/{{ item.name }}/_data/{{ item.inner | basename }}
+      mkdir -p {{ lab_kolla_volumes }}/{{ item.name }}/_data
+      mv "$(realpath {{ item.file }})" {{ lab_kolla_volumes }}/{{ item.name }}/_data/{{ item.inner | basename }}
       {% endif %}
   changed_when: true
   loop: "{{ lab_kolla | reverse }}"
@@ -42,7 +42,7 @@
       RuntimeDirectory=ovn openvswitch
       RuntimeDirectoryPreserve=yes
       {% if item.inner is defined %}
-      BindPaths={{ lab_volumes }}/{{ item.name }}/_data:{{ item.inner | dirname }}
+      BindPaths={{ lab_kolla_volumes }}/{{ item.name }}/_data:{{ item.inner | dirname }}
       {% endif %}
       [Install]
       WantedBy=multi-user.target
