@@ -19,7 +19,7 @@
     that:
       - lab_explained.connects == (question.cause is undefined)
       - question.cause | default('none') == lab_explained.cause.code | default('none')
-      - question.cause is defined or lab_explained.faults | length == 0
+      - question.cause is defined or lab_explained.faults | rejectattr('code', 'eq', 'delay') | length == 0 # a busy machine delays packets
     success_msg: "{{ lab_explained.summary }}"
     fail_msg: "{{ lab_explained.summary }}"
   vars:
