@@ -4,6 +4,7 @@
   ansible.builtin.shell: |
     ip address flush dev mgmt0
     ip address add {{ lab_net }}.0.112/24 dev mgmt0
+    ip route add default via {{ lab_net }}.0.1
   changed_when: false
   delegate_to: c2
 
