@@ -63,7 +63,7 @@ class Daemon:
         with self.output.open("ab") as output:
             self._process = subprocess.Popen([*LEASH, *self.argv], env=self.env, stdout=output, stderr=output, stdin=subprocess.DEVNULL)
         try:
-            wait_for(self._ready_or_dead, f"{self.name} is ready")
+            wait_for(self._ready_or_dead, f"{self.name} is ready", 300)  # a start can need seconds of CPU, of which a busy machine gives little
         except TimeoutError as error:
             self.kill()
             raise TimeoutError(f"{error}\n{self.log()}") from error
