@@ -43,7 +43,7 @@ lab:
 
     # What may happen, and the longest time in seconds without an answer.
     lab_events:
-      - {name: drain the gateway, run: {playbook: drain_chassis, options: [-eovn_host=h1]}, still: 2}
+      - {name: drain the gateway, run: {playbook: drain_chassis, options: [-eovn_host=h1]}, gateway: h2, still: 2}
       - {name: undrain the gateway, run: {playbook: undrain_chassis, options: [-eovn_host=h1]}, still: 2}
       - {name: restart ovn-controller, host: h1, cause: systemctl restart ovn-controller, still: 1}
       - {name: stop ovn-controller, host: h1, cause: ovn-appctl -t ovn-controller exit, repair: systemctl start ovn-controller, still: 3}
