@@ -8,8 +8,8 @@
   ansible.builtin.include_tasks: upgrade_dnf.yml
   when: __ovn_releases.manager == 'dnf'
 
-# ovs-vswitchd of Open vSwitch 4 requires a socket unit, which systemd cannot start while ovsdb-server runs: a crashed ovs-vswitchd would stay down. No
-# packet is lost while ovsdb-server restarts, and the job mode keeps ovs-vswitchd running.
+# ovs-vswitchd of Open vSwitch 4 requires a socket unit, which systemd cannot start while ovsdb-server runs: a crashed ovs-vswitchd would stay down.
+# The job mode keeps ovs-vswitchd running. In the userspace datapath, packets wait until it has reconnected.
 - name: Start the ovsdb-server socket
   ansible.builtin.shell:
     cmd: |

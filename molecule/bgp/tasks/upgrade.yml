@@ -4,10 +4,21 @@
   ansible.builtin.include_tasks: ../../resources/tasks/offer.yml
   vars: {offer: sid}
 
+# The userspace datapath pauses twice, for ovsdb-server and for ovs-vswitchd. BFD does not always recover in between.
 - name: Upgrade the gateways
   ansible.builtin.include_tasks: event.yml
   vars:
-    event: {name: upgrade, run: {playbook: upgrade, says: All hosts run OVN 26.03}, still: 5}
+    event: {name: upgrade, run: {playbook: upgrade, says: All hosts run OVN 26.03}, still: 10}
+
+# The pings only show a stopped ovn-controller if the workload happens to repeat its neighbor discovery.
+- name: Check that ovn-controller ran until Open vSwitch had restarted
+  ansible.builtin.shell:
+    cmd: |
+      stopped=$(systemctl show --value --property=ActiveExitTimestampMonotonic ovn-controller)
+      test "$stopped" -gt "$(systemctl show --value --property=ActiveEnterTimestampMonotonic ovs-vswitchd)"
+  changed_when: false
+  delegate_to: "{{ item }}"
+  loop: "{{ groups['ovn_chassis'] }}"
 
 - name: Deploy with learned routes and access control
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
