@@ -65,13 +65,12 @@
 
 # A gateway that returns takes the router back. That loses packets, which must not count for the next event.
 - name: Wait until the preferred gateway has the router
-  ansible.builtin.shell:
-    cmd: test "$(ovn-sbctl get Port_Binding cr-edge-public chassis)" = "$(ovn-sbctl get Chassis {{ event.gateway | default('h1') }} _uuid)"
+  northbound.ovn.port_binding_info:
+    ports: [cr-edge-public]
   register: lab_bound
-  until: lab_bound is succeeded
+  until: lab_bound.ports[0].chassis == event.gateway | default('h1')
   retries: 60
   delay: 1
-  changed_when: false
 
 - name: Wait until no ping is lost
   ansible.builtin.command: ip netns exec client ping -n -q -c 100 -i 0.02 {{ item }}
@@ -79,6 +78,6 @@
   until: "' 0% packet loss' in lab_steady.stdout"
   retries: 30
   delay: 1
-  changed_when: false
+  changed_when: false # it only sends packets
   delegate_to: t1
   loop: [198.51.100.11, "fd00:100:1::11"]

@@ -16,7 +16,7 @@
     cmd: |
       stopped=$(systemctl show --value --property=ActiveExitTimestampMonotonic ovn-controller)
       test "$stopped" -gt "$(systemctl show --value --property=ActiveEnterTimestampMonotonic ovs-vswitchd)"
-  changed_when: false
+  changed_when: false # it only reads
   delegate_to: "{{ item }}"
   loop: "{{ groups['ovn_chassis'] }}"
 
