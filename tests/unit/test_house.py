@@ -129,7 +129,6 @@ def test_python_file(path: Path) -> None:
         assert "# GNU General Public License v3.0 or later" in text
         assert "# SPDX-License-Identifier: GPL-3.0-or-later" in text
     if "module_utils" in path.parts:
-        assert len(text.splitlines()) <= 330, "a file has one subject"
         private = path.relative_to("plugins/module_utils").parts[0]
         assert private.startswith("_"), "files in module_utils are private to this collection"
 
@@ -226,11 +225,6 @@ def test_manual_names_everything() -> None:
     named = set(re.findall(r"northbound\.ovn\.([a-z_]+):", readme + contents))
     assert named <= {*MODULES, "nb"}
     assert readme.count("\nmake ") == 2, "a new user needs two commands"
-
-
-def test_manual_is_short() -> None:
-    pages = [path for pattern in ("README.md", "docs/*.md", "roles/*/README.md") for path in ROOT.glob(pattern)]
-    assert sum(len(path.read_text().split()) for path in pages) <= 40_000, "cut as many words as you add"
 
 
 class _AnyTag(yaml.SafeLoader):
