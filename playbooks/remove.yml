@@ -142,6 +142,14 @@
         state: absent
       loop: "{{ __ovn_here.ports }}"
 
+    - name: Turn off the hardware offload that deploy has turned on
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_controller
+        tasks_from: offload
+      vars:
+        __ovn_controller_offload_settings: {state: absent}
+      when: __ovn_here.settings | select('match', 'northbound[.]ovn:offload-') | length > 0
+
     - name: Remove other settings of OVN from Open vSwitch
       northbound.ovn.row:
         database: Open_vSwitch

@@ -169,7 +169,14 @@ options:
     description: Key C(arp-nd-max-timeout-sec). Maximum number of seconds between ARP or ND requests for next hops. Since OVN 25.03.
     type: int
   ct_zone_range:
-    description: Key C(ct-zone-range). Range of connection tracking zones that OVN may use, as V(MIN-MAX). Since OVN 24.09.
+    description:
+      - Key C(ct-zone-range). Range of connection tracking zones that OVN may use, as V(MIN-MAX). Since OVN 24.09.
+      - ovn-controller replaces each zone outside a new range by an empty one, which breaks the open connections of its port or router.
+    type: str
+  default_ct_zone_range:
+    description:
+      - The range for a chassis that has no key C(ct-zone-range), and gets none from another option. It is set only if that breaks no connection.
+      - For that, the installed OVN must be 24.09 or later, and use no zone outside the range, as on a new chassis.
     type: str
   dynamic_routing_port_mapping:
     description: Key C(dynamic-routing-port-mapping). Names of logical ports and the interface from which the routes of each are learned. Since OVN 25.03.
@@ -308,7 +315,14 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._module import start, warn
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _bridges, _controller_config, _controller_options, _interfaces, _snapshot
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import (
+    _bridges,
+    _controller_config,
+    _controller_options,
+    _ct_zone_range,
+    _interfaces,
+    _snapshot,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._controller_keys import KEYS
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, controller_runs, open_vswitch, running_version
 
@@ -332,6 +346,7 @@ def main() -> None:
             **LOCAL_SPEC,
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
             **{key.option: key.kind.argument() for key in KEYS},
+            "default_ct_zone_range": {"type": "str"},
             "keep_encap_types": {"type": "bool", "default": False},
             "keep_others": {"type": "bool", "default": False},
             "external_ids": {"type": "dict"},
@@ -348,7 +363,9 @@ def main() -> None:
             down = _interfaces.down(_interfaces.read(client, names))
 
             def attempt() -> _snapshot.Attempt:
-                return _controller_config.attempt(params, bridges, _bridges.read(client, bridges), controller_runs(params))
+                now = _bridges.read(client, bridges)
+                defaults = _ct_zone_range.default_keys(client, now, params, version)
+                return _controller_config.attempt(params, bridges, now, controller_runs(params), defaults)
 
             changed, done = _snapshot.change(client, attempt, "ansible northbound.ovn.chassis", module.check_mode)
             if changed and bridges and not module.check_mode:

@@ -54,6 +54,7 @@ FILES = {
     "member_steps": "_databases",
     "missing_collections": "_certificates",
     "not_from_inventory": "_path",
+    "offload_plan": "_chassis",
     "overview_table": "_overview",
     "packet_on_path": "_path",
     "pki_endpoints": "_certificates",

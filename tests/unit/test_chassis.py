@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.plugins.modules import chassis
 from hypothesis import given
 from hypothesis import strategies as st
 
-NOT_KEYS = {"db", "timeout", "state", "external_ids", "bridges", "keep_encap_types", "keep_others"}
+NOT_KEYS = {"default_ct_zone_range", "db", "timeout", "state", "external_ids", "bridges", "keep_encap_types", "keep_others"}
 
 
 def test_documentation_matches_declarations() -> None:

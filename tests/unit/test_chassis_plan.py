@@ -129,6 +129,7 @@ def test_tunnel_addresses(settings: dict[str, Any], ips: list[str]) -> None:
             {"bridge_mappings": [{"network": "p", "bridge": "br-ex", "interfaces": ["eth9"]}]},
             ("ovn_controller_bridge_mappings", "no interface eth9 (it has eth-1, eth0,", "create the interface"),
         ),
+        ({"hardware_offload": True, "ipsec": True}, ("ovn_controller_hardware_offload", "ovn_ipsec")),
         ({"state": "presnt"}, ("ovn_controller_state", "presnt")),
         ({"encap_types": ["genev"]}, ("ovn_controller_encap_types", "genev", "geneve, vxlan, stt")),
         ({"datapath": "dpdk"}, ("ovn_controller_datapath", "dpdk", "system, netdev")),

@@ -12,8 +12,19 @@ from .._ovsdb._client import Client, Select
 from .._ovsdb._connection import Tls
 from .._ovsdb._errors import Conflict, OvsdbError
 from .._program._run import Run
-from .._vswitch import _bridge_ports, _bridges, _controller_config, _controller_options, _controller_state, _interfaces, _snapshot, _uplinks
-from .._vswitch._host import open_vswitch, running_release
+from .._vswitch import (
+    _bridge_ports,
+    _bridges,
+    _controller_config,
+    _controller_options,
+    _controller_state,
+    _ct_zone_range,
+    _interfaces,
+    _offload,
+    _snapshot,
+    _uplinks,
+)
+from .._vswitch._host import open_vswitch, running_version
 
 Settings = Mapping[str, Any]
 
@@ -37,6 +48,8 @@ def options(settings: Settings, plan: Mapping[str, Any]) -> dict[str, Any]:
         "bridge_datapath_type": settings["datapath"],
         "external_ids": settings["external_ids"],
         "keep_others": True,
+        # The userspace datapath has a connection tracking table of its own.
+        "default_ct_zone_range": _ct_zone_range.DEFAULT_RANGE if settings["datapath"] == "system" else None,
         **{name: plan[name] for name in ("encap_ips", "bridge_mappings", "cms_options", "bridges")},
     }
 
@@ -44,7 +57,7 @@ def options(settings: Settings, plan: Mapping[str, Any]) -> dict[str, Any]:
 def compare(run: Run, params: Settings, wanted: Mapping[str, Any], needed: Mapping[str, str], tls: Tls | None, running: bool) -> Comparison:
     """Compare Open vSwitch and ovn-controller with the settings.
 
-    :param params: `db` and `timeout`.
+    :param params: `db`, `timeout` and `settings`.
     :param wanted: the options of the module chassis.
     :param needed: the interfaces that the host needs for its own connections, each with the reason.
     :param running: whether ovn-controller runs.
@@ -52,11 +65,15 @@ def compare(run: Run, params: Settings, wanted: Mapping[str, Any], needed: Mappi
     problems: list[str] = []
     differences: list[str] = []
     warnings: list[str] = []
+    version = running_version(run)
     try:
         with open_vswitch(params) as client:
             problems += _overridden(client, tls) if tls and not running else []
-            differences += _configuration(client, wanted, needed, running)
-        status = _controller_state.read(run, params, tls, running_release(run))
+            differences += _configuration(client, wanted, needed, running, version)
+            offload = _offload.plan(params["settings"], _other_config(client))
+        differences += offload.differences()
+        warnings += _offload.warnings(params["settings"], offload)
+        status = _controller_state.read(run, params, tls, version.rpartition(".")[0])
         differences += _controller_state.problems(status)
         warnings += _controller_config.overrides(_controller_options.desired(wanted, wanted["system_id"]), status["external_ids"])
     except Conflict as e:
@@ -66,7 +83,12 @@ def compare(run: Run, params: Settings, wanted: Mapping[str, Any], needed: Mappi
     return Comparison(problems, differences, warnings)
 
 
-def _configuration(client: Client, wanted: Mapping[str, Any], needed: Mapping[str, str], running: bool) -> list[str]:
+def _other_config(client: Client) -> dict[str, str]:
+    root = client.select(Select("Open_vSwitch", (), ("other_config",)))[0][0]
+    return dict(client.schema.column("Open_vSwitch", "other_config").to_native(root["other_config"]))
+
+
+def _configuration(client: Client, wanted: Mapping[str, Any], needed: Mapping[str, str], running: bool, version: str) -> list[str]:
     """Return the keys and bridges that the role would change.
 
     :raises Conflict: the running chassis refuses the change.
@@ -75,7 +97,7 @@ def _configuration(client: Client, wanted: Mapping[str, Any], needed: Mapping[st
     now = _bridges.read(client, bridges)
     for bridge in (bridge for bridge in bridges if bridge.get("prune")):
         _refuse_uplink(bridge, now, needed)
-    attempt = _controller_config.attempt(wanted, bridges, now, running)
+    attempt = _controller_config.attempt(wanted, bridges, now, running, _ct_zone_range.default_keys(client, now, wanted, version))
     changed = [
         _change(name, attempt.before[part].get(name), attempt.after[part].get(name))
         for part in ("external_ids", "bridges")

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping
 from importlib.util import find_spec
 from typing import Any
 
-from . import _dpdk, _inside_host, _mtu, _uplinks
+from . import _dpdk, _inside_host, _mtu, _offload, _uplinks
 from ._physical_interfaces import Refused, needed, refusal
 from ._physical_interfaces import fact as _fact
 
@@ -221,7 +221,7 @@ def _too_old(settings: Mapping[str, Any]) -> Iterator[str]:
 
 def _others(settings: Mapping[str, Any]) -> list[str]:
     """Problems that concern no part of the plan."""
-    problems = [] if settings.get("state") == "absent" else list(_too_old(settings))
+    problems = [] if settings.get("state") == "absent" else [*_too_old(settings), *_offload.problems(settings)]
     if settings.get("state", "present") not in ("present", "absent"):
         problems.append(f"ovn_controller_state: {settings['state']} must be present or absent.")
     if not settings.get("sb_remotes"):

@@ -83,13 +83,14 @@ def _same(name: str, one: str, other: str) -> bool:
     return key.same(one, other) if key else one == other
 
 
-def attempt(params: Mapping[str, Any], bridges: list[Mapping[str, Any]], now: Snapshot, controller_running: bool) -> Attempt:
+def attempt(params: Mapping[str, Any], bridges: list[Mapping[str, Any]], now: Snapshot, controller_running: bool, defaults: Keys | None = None) -> Attempt:
     """Return one transaction with all changes that the module's options require.
 
     :param controller_running: whether ovn-controller runs on this host. If so, system-id must not change.
+    :param defaults: keys to set unless an option names them.
     """
     current = now.root["external_ids"]
-    keys = desired(params, current.get("system-id", ""))
+    keys = {**(defaults or {}), **desired(params, current.get("system-id", ""))}
     if controller_running and "ovn-remote" in current:
         _refuse_new_system_id(keys, current)
         if params["keep_encap_types"]:

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import asdict
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _offload
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._chassis_plan import plan
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._mtu import overhead
 
@@ -29,6 +31,11 @@ def _name(host: str, hostvars: Mapping[str, Any]) -> str:
 def chassis_plan(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any]:
     """Plan the settings of a chassis."""
     return plan(facts, settings)
+
+
+def offload_plan(other_config: Mapping[str, str], settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Plan the change of hardware offload on a chassis."""
+    return asdict(_offload.plan(settings, other_config))
 
 
 def _items(keys: Mapping[str, str], name: str) -> list[str]:

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatch
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _uplinks
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _offload, _uplinks
 
 _REMOVED = ("units", "settings", "bridges", "ports", "files", "moved", "packages")
 _SHOWN = 10  # workloads of a host in a message
@@ -111,7 +111,10 @@ class _Switch:
         self._own = {integration, *(name.partition(".json")[0] for name in underlay)}
         self.workloads = [ids["iface-id"] for ids in (_native(i["external_ids"]) for i in interfaces) if configured and "iface-id" in ids]
         self.settings = [key for key in self._keys if configured and key.startswith(("ovn-", "northbound.ovn:"))]
-        self.settings += [key for key, value in _native(root["other_config"]).items() if key.startswith("ovn-chassis-idx-") or value in certificates]
+        other_config = _native(root["other_config"])
+        self.settings += [key for key, value in other_config.items() if key.startswith("ovn-chassis-idx-") or value in certificates]
+        self.settings += _offload.added_keys(other_config)
+        self.settings += [key for key in (_offload.ADDED, _offload.RESTART) if key in other_config]
 
     def staying(self, mappings: Sequence[Mapping[str, Any]], links: Sequence[Mapping[str, Any]], announced: Sequence[str]) -> Iterator[tuple[str, str]]:
         """Yield the bridges that stay, each with the reason. A bridge to a physical network may also carry connections of the host, or of others."""

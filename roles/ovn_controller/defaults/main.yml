@@ -29,6 +29,10 @@ ovn_controller_underlay_interface: "{{ ovn_controller_encap_interface }}"
 ovn_controller_underlay_addresses: []
 ovn_controller_underlay_routes: []
 
+# Hardware offload, for the kernel datapath. Unset, they leave settings alone that the role has not made.
+ovn_controller_hardware_offload: null
+ovn_controller_tc_policy: ""
+
 # DPDK, for the userspace datapath
 ovn_controller_dpdk_devices: {}
 ovn_controller_dpdk_config: {}

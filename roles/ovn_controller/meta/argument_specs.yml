@@ -105,6 +105,21 @@ argument_specs:
             description: The next hop.
             type: str
             required: true
+      ovn_controller_hardware_offload:
+        description:
+          - Whether Open vSwitch offloads flows through TC to network cards (C(other_config:hw-offload)). V(true) needs the kernel datapath, and is
+            refused with C(ovn_ipsec).
+          - If it is unset, the role turns off only the offload that it has turned on itself.
+          - Changes restart Open vSwitch, one running chassis at a time.
+        type: bool
+      ovn_controller_tc_policy:
+        description:
+          - Where offloaded flows go (C(other_config:tc-policy)). With V(none), the default of Open vSwitch, they go to TC in the kernel and to the card.
+            V(skip_sw) uses only the card, and V(skip_hw) only the kernel, which is for tests.
+          - If it is empty, the role removes only a policy that it has set itself. Changes restart Open vSwitch if offload is on.
+        type: str
+        choices: ["", none, skip_sw, skip_hw]
+        default: ""
       ovn_controller_dpdk_devices:
         description:
           - Interfaces of bridges that DPDK drives instead of the kernel, and the device of each, for instance V(0000:01:00.0). The role then installs and
@@ -221,5 +236,7 @@ argument_specs:
       ovn_controller_external_ids:
         description:
           - Additional keys of ovn-controller, by their own names, as in M(northbound.ovn.chassis). V(null) removes a key.
+          - With the kernel datapath and OVN 24.09 or later, a chassis that uses no zones yet gets the C(ct-zone-range) V(10000-59999), unless it has
+            that key or this variable names it.
         type: dict
         default: {}

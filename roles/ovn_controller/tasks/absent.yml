@@ -48,6 +48,9 @@
         state: absent
         bridges: "{{ __ovn_controller_plan.own_bridges }}"
 
+    - name: Turn off the hardware offload that the role has turned on
+      ansible.builtin.include_tasks: offload.yml
+
 - name: Disable the Docker network driver
   ansible.builtin.systemd_service:
     name: ovn-docker.socket

@@ -3,6 +3,12 @@
   ansible.builtin.include_tasks: dpdk.yml
   when: __ovn_controller_plan.dpdk | length > 0
 
+- name: Configure hardware offload
+  ansible.builtin.include_tasks: offload.yml
+  when: >-
+    __ovn_controller_offload_settings.hardware_offload is not none or ovn_controller_tc_policy is truthy
+    or __ovn_controller_found.differences.chassis | default([]) | select('search', 'offload') | length > 0
+
 - name: Connect the uplinks into a Linux bridge and through the host
   ansible.builtin.include_tasks: "{{ 'uplinks.yml' if __ovn_controller_paired else 'remove_uplinks.yml' }}"
   when: __ovn_controller_found.differences.chassis | default([]) | select('search', 'ovn-uplinks') | length > 0

@@ -2,7 +2,7 @@
 # What the chassis is planned from. The module deployment_info adds what only the host knows.
 __ovn_controller_settings: >-
   {{ dict(__ovn_controller_given | zip(query('ansible.builtin.vars', *__ovn_controller_given | map('regex_replace', '^', 'ovn_controller_'))))
-     | combine({
+     | combine(__ovn_controller_offload_settings, {
          'address': ovn_address | default(''),
          'ansible_host': ansible_host | default(inventory_hostname),
          'ansible_port': ansible_port | default(22),
@@ -35,6 +35,12 @@ __ovn_controller_given:
   - bridge_mappings
   - cms_options
 
+__ovn_controller_offload_settings: >-
+  {{ {'state': ovn_controller_state,
+      'hardware_offload': none if ovn_controller_hardware_offload in [none, ''] else ovn_controller_hardware_offload | bool,
+      'tc_policy': ovn_controller_tc_policy,
+      'dpdk_config': ovn_controller_dpdk_config} }}
+
 # playbooks/migrate_encap.yml plans new types for a running chassis, which otherwise refuses them.
 __ovn_controller_encap_types: "{{ ovn_controller_encap_types }}"
 __ovn_controller_keep_encap_types: "{{ not ovn_controller_encap_unchecked }}"
@@ -51,7 +57,7 @@ __ovn_controller_differs: "{{ __ovn_controller_checked | default(false) or 'chas
 # What a chassis must have.
 __ovn_controller_packages: >-
   {{ __ovn_names_own.chassis_packages + __ovn_names_own.module_packages
-     + (__ovn_names_own.filter_packages if 'filter' in __ovn_controller_platforms else [])
+     + (__ovn_names_own.filter_packages if 'filter' in __ovn_controller_platforms or __ovn_controller_offload_settings.hardware_offload else [])
      + (['nftables'] if ovn_controller_bridge_mappings | map(attribute='host', default='') | select | length > 0 else [])
      + (__ovn_names_own.dpdk_packages if ovn_controller_dpdk_devices or ovn_controller_dpdk_config else []) }}
 __ovn_controller_units: >-
