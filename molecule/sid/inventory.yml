@@ -28,4 +28,4 @@ lab:
     ovn_databases_election_timer: 2000
 
     lab_verify: "{{ lab_verify_network + ['rbac', 'tls', 'failover', '../tasks/pairs', 'daemons_return'] }}"
-    lab_verify_chassis: []
+    lab_verify_chassis: [proxmox_boot]

@@ -70,6 +70,7 @@ __ovn_fixed_files:
   - /etc/systemd/system/ovn-ovsdb-server-*.service # on Enterprise Linux, and of relays
   - /etc/systemd/system/ovn-underlay.service
   - /etc/systemd/system/ovn-uplinks.service
+  - /etc/systemd/system/pvenetcommit.service.d/northbound-ovn.conf
   - /etc/apparmor.d/abstractions/frr.d/northbound-ovn
   - /etc/ovn-bgp.conf
   - /etc/ovn-frr.conf
@@ -129,6 +130,7 @@ __ovn_directories:
   - /etc/needrestart
   - /etc/systemd/system/nftables.service.d
   - /etc/systemd/system/ovn-*.service.d
+  - /etc/systemd/system/pvenetcommit.service.d
   - /etc/ipsec.d/ovn
   - "{{ ovn_pki_ca_directory | default('/etc/ovn/pki') }}"
   - /etc/ovn/tls

@@ -36,6 +36,10 @@ options:
     description: Files with their SHA-256 checksums. An empty checksum means a file that must not exist.
     type: dict
     default: {}
+  drop_ins:
+    description: Drop-ins for units of other programs, with their SHA-256 checksums. Each is compared only if the host has its unit.
+    type: dict
+    default: {}
   host_certificate:
     description: Options of M(northbound.ovn.tls_info) with which the host's certificate is checked.
     type: dict
@@ -154,6 +158,7 @@ def differences(module: AnsibleModule) -> dict[str, Any]:
         return {**result, "differences": {"chassis": ["the chassis is to be removed"]}}
     units = dict.fromkeys(params["units"], True)
     chassis = [*_host.packages(run, params["packages"]), *_host.units(run, units, units), *_host.files(params["files"])]
+    chassis += _host.drop_ins(params["drop_ins"])
     chassis += plan["underlay_differences"]
     chassis += _host.uplinks(run, plan["uplinks"])
     chassis += ["only the role compares the DPDK settings"] if plan["dpdk"] else []
@@ -183,6 +188,7 @@ def main() -> None:
             "packages": {"type": "list", "elements": "str", "default": []},
             "units": {"type": "list", "elements": "str", "default": []},
             "files": {"type": "dict", "default": {}},
+            "drop_ins": {"type": "dict", "default": {}},
             "host_certificate": {"type": "dict"},
         },
         libraries=("netaddr",),

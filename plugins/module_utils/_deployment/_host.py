@@ -22,6 +22,7 @@ from .._untrusted_files import read_file, read_text
 from .._vswitch import _host_ports, _uplink_findings, _uplinks
 
 _ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
+_UNIT_DIRECTORIES = ("/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system")
 _PATIENCE = 10  # seconds for a server to present its certificate
 _PODMAN_HELPERS = ("/usr/local/libexec/podman", "/usr/local/lib/podman", "/usr/libexec/podman", "/usr/lib/podman")  # in the order of its search
 
@@ -80,6 +81,19 @@ def files(wanted: Mapping[str, str]) -> list[str]:
     """
     found = {path: hashlib.sha256(read_file(path)).hexdigest() if os.path.isfile(path) else "" for path in wanted}
     return [f"{path} differs" for path in wanted if found[path] != wanted[path]]
+
+
+def drop_ins(wanted: Mapping[str, str]) -> list[str]:
+    """Return the drop-ins that differ, of the units that the host has.
+
+    :param wanted: the SHA-256 checksum of each drop-in.
+    """
+    needed = {}
+    for path, checksum in wanted.items():
+        unit = os.path.basename(os.path.dirname(path)).removesuffix(".d")
+        if any(os.path.exists(f"{directory}/{unit}") for directory in _UNIT_DIRECTORIES):
+            needed[path] = checksum
+    return files(needed)
 
 
 def ssh_connection() -> str:

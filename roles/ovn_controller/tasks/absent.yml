@@ -77,6 +77,7 @@
     __ovn_controller_own_files:
       - "{{ __ovn_names_own.chassis_options_file }}"
       - "{{ __ovn_controller_drop_in }}/northbound.conf"
+      - "{{ __ovn_controller_proxmox_drop_in }}"
       - "{{ __ovn_controller_underlay_unit }}"
       - "{{ __ovn_controller_underlay_program }}"
       - "{{ __ovn_controller_underlay_state }}"

@@ -3,6 +3,10 @@
   ansible.builtin.include_tasks: dpdk.yml
   when: __ovn_controller_plan.dpdk | length > 0
 
+- name: Keep the Open vSwitch database when Proxmox VE boots
+  ansible.builtin.include_tasks: proxmox.yml
+  when: (__ovn_controller_proxmox_drop_in ~ ' differs') in __ovn_controller_found.differences.chassis | default([])
+
 - name: Configure hardware offload
   ansible.builtin.include_tasks: offload.yml
   when: >-

@@ -5,6 +5,7 @@
     packages: "{{ __ovn_controller_packages if __ovn_controller_manages_packages else [] }}"
     units: "{{ __ovn_controller_units }}"
     files: "{{ __ovn_controller_checksums }}"
+    drop_ins: "{{ {__ovn_controller_proxmox_drop_in: __ovn_controller_proxmox_text | hash('sha256')} }}"
     host_certificate: "{{ __ovn_controller_host_certificate | default(omit) }}"
     private_key: "{{ ovn_controller_tls_private_key if ovn_controller_tls | bool else omit }}"
     certificate: "{{ ovn_controller_tls_certificate if ovn_controller_tls | bool else omit }}"

@@ -285,6 +285,13 @@ __ovn_controller_drop_in_text: |
   ExecStop=
   ExecStop=/usr/share/ovn/scripts/ovn-ctl --restart stop_controller --no-monitor
 
+__ovn_controller_proxmox_drop_in: /etc/systemd/system/pvenetcommit.service.d/northbound-ovn.conf
+__ovn_controller_proxmox_text: |
+  # Written by the Ansible role northbound.ovn.ovn_controller.
+  [Service]
+  # Proxmox VE deletes the database of Open vSwitch at each boot, which has the settings and bridges of the chassis.
+  ExecStartPre=
+
 # The service ovn-uplinks keeps the veth pairs of uplinks into a Linux bridge and through the host, and their rules.
 __ovn_controller_paired: >-
   {{ (ovn_controller_bridge_mappings | map(attribute='host', default='') | select | list
