@@ -237,12 +237,15 @@
       failed_when: false # the report tells it
       when: __ovn_serves | bool
 
-    - name: List ports of physical networks
+    - name: List ports of physical networks, and the options of routers
       northbound.ovn.nb_info:
         tables:
           Logical_Switch_Port:
             conditions: [[type, ==, localnet]]
             columns: [name, options, tag]
+          Logical_Router:
+            columns: [name, options, ports]
+        resolve_references: true
       register: __ovn_health_networks
       failed_when: false # the report tells it
       when: __ovn_serves | bool

@@ -51,6 +51,7 @@ options:
       - C(address) pins the router's own addresses.
       - C(chassis) pins the gateways, the preferred one first. By default, the router gets up to five gateway chassis that have the physical network, or any
         chassis that have it if none is a gateway.
+      - C(mtu) is that of the physical network, by default 1500. The router answers larger packets with an ICMP error, so that senders use smaller ones.
     type: dict
   subnets:
     description:
@@ -66,6 +67,9 @@ options:
         C(addresses) is required.
       - C(dns) replaces the DNS servers of the uplink. C(domain) is the DNS domain, by default O(name) followed by V(.internal).
       - C(mtu) replaces the MTU that fits into the tunnels of the site, or 1500 in a physical subnet.
+      - C(link_local) tells which link-local IPv6 addresses port security permits. V(any) serves guests that choose a random one, such as dhcpcd and
+        NetworkManager, but lets a workload claim that of the router or of a neighbor. V(eui64) permits only the one that follows from the MAC address. The
+        default is V(any), and V(eui64) in a physical subnet.
     type: dict
   workloads:
     description:

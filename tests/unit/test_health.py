@@ -88,7 +88,8 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
         hosts[host]["changes"] = {"changed": False, "nb_cfg": 8}
         hosts[host]["backups"] = {"files": [{"path": f"/var/backups/ovn/{name}-20260102T030405Z.db.gz"} for name in BACKED_UP] if host == "c2" else []}
         hosts[host]["ports"] = {"ports": []}
-        hosts[host]["networks"] = {"tables": {"Logical_Switch_Port": [{"name": "outside", "options": {"network_name": "public"}, "tag": None}]}}
+        localnet = {"name": "outside", "options": {"network_name": "public"}, "tag": None}
+        hosts[host]["networks"] = {"tables": {"Logical_Switch_Port": [localnet], "Logical_Router": []}}
         hosts[host]["disabled"] = {"tables": {"Logical_Switch_Port": [], "Logical_Router": [], "Gateway_Chassis": [], "HA_Chassis": []}}
     return hosts
 

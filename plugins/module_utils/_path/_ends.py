@@ -127,8 +127,14 @@ def _ports(client: Client, network: Network, name: str) -> set[str]:
 def _records(client: Client, name: str) -> list[_Record]:
     """Return the DNS records of a name, which Neutron and Incus write as well."""
     rows, wanted = native_rows(client, _RECORDS)[0], name.lower().removesuffix(".")
-    found = [_Record(ips_of([text.replace(",", " ")]), row["datapaths"]) for row in rows for key, text in row["records"].items() if key.lower() == wanted]
+    found = [_Record(_addresses(text), row["datapaths"]) for row in rows for key, text in row["records"].items() if key.lower() == wanted]
     return [record for record in found if record.addresses]
+
+
+def _addresses(answer: str) -> list[str]:
+    """Return the addresses in a DNS record. For an IPv4-mapped one, programs connect over IPv4."""
+    addresses = ips_of([answer.replace(",", " ")])
+    return [*dict.fromkeys(address.removeprefix("::ffff:") if "." in address else address for address in addresses)]
 
 
 def _owners(network: Network, records: list[_Record]) -> set[str]:

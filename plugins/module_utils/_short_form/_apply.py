@@ -11,9 +11,11 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
 from .._match._task import Matches
-from .._ovsdb._client import Client
+from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import OvsdbError
-from .._tables._releases import release
+from .._southbound._read import native_rows
+from .._tables._known_bugs import NO_ANSWER_WITH_EDNS
+from .._tables._releases import parse_version, release
 from .._topology._advice import document_advice, match_warnings
 from .._topology._apply import Source, TopologyOutcome, apply_source
 from .._topology._document import Node, Problems, nodes
@@ -21,7 +23,7 @@ from .._topology._journal import Journal
 from .._topology._options import ownership_of
 from ._chassis import Chassis, gateways_for, tunnel_mtu
 from ._choices import UPLINK, Choices, choose, choose_gateways
-from ._compile import Physical, Site, compile_network
+from ._compile import Physical, Site, compile_network, mtu_of
 from ._libvirt import interface
 from ._model import DesiredNetwork
 from ._others import Others
@@ -71,6 +73,8 @@ def apply_network(
         raise
     expected = options.get("expected")
     found = [*(expected.warnings if expected else ()), *attempt.warnings, *outcome.warnings, *document_advice(attempt.nodes, client.schema)]
+    if network.workloads and any(change.entity.table == "DNS" for change in outcome.changes):
+        found += _resolver_warnings(client)
     return Applied(outcome, attempt.results, [*map(attempt.reworded, found)])
 
 
@@ -94,7 +98,7 @@ class _Attempt:
         others = Others(client, network, own)
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
         choices = choose(network, own.holdings, others.taken, physical is None or own.holdings.switch in (None, physical.switch))
-        number = tuple(map(int, (release(client.schema.name, client.schema.version) or "0").split(".")))
+        number = parse_version(release(client.schema.name, client.schema.version))
         site = Site(physical, self._gateways(physical, own, others), tunnel_mtu(self.chassis or ()), number)
         self.rows = compile_network(network, choices, site)
         matches = Matches()
@@ -147,6 +151,18 @@ def _name_warnings(network: DesiredNetwork) -> Iterator[str]:
             yield f"{balancer.key}: gets no DNS name, because a workload has this name; rename one of them"
 
 
+def _resolver_warnings(client: Client) -> Iterator[str]:
+    """Warn if the site's OVN does not answer all resolvers. The version of ovn-northd stands for that of the chassis, which no database has."""
+    (settings,) = native_rows(client, Select("NB_Global", (), ("options",)))
+    for row in settings:
+        version = row["options"].get("northd_internal_version", "").partition("-")[0]
+        if NO_ANSWER_WITH_EDNS.affects(parse_version(version)):
+            yield (
+                f"workloads: OVN {version} does not answer DNS queries with EDNS, so systemd-resolved, dig and Go programs may not resolve the names of the"
+                " network; let such guests use the DNS server directly and without the option edns0, or upgrade to OVN 24.03 or newer"
+            )
+
+
 def _limit(network: DesiredNetwork, own: Own) -> Optional[str]:
     """Return the default of `prune_limit`. A small change of the options can remove most rows, so `topology` decides only if most workloads go."""
     gone = len(own.holdings.ports) - len(network.workloads)
@@ -158,7 +174,7 @@ def _results(network: DesiredNetwork, choices: Choices, site: Site, rows: Rows, 
     for name, workload in network.workloads.items():
         floating = choices.addresses.get(("floating_ips", name), [])
         own = {"port": workload.port, "mac": choices.macs[name], "addresses": choices.addresses["workloads", name]}
-        libvirt = interface(workload.port, choices.macs[name], userspace)
+        libvirt = interface(workload.port, choices.macs[name], mtu_of(workload.subnet, site), userspace)
         workloads[name] = {**own, "floating_ip": next(iter(floating), None), "floating_ips": floating, "libvirt": libvirt}
     balancers = {one.name: _first_and_all(choices.of_balancer(one)) for one in network.balancers if not one.is_forward}
     uplink = {"uplink": {**_first_and_all(choices.addresses[UPLINK]), "chassis": site.gateways}} if network.uplink else {}

@@ -11,6 +11,8 @@ from ipaddress import IPv6Address
 from .. import _marks as marks
 from .._ovsdb._errors import InvalidValue
 from .._policy._text import Row
+from .._tables._releases import Version
+from .._tables._safe_defaults import is_safe
 from ._choices import Choices
 from ._model import Balancer, DesiredNetwork, Subnet, Workload
 from ._raw import Rows
@@ -21,7 +23,7 @@ _CHECK_OPTIONS = {"success_count": "2", "failure_count": "2"}
 _CHECK_SOURCES = IPv6Address("fe80::4843:0:0")  # link-local, and unlike the addresses that follow from a MAC address
 
 
-def add_balancers(rows: Rows, network: DesiredNetwork, choices: Choices, release: tuple[int, ...]) -> None:
+def add_balancers(rows: Rows, network: DesiredNetwork, choices: Choices, release: Version) -> None:
     """Add the load balancers: to the router for clients outside, and to the switches for workloads."""
     behind_router = [network.row(name) for name, subnet in network.subnets.items() if subnet.at_router]
     listeners: dict[tuple[str, str], str] = {}
@@ -35,7 +37,7 @@ def add_balancers(rows: Rows, network: DesiredNetwork, choices: Choices, release
         rows.add("load_balancers", balancer.key, {**row, "routers": [alone or network.name], "switches": [alone] if alone else behind_router})
 
 
-def _row(network: DesiredNetwork, balancer: Balancer, choices: Choices, release: tuple[int, ...]) -> Row:
+def _row(network: DesiredNetwork, balancer: Balancer, choices: Choices, release: Version) -> Row:
     addresses = choices.of_balancer(balancer)
     vips: dict[str, str] = {}
     mappings: dict[str, str] = {}
@@ -44,7 +46,7 @@ def _row(network: DesiredNetwork, balancer: Balancer, choices: Choices, release:
         backends = [_endpoint(choices.addresses["workloads", backend.name], version) for backend in balancer.backends]
         own = {f"{_endpoint([vip], version)}:{outer}": ",".join(f"{address}:{inner}" for address in backends) for outer, inner in balancer.ports.items()}
         vips.update(own)
-        if balancer.health_check and (version == 4 or release >= (23, 3)):  # older releases drop the packets for a checked IPv6 address
+        if balancer.health_check and is_safe(f"health checks for IPv{version}", release):
             mappings.update({address: f"{backend.port}:{_source(backend, choices, version)}" for backend, address in zip(balancer.backends, backends)})
             checked += [{"vip": one, "options": {**_CHECK_OPTIONS}} for one in own]
     ids = {marks.WORKLOAD: balancer.backends[0].name} if balancer.is_forward else {marks.LOAD_BALANCER: balancer.name}

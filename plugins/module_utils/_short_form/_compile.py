@@ -6,25 +6,32 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from ipaddress import ip_address
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from .. import _marks as marks
 from .._addresses import is_link_local, text_of
 from .._ovsdb._errors import InvalidValue
 from .._policy._text import Row
+from .._tables._releases import Version
+from .._tables._safe_defaults import only_safe
 from .._vswitch._mtu import ETHERNET
 from ._balancers import add_balancers
 from ._choices import UPLINK, Choices, mac_of
+from ._dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
+from ._dns import records
 from ._filters import add_filters
-from ._model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload, version_of
+from ._model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload
 from ._policies import policies
 from ._raw import Rows
 
-_LEASE = 3600  # seconds
-_AGING = {"mac_binding_age_threshold": "300"}
-# On a switch with many routers, each one learns only the neighbors that it needs.
-_ROUTER_OPTIONS = {"always_learn_from_arp_request": "false", "dynamic_neigh_routers": "true"}
+_ROUTER_OPTIONS = {
+    "mac_binding_age_threshold": "300",
+    # On a switch with many routers, each one learns only the neighbors that it needs.
+    "always_learn_from_arp_request": "false",
+    "dynamic_neigh_routers": "true",
+}
+_DNS_OPTIONS = {"ovn-owned": "true"}  # a name without IPv4 gets an answer at once
+_LINK_LOCAL = "fe80::/64"
 
 
 class Physical(NamedTuple):
@@ -43,20 +50,18 @@ class Site(NamedTuple):
     """What the rows of a network depend on beside its options.
 
     :param mtu: that of workloads behind tunnels.
-    :param release: of OVN, as a number such as (25, 3).
     """
 
     physical: Optional[Physical]
     gateways: list[str]
     mtu: int
-    release: tuple[int, ...]
+    release: Version
 
 
 def compile_network(network: DesiredNetwork, choices: Choices, site: Site) -> Rows:
     """Return the rows of a network."""
     rows = Rows()
-    aging = _AGING if site.release >= (22, 9) else {}
-    router: Row = {"name": network.name, "options": {**aging, **_ROUTER_OPTIONS}, "ports": [], "policies": [*policies(network, choices)]}
+    router: Row = {"name": network.name, "options": only_safe(_ROUTER_OPTIONS, site.release), "ports": [], "policies": [*policies(network, choices)]}
     if network.uplink or any(subnet.at_router for subnet in network.subnets.values()):
         rows.add("logical_routers", "uplink" if network.uplink else "name", router)
     members: dict[str, list[Workload]] = {name: [] for name in network.subnets}
@@ -67,8 +72,9 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: Site) -> Ro
         _add_uplink(rows, network, network.uplink, choices, site, site.physical, router)
     add_balancers(rows, network, choices, site.release)
     if switches:
-        owned = {"options": {"ovn-owned": "true"}} if site.release >= (24, 3) else {}  # a name that lacks an IP version gets an answer at once
-        rows.add("dns", "workloads", {"name": network.name, "switches": switches, "records": _records(network, choices), **owned})
+        dns = rows.add("dns", "workloads", {"name": network.name, "switches": switches, "records": records(network, choices)})
+        if options := only_safe(_DNS_OPTIONS, site.release):
+            dns["options"] = options
     add_filters(rows, network, choices, site.release)
     rows.merge(network.document)
     return rows
@@ -79,7 +85,8 @@ def _interfaces(addresses: Iterable[str], link: Link) -> list[str]:
     return [f"{address}/{link.cidrs[6 if ':' in address else 4].text.partition('/')[2]}" for address in addresses]
 
 
-def _mtu(subnet: Subnet, site: Site) -> int:
+def mtu_of(subnet: Subnet, site: Site) -> int:
+    """Return the MTU of the workloads in a subnet."""
     return subnet.mtu or (ETHERNET if subnet.segment else site.mtu)
 
 
@@ -97,9 +104,8 @@ def _connect(rows: Rows, network: DesiredNetwork, name: str, link: Link, address
 
 def _add_subnet(rows: Rows, network: DesiredNetwork, subnet: Subnet, workloads: list[Workload], choices: Choices, site: Site, router: Row) -> str:
     """Add the switch of a subnet with its ports and DHCP options, and return its name."""
-    name, mtu = network.row(subnet.name), _mtu(subnet, site)
+    name, mtu = network.row(subnet.name), mtu_of(subnet, site)
     gateways = [*map(text_of, subnet.gateways.values())]
-    servers = {version: [text_of(server) for server in subnet.dns if version_of(server) == version] for version in subnet.cidrs}
     port, peer = _connect(rows, network, subnet.name, subnet, gateways)
     if subnet.segment:
         peer = rows.of(subnet.key, _localnet(network.localnet(subnet.name), subnet.segment))
@@ -110,11 +116,13 @@ def _add_subnet(rows: Rows, network: DesiredNetwork, subnet: Subnet, workloads: 
     if 6 in subnet.cidrs:
         if mtu < IPV6_MTU:
             raise InvalidValue(f"{subnet.key}: IPv6 needs an MTU of {IPV6_MTU}, and the tunnels leave {mtu}; raise the MTU of the underlay")
-        port["ipv6_ra_configs"] = {"address_mode": "dhcpv6_stateful", "send_periodic": "true", "mtu": str(mtu)}
-        port["ipv6_ra_configs"].update({"router_preference": "LOW"} if subnet.isolated else {})
+        port["ipv6_ra_configs"] = router_advertisements(subnet, mtu, site.release)
     dhcp, server = {}, mac_of(network.name, "dhcp", gateways[0])  # not the router's, whose packets would then pass for replies of DHCP
     for version, cidr in subnet.cidrs.items():
-        options = _dhcp_options(subnet, version, server, mtu, servers[version])
+        if version == 4:
+            options = dhcpv4_options(subnet, server, mtu)
+        else:
+            options = dhcpv6_options(subnet, server)
         dhcp[f"dhcpv{version}_options"] = rows.add("dhcp_options", subnet.key, {"name": f"{name}-ipv{version}", "cidr": cidr.text, "options": options})["name"]
     settings = {
         marks.SUBNET: subnet.name,
@@ -130,15 +138,6 @@ def _add_subnet(rows: Rows, network: DesiredNetwork, subnet: Subnet, workloads: 
     return name
 
 
-def _dhcp_options(subnet: Subnet, version: int, mac: str, mtu: int, servers: list[str]) -> dict[str, str]:
-    dns = {"dns_server": f"{{{', '.join(servers)}}}" if servers[1:] else servers[0]} if servers else {}
-    if version == 6:
-        return {"server_id": mac, "domain_search": f'"{subnet.domain}"', **dns}
-    gateway = text_of(subnet.gateways[4])
-    route = {"router": text_of(subnet.next_hops[4])} if 4 in subnet.next_hops else {}
-    return {"server_id": gateway, "server_mac": mac, "lease_time": str(_LEASE), "mtu": str(mtu), "domain_name": f'"{subnet.domain}"', **route, **dns}
-
-
 def _port(workload: Workload, choices: Choices, settings: Mapping[str, str]) -> Row:
     name = workload.name
     mac, addresses, floating = choices.macs[name], choices.addresses["workloads", name], choices.addresses.get(("floating_ips", name))
@@ -152,7 +151,10 @@ def _port(workload: Workload, choices: Choices, settings: Mapping[str, str]) -> 
     if workload.permitted is None:
         port["addresses"].append("unknown")
     else:
-        port["port_security"] = [" ".join([entry, *workload.permitted])]
+        permitted = [entry, *workload.permitted]
+        if workload.subnet.any_link_local and _LINK_LOCAL not in permitted:
+            permitted.append(_LINK_LOCAL)
+        port["port_security"] = [" ".join(permitted)]
     if workload.chassis:
         port["options"] = {"requested-chassis": workload.chassis}
     return port
@@ -164,8 +166,9 @@ def _add_uplink(rows: Rows, network: DesiredNetwork, uplink: Uplink, choices: Ch
     inside = [subnet for subnet in network.subnets.values() if subnet.at_router]
     port, peer = _connect(rows, network, "uplink", uplink, own)
     port["gateway_chassis"] = [{"chassis_name": chassis, "priority": 100 - place} for place, chassis in enumerate(site.gateways)]
-    port["options"] = {"gateway_mtu": str(min((_mtu(subnet, site) for subnet in inside), default=site.mtu))}
-    peer["options"]["nat-addresses"] = "router"
+    inside_mtu = min((mtu_of(subnet, site) for subnet in inside), default=site.mtu)
+    port["options"] = only_safe({"gateway_mtu": str(min(inside_mtu, uplink.mtu))}, site.release)
+    peer["options"].update(only_safe({"nat-addresses": "router"}, site.release))
     switch: Row = {"name": physical.switch, "ports": [peer]}
     if physical.localnet:
         switch["external_ids"] = {marks.SHARED: "true"}
@@ -196,19 +199,3 @@ def _nat(rows: Rows, network: DesiredNetwork, inside: list[Subnet], own: Mapping
         for subnet in subnets:
             limit = {} if subnet.outside[version] == "nat" else {"allowed_ext_ips": name}
             yield rows.of(subnet.key, {"type": "snat", "external_ip": address, "logical_ip": subnet.cidrs[version].text, **limit})
-
-
-def _records(network: DesiredNetwork, choices: Choices) -> dict[str, Any]:
-    """Return the DNS names, each alone and in its domain, and the reverse records. A workload has precedence over a load balancer of the same name."""
-    domains = {subnet.domain for subnet in network.subnets.values()}
-    found = {}
-    for balancer in network.balancers:
-        for suffix in () if balancer.is_forward else ("", *(f".{domain}" for domain in sorted(domains))):
-            found[f"{balancer.name.lower()}{suffix}"] = " ".join(choices.of_balancer(balancer))
-    for name, workload in network.workloads.items():
-        addresses, full = choices.addresses["workloads", name], f"{name.lower()}.{workload.subnet.domain}"
-        found[name.lower()] = found[full] = " ".join(addresses)
-        for pointer in (ip_address(address).reverse_pointer for address in addresses):
-            if not workload.subnet.isolated or pointer not in found:  # an isolated subnet can have the addresses of another one
-                found[pointer] = full
-    return {name: addresses for name, addresses in found.items() if not name.rpartition(".")[2].isdigit()}  # a resolver reads these as addresses

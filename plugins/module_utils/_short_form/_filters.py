@@ -15,6 +15,8 @@ from .._ovsdb._errors import InvalidValue
 from .._policy._notices import Notices
 from .._policy._security_groups import port_groups, traffic_of
 from .._policy._text import ALLOW, DROP, InvalidPolicy, Row, any_of, listed, one_of
+from .._tables._releases import Version
+from .._tables._safe_defaults import is_safe
 from . import _values as values
 from ._choices import Choices
 from ._model import DesiredNetwork, version_of
@@ -24,7 +26,7 @@ _ABOVE_RULES = ALLOW + 1
 _MONITOR = "$svc_monitor_mac"  # the MAC address of health checks
 
 
-def add_filters(rows: Rows, network: DesiredNetwork, choices: Choices, release: tuple[int, ...]) -> None:
+def add_filters(rows: Rows, network: DesiredNetwork, choices: Choices, release: Version) -> None:
     """Add the port groups."""
     _add_uplink_filter(rows, network)
     try:
@@ -36,7 +38,7 @@ def add_filters(rows: Rows, network: DesiredNetwork, choices: Choices, release: 
         _add_name_lookups(rows, network, rules)
         _add_hairpins(rows, network, choices)
         _add_impostor_filter(rows, network)
-        if release < (25, 3):
+        if not is_safe("DNS records without a guard", release):
             _add_dns_guard(rows, network)
 
 

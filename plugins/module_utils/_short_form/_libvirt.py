@@ -11,15 +11,17 @@ from __future__ import annotations
 BRIDGE = "br-int"
 
 
-def interface(port: str, mac: str, userspace: bool) -> dict[str, str]:
+def interface(port: str, mac: str, mtu: int, userspace: bool) -> dict[str, str]:
     """Return the result `libvirt` of a workload. Names of ports have no characters that need quotes.
 
+    :param mtu: without it, the tap device gets the MTU of br-int, which is the smallest one of its ports.
     :param userspace: a chassis has the userspace datapath, which does not complete the checksums that a guest leaves to its host.
     """
     virtual_port = f"<virtualport type='openvswitch'><parameters profileid='{port}'/></virtualport>"
     driver = "<driver><host csum='off'/></driver>" if userspace else ""
-    options = f"bridge={BRIDGE},mac={mac},model=virtio,virtualport.type=openvswitch,virtualport.parameters.profileid={port}"
+    device = f"<mac address='{mac}'/><model type='virtio'/><mtu size='{mtu}'/>"
+    options = f"bridge={BRIDGE},mac={mac},model=virtio,mtu.size={mtu},virtualport.type=openvswitch,virtualport.parameters.profileid={port}"
     return {
-        "xml": f"<interface type='bridge'><source bridge='{BRIDGE}'/><mac address='{mac}'/><model type='virtio'/>{virtual_port}{driver}</interface>",
+        "xml": f"<interface type='bridge'><source bridge='{BRIDGE}'/>{device}{virtual_port}{driver}</interface>",
         "virt_install": options + (",xpath1.set=./driver/host/@csum=off" if userspace else ""),
     }

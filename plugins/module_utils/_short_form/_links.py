@@ -5,18 +5,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any, Optional
 
 from .._addresses import Subnet as Cidr
 from .._addresses import subnet_of, text_of
 from .._policy._text import InvalidPolicy, expect, listed
 from .._policy._values import excerpt, number, text
+from .._vswitch._mtu import ETHERNET
 from . import _values as values
 from ._model import IPV6_MTU, Link, Subnet, Uplink, version_of
 
-_UPLINK = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis")
-_SUBNET = ("cidr", "gateway", "addresses", "dns", "domain", "mtu", "outside", "isolated", "physical", "vlan")
+_UPLINK = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis", "mtu")
+_SUBNET = ("cidr", "gateway", "addresses", "dns", "domain", "mtu", "outside", "isolated", "physical", "vlan", "link_local")
+_LINK_LOCAL = ("any", "eui64")
 _OUTSIDE = ("nat", "routed", "none")
 _SHORT = 0xFFFF  # the last IPv6 address that is chosen by default, so that addresses stay short
 
@@ -41,6 +43,7 @@ def read_uplink(options: Any) -> Uplink:
         values.segment(given, "network", "uplink"),
         values.addresses(given.get("address"), "uplink.address"),
         chassis,
+        _mtu(given.get("mtu", ETHERNET), found, "uplink.mtu"),
     )
 
 
@@ -94,8 +97,22 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink])
         outside,
         named if isolated else gateways,
         values.name(text(given.get("domain", f"{network}.internal"), f"{place}.domain").removesuffix("."), f"{place}.domain").lower(),
-        number(given["mtu"], IPV6_MTU if 6 in cidrs else 576, 65000, f"{place}.mtu") if "mtu" in given else None,
+        _mtu(given["mtu"], cidrs, f"{place}.mtu") if "mtu" in given else None,
+        _any_link_local(given, cidrs, place),
     )
+
+
+def _mtu(given: Any, versions: Collection[int], place: str) -> int:
+    smallest = IPV6_MTU if 6 in versions else 576
+    return number(given, smallest, 65000, place)
+
+
+def _any_link_local(given: Mapping[str, Any], versions: Collection[int], place: str) -> bool:
+    """Return whether workloads may choose their link-local address. By default not in a physical network, where they could take that of a real router."""
+    default = "eui64" if "physical" in given else "any"
+    choice = given.get("link_local", default)
+    expect(choice in _LINK_LOCAL, f"{place}.link_local", f"{excerpt(choice)} must be one of {', '.join(_LINK_LOCAL)}")
+    return 6 in versions and choice == "any"
 
 
 def check_overlaps(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> None:

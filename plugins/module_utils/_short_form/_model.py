@@ -57,6 +57,7 @@ class Uplink(Link):
 
     pinned: list[int]
     chassis: Optional[list[str]]
+    mtu: int
 
 
 @dataclass(frozen=True)
@@ -65,6 +66,7 @@ class Subnet(Link):
 
     :param outside: nat, routed or none for each IP version.
     :param next_hops: those of the default routes. In an isolated subnet, they are workloads, and the router is only the DHCP and DNS server.
+    :param any_link_local: port security permits all link-local IPv6 addresses, not only the one that follows from the MAC address.
     """
 
     name: str
@@ -73,6 +75,7 @@ class Subnet(Link):
     next_hops: dict[int, int]
     domain: str
     mtu: Optional[int]
+    any_link_local: bool
 
     @property
     def at_router(self) -> bool:

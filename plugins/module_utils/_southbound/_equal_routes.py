@@ -17,7 +17,7 @@ from typing import Any
 
 from .._addresses import ips_of, split_endpoint
 from .._ovsdb._client import Client, Select
-from .._tables._releases import older, release
+from .._tables._releases import older, parse_version, release
 from ._read import Row, items, native_of
 
 KEY = "dynamic-routing-redistribute"
@@ -90,8 +90,7 @@ class _Network:
             for port in own:
                 self._around[port["_uuid"]] = own
                 self._hosts[port["_uuid"]] = [repeating[uuid] for uuid in switch["ports"] if uuid in repeating] if repeating else []
-        version = self._settings.get("northd_internal_version", "").partition("-")[0] or schema_release
-        numbers = tuple(int(part) for part in version.split(".") if part.isdigit())
+        numbers = parse_version(self._settings.get("northd_internal_version") or schema_release)
         self._corrected = not ((25, 3) <= numbers < (25, 3, 2) or (25, 9) <= numbers < (25, 9, 1))
 
     def problems(self) -> Iterator[str]:

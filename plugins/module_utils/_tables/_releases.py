@@ -5,7 +5,10 @@
 
 from __future__ import annotations
 
+import re
 from functools import cache
+
+Version = tuple[int, ...]  # a release of OVN, such as (25, 3), or one of its updates, such as (25, 3, 0)
 
 # The schema version in the first package of each release.
 VERSIONS = {
@@ -57,6 +60,14 @@ def release(database: str, version: str) -> str:
     """Return the newest release whose schema version is not newer than this one. Empty if all are newer."""
     known = [name for name, first in VERSIONS.get(database, {}).items() if _numbers(first) <= _numbers(version)]
     return known[-1] if known else ""
+
+
+def parse_version(text: str) -> Version:
+    """Return the numbers at the start of a version of OVN, such as `25.03.0` or the `northd_internal_version`; none if it has another form."""
+    numbers = re.match(r"[0-9]+(\.[0-9]+)*", text)
+    if not numbers:
+        return ()
+    return tuple(_numbers(numbers[0]))
 
 
 @cache

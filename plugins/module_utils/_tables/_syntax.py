@@ -48,7 +48,7 @@ mac = unless(f"-|{_SHORT_MAC}", _mac)
 
 def ip(text: str) -> str:
     """An IPv4 or IPv6 address without a mask."""
-    if _CANONICAL_IPV4.fullmatch(text):
+    if _CANONICAL_IPV4.fullmatch(text.removeprefix("::ffff:")):
         return text
     return str(_address(text))
 

@@ -12,7 +12,7 @@ from typing import Any, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemon_findings import lacks_southbound
 
-from . import _bgp, _chassis, _databases, _evpn, _hosts, _kubernetes, _members, _pair, _southbound, _tunnels
+from . import _bgp, _chassis, _databases, _evpn, _hosts, _kubernetes, _mac_aging, _members, _pair, _southbound, _tunnels
 from ._report import PROBLEM, WARNING, Report
 
 # The limits of a warning and of a problem.
@@ -157,6 +157,7 @@ class _Site:
             localnet = self.read("networks")["tables"]["Logical_Switch_Port"]
             _southbound.networks(report, chassis["chassis"], localnet)
             _chassis.vlans(report, self.controllers, localnet)
+            _mac_aging.check(report, self.read("networks")["tables"]["Logical_Router"], chassis, self._controller_versions())
         if northbound:
             _chassis.drained(report, [row for table in ("Gateway_Chassis", "HA_Chassis") for row in northbound[table]])
         if northbound and self.read("ports"):
@@ -171,6 +172,10 @@ class _Site:
             learning = [row["name"] for row in northbound["Logical_Router"] if row["name"] not in silent]
             _southbound.routers(report, learning if first.get("ovn_databases_rbac", first.get("ovn_tls", True)) else [])
         _addresses(report, _first(self.registered("addresses", self.central).values(), "conflicts"))
+
+    def _controller_versions(self) -> dict[str, str]:
+        """Return the version of each ovn-controller that has answered, by chassis."""
+        return {name: self.daemons[host]["daemons"]["ovn-controller"]["release"] for name, host in self.names.items() if host in self.daemons}
 
     def check_bgp(self) -> None:
         """Check the BGP sessions."""
