@@ -18,11 +18,11 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.local_hosts import local_host, unreachable_host, write_inventory
-from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, northd
+from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import schemas
+from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
@@ -119,6 +119,25 @@ def test_playbook(directory: Path, nb: Ovsdb, sb: Ovsdb, stack: ExitStack) -> No
     assert "from c2; read from the file" in warning_texts(found)[0]
     assert (found["cause"], [one["name"] for one in found["chassis"]]) == (None, ["h1", "h2"])
     assert "no central host of the run could be read" in run_module("path_info", {"archive": str(directory / "nothing.zip"), **question}, fails=True)["msg"]
+
+
+def test_large_load_balancer(directory: Path, stack: ExitStack, monkeypatch: pytest.MonkeyPatch) -> None:
+    """ovs-vswitchd aborts if it describes another group after one of more than 64 KB. Of two such groups, one is always followed by another."""
+    site = Site(directory, list(suites())[-1])
+    stack.callback(site.stop)
+    chassis = site.add("h1")
+    site.nb.ctl("ls-add", "web", "--", "lsp-add", "web", "web-1")
+    for number in (1, 2):
+        backends = ",".join(f"10.1.0.{number}:{port}" for port in range(1000, 2000))
+        site.nb.ctl("lb-add", f"large-{number}", f"10.96.0.{number}:80", backends, "--", "ls-lb-add", "web", f"large-{number}")
+    site.plug("h1", "web-1")
+    site.until("web-1", "up", True)
+    site.settle("hv")
+    for variable in ("OVN_RUNDIR", "OVS_RUNDIR", "OVN_LOGDIR", "OVS_LOGDIR"):
+        monkeypatch.setenv(variable, str(chassis.directory))
+    files = run_module("evidence_fetch", {"roles": ["chassis"]})["files"]
+    assert "openvswitch/dump-flows.txt" in files, chassis.vswitchd.log()[-300:]
+    assert b"bucket999:" in zlib.decompress(base64.b64decode(files["openvswitch/dump-group-stats.txt"]))
 
 
 def test_without_quorum(directory: Path, stack: ExitStack, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -46,7 +46,8 @@ _SYSTEMD = {
 }
 _OF_VSWITCHD = ("version", "dpif/show", "dpctl/show -s", "bfd/show", "bond/show", "upcall/show", "coverage/show", "ovs/route/show", "tnl/neigh/show")
 _OF_DATAPATH = ("dpctl/ct-stats-show", "dpctl/dump-flows")
-_OF_BRIDGES = (f"{command} {BRIDGE}" for command in ("dump-ports-desc", "dump-ports", "dump-groups", "dump-meters", "dump-flows"))
+# Not dump-groups: ovs-vswitchd aborts at a group of more than 64 KB, such as that of a load balancer with 1,000 backends.
+_OF_BRIDGES = (f"{command} {BRIDGE}" for command in ("dump-ports-desc", "dump-ports", "dump-group-stats", "dump-meters", "dump-flows"))
 _OF_CONTROLLER = ("version", "connection-status", "debug/status", "ct-zone-list", "inc-engine/show-stats", "coverage/show", "memory/show")
 SOURCES = (
     Source(ANY, {f"system/{name}.txt": command for name, command in _SYSTEM.items()}),
