@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The messages of OpenFlow 1.3, with extensions of Open vSwitch, by which a bridge sends and reports packets, and changes flows and groups."""
+"""The messages of OpenFlow 1.3, with extensions of Open vSwitch, by which a bridge sends and reports packets, and changes flows."""
 
 from __future__ import annotations
 
@@ -9,8 +9,10 @@ import struct
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple, Optional
 
+VERSION = 4
 HEADER = struct.Struct("!BBHI")  # version, type, length and transaction
 ERROR, ECHO, EXTENSION, LIST, BARRIER = 1, 2, 4, 19, 21  # types of messages from a bridge
+BARRIER_REQUEST = 20
 _NICIRA, _ONF, _ANY = 0x2320, 0x4F4E4600, 0xFFFFFFFF
 _READER = 0x4E42  # the number of a controller; reports for it do not reach ovn-controller, which has 0
 _GROUP, _CONJUNCTION = b"\x00\x16", struct.pack("!HHIH", 0xFFFF, 16, _NICIRA, 34)  # how these actions begin
@@ -18,9 +20,9 @@ _FLOW = struct.Struct("!HB9xH10xQ16x")
 _METADATA, _REGISTER = 0x8000 << 7 | 2, 1 << 7
 
 
-def message(kind: int, body: bytes = b"") -> bytes:
+def message(kind: int, body: bytes = b"", version: int = VERSION) -> bytes:
     """Return a message with its header."""
-    return HEADER.pack(4, kind, HEADER.size + len(body), 0) + body
+    return HEADER.pack(version, kind, HEADER.size + len(body), 0) + body
 
 
 def _padded(length: int) -> int:
@@ -51,8 +53,7 @@ SUBSCRIBE = b"".join(
     )
 )
 LIST_FLOWS = message(18, struct.pack("!H6xB3xII20xHH4x", 1, 0xFF, _ANY, _ANY, 1, 4))
-LIST_GROUPS = message(18, struct.pack("!H6x", 7))
-FINISH = message(20)  # the bridge replies with `BARRIER` after it has handled all earlier messages
+FINISH = message(BARRIER_REQUEST)  # the bridge replies with `BARRIER` after it has handled all earlier messages
 _REPORT = struct.pack("!HHIH6xHHH2xHH", 0xFFFF, 32, _NICIRA, 37, 1, 6, _READER, 3, 8)  # an action, without its four bytes of user data
 
 
@@ -67,7 +68,7 @@ def is_report(body: bytes) -> bool:
     return body.startswith(struct.pack("!II", _NICIRA, 30))
 
 
-def _parts(data: bytes, length_at: int) -> Iterator[bytes]:
+def parts(data: bytes, length_at: int) -> Iterator[bytes]:
     """Split a list whose elements have their length at an offset, and are padded to eight bytes."""
     start = 0
     while start < len(data):
@@ -90,7 +91,7 @@ class Flow(NamedTuple):
         """The group to which the flow sends packets."""
         if _GROUP not in self.actions:
             return None
-        return next((int.from_bytes(action[4:], "big") for action in _parts(self.actions, 2) if action.startswith(_GROUP)), None)
+        return next((int.from_bytes(action[4:], "big") for action in parts(self.actions, 2) if action.startswith(_GROUP)), None)
 
     @property
     def can_report(self) -> bool:
@@ -106,24 +107,10 @@ class Flow(NamedTuple):
 
 def flows(body: bytes) -> Iterator[Flow]:
     """Read a reply to `LIST_FLOWS`. OVN uses only the instruction that applies actions."""
-    for entry in _parts(body[8:], 0):
+    for entry in parts(body[8:], 0):
         dummy, table, priority, cookie = _FLOW.unpack_from(entry)
         end = _FLOW.size + _padded(int.from_bytes(entry[_FLOW.size + 2 : _FLOW.size + 4], "big"))
         yield Flow(table, priority, cookie, entry[_FLOW.size : end], entry[end + 8 :])
-
-
-def select_groups(body: bytes) -> Iterator[tuple[int, list[bytes]]]:
-    """Read a reply to `LIST_GROUPS`: the number and the buckets of each group that selects one of them by a hash alone."""
-    for entry in _parts(body[8:], 0):
-        buckets = [*_parts(entry[8:], 0)]
-        if entry[2] == 1 and all(int.from_bytes(bucket[4:8], "big") == _ANY for bucket in buckets):  # otherwise it watches ports
-            yield int.from_bytes(entry[4:8], "big"), buckets
-
-
-def set_buckets(group: int, buckets: Sequence[bytes]) -> bytes:
-    """Return the message that replaces the buckets of a group. With only one, the group needs no hash, and has no weights."""
-    selects = len(buckets) > 1
-    return message(15, struct.pack("!HBxI", 1, selects, group) + b"".join(bucket if selects else bucket[:2] + bytes(2) + bucket[4:] for bucket in buckets))
 
 
 class Report(NamedTuple):
@@ -142,7 +129,7 @@ class Report(NamedTuple):
     @classmethod
     def parse(cls, body: bytes) -> Report:
         """Read a message for which `is_report` is true."""
-        found = {int.from_bytes(part[:2], "big"): part[4:] for part in _parts(body[8:], 2)}
+        found = {int.from_bytes(part[:2], "big"): part[4:] for part in parts(body[8:], 2)}
         fields, data = {}, found.get(6, b"")
         while data:
             fields[int.from_bytes(data[:3], "big") >> 1], data = int.from_bytes(data[4 : 4 + data[3]], "big"), data[4 + data[3] :]

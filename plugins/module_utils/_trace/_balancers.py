@@ -12,7 +12,7 @@ from typing import Optional
 from ._parse import Step
 
 _NAME = r'"(?:[^"\\]|\\.)*"'
-_BACKENDS = re.compile(rf'ct_lb(?:_mark)?(?:_local)?\(backends=((?:{_NAME}|[^;)"])*)')
+_BACKENDS = re.compile(rf'ct_lb(?:_mark)?(?:_local)?\(backends=((?:{_NAME}|[^;)"]+)*)')
 _BACKEND = re.compile(rf'(?:({_NAME}):)?([^",]+)')
 _STATELESS = re.compile(r"ip[46]\.dst = ([0-9a-f.:]+); (?:tcp|udp|sctp)\.dst = (\d+);")  # the option use_stateless_nat
 

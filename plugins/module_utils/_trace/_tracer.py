@@ -35,6 +35,8 @@ UNFINISHED = re.compile(r"ct_snat;|commit_lb_aff\(.*")  # actions after which ov
 _STATE = re.compile(r"(?<!!)\bct\.(?:new|est|rel|rpl|inv)\b")
 _ELSEWHERE = "the destination is an address of a load balancer template, and the simulation does not know the chassis whose variables apply"
 _TOO_MANY = f"load balancers and ECMP routes give the packet more paths than the simulation follows (at most {2**choices.BITS})"
+_MOST_OPTIONS = 512  # of one choice. Each trace has all of them, so the time grows with their square.
+_TOO_LARGE = f"the simulation follows at most {_MOST_OPTIONS} backends of a load balancer, or routes of ECMP"
 
 
 @dataclass(frozen=True)
@@ -131,7 +133,11 @@ class Tracer:
         if used + choices.width(count) > choices.BITS:
             yield Traced(traced.path[: traced.path.index(step) + 1], traced.text, Verdict(UNKNOWN, [], step, _TOO_MANY), traced.backends)
             return
-        for index in wanted(step, count):
+        indexes = wanted(step, count)
+        if len(indexes) > _MOST_OPTIONS:
+            yield Traced(traced.path[: traced.path.index(step) + 1], traced.text, Verdict(UNKNOWN, [], step, _TOO_LARGE), traced.backends)
+            return
+        for index in indexes:
             yield from self._ways(packet, chassis, wanted, (*made, (index, count)), None if index else traced)
 
     def _forks(self, traced: Traced) -> list[tuple[Step, int]]:

@@ -82,6 +82,11 @@ def _event(stage: str, actions: str) -> Optional[Event]:
     return Event.DROPS if names <= _FINAL else None
 
 
+def _options(actions: str) -> int:
+    """Return the most backends or routes among which a logical flow can choose. Commas separate them, and also the fields of the hash, which follow."""
+    return actions.partition("hash_fields")[0].count(",") + 1
+
+
 class Evidence:
     """Watches the flows of all running chassis."""
 
@@ -96,8 +101,9 @@ class Evidence:
         self._events = {cookie: event for cookie, row in self._flows.items() if (event := _event(row["external_ids"].get("stage-name", ""), row["actions"]))}
         self._datapaths = {row["tunnel_key"]: row["_uuid"] for row in datapaths}
         self._ports = {(row["datapath"], row["tunnel_key"]): row["logical_port"] for row in ports}
+        options = {cookie: count for cookie, row in self._flows.items() if (count := _options(row["actions"])) > 1}
         for bridge in self._bridges.values():
-            bridge.watch(self._events)
+            bridge.watch(self._events, options)
 
     def select(self, choices: Mapping[Group, int]) -> None:
         """Let each load balancer and ECMP route use one option: the one with the given index, or else the first."""

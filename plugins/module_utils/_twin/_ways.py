@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from ._bridge import MOST_BUCKETS
 from ._conversation import Answer
 from ._evidence import Group
 
 Choices = Mapping[Group, int]  # the index of the option of each group
-MOST = 256  # paths of one question
+MOST = MOST_BUCKETS  # paths of one question; a larger group cannot be pinned
 _TOO_MANY = f"load balancers and ECMP routes give the packets more than {MOST} paths"
 
 
