@@ -32,7 +32,7 @@ class ActionModule(ActionBase):
         database = next((name for name in DATABASES if name == self._task.args.get("database")), None)
         earlier = kept(host, database) if database else None
         if earlier and earlier.files:
-            return {**result, "skipped": True, "msg": f"{earlier.host} has provided the database."}
+            return {**result, "changed": False, "msg": f"{earlier.host} has provided the database."}
         try:
             sent = self._execute_module(task_vars=task_vars)
         except AnsibleError as e:

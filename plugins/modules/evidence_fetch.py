@@ -27,7 +27,7 @@ options:
     choices: [central, chassis]
     default: []
   database:
-    description: Database to fetch instead of logs and state. The task is skipped if another host has provided it.
+    description: Database to fetch instead of logs and state. The task does nothing if another host has provided it.
     type: str
     choices: [OVN_Northbound, OVN_Southbound]
   size:
