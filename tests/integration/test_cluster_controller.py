@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import shutil
+import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
@@ -20,7 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.cluster_objects import SET
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import program, schemas, suites
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas, suites
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
@@ -49,13 +50,13 @@ def _start(api: ApiServer, directory: Path) -> Iterator[Start]:
     """Return a function that starts a controller, and waits until it has reached a state."""
     packed, started = kubernetes_program(str(directory))["path"], []
 
-    def start(remotes: list[str], until: str = "active", files: dict[str, Path] | None = None, **settings: Any) -> Daemon:
+    def start(remotes: list[str], until: str = "active", files: dict[str, Path] | None = None, python: str = sys.executable, **settings: Any) -> Daemon:
         own = directory / f"controller-{len(started)}"
         own.mkdir()
         (own / "settings.json").write_text(json.dumps({**SETTINGS, "remotes": remotes, **settings}))
         for name, path in {"kubeconfig": api.kubeconfig, **(files or {})}.items():
             shutil.copy(path, own / name)
-        started.append(Daemon([sys.executable, "-I", packed, own], own, "controller", lambda: until in (own / "controller.out").read_text()))
+        started.append(Daemon([python, "-I", packed, own], own, "controller", lambda: until in (own / "controller.out").read_text()))
         return started[-1]
 
     yield start
@@ -94,6 +95,21 @@ def test_objects_take_effect(api: ApiServer, directory: Path, start: Start, ca: 
         assert events(api) == ["thief: externalIPs: 10.1.0.12 is not a free address of ovn_kubernetes_addresses, and is ignored"]
     finally:
         nb.stop()
+
+
+@pytest.mark.parametrize("library", ["kubernetes==12.0.1", "kubernetes==22.6.0", "kubernetes==36.*", "kubernetes>=37"])
+def test_other_releases_of_the_library(library: str, api: ApiServer, nb: Ovsdb, start: Start, directory: Path) -> None:
+    """Those of Ubuntu 22.04 and Debian 12, and the newest ones. The controller lists, watches, patches, creates, and understands a refusal."""
+    python = str(directory / "venv/bin/python")
+    subprocess.run(["uv", "venv", "--quiet", "--python", sys.executable, directory / "venv"], check=True)
+    subprocess.run(["uv", "pip", "install", "--quiet", "--python", python, "--requirement", ROOT / "requirements.txt", library], check=True)
+    start(with_site(nb.remotes), python=python)
+    api.create(service("shop/thief", "10.96.0.81", externalIPs=["10.1.0.12"]), service("shop/web", "10.96.0.80", type="LoadBalancer"))
+    wait_for(lambda: "192.0.2.80" in str(api.get("service/web", "--namespace=shop")["status"]), "the Service has its address")
+    wait_for(lambda: events(api), "an Event")
+    wrong = directory / "wrong"
+    wrong.write_text(api.kubeconfig.read_text().replace('"token": "', '"token": "wrong'))
+    start(nb.remotes, "401 Unauthorized; check ovn_kubernetes_kubeconfig", {"kubeconfig": wrong}, python)
 
 
 def test_pods_are_isolated_from_the_start(api: ApiServer, nb: Ovsdb, start: Start) -> None:

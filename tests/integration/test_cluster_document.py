@@ -25,6 +25,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.releases import RELEASES, schema_of
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 
@@ -133,6 +134,41 @@ def test_unusual_services_keep_their_addresses(cluster: Cluster) -> None:
     assert not cluster.refusals(sticky, newer, ends)
     assert cluster.nb.row("Load_Balancer", ["selection_fields", "==", "ip_src"])["name"] == "ovnk8s.shop.sticky.tcp"
     assert cluster.vips() == {"10.96.0.81:80": "", "10.96.0.82:80": "10.244.0.4:8080"}
+
+
+@pytest.mark.parametrize("release", [min(RELEASES), "22.06", max(RELEASES)])
+def test_each_kind_on_other_releases(release: str, directory: Path) -> None:
+    """NAT rules have a gateway port since 22.06."""
+    sticky = service("shop/a", "10.96.0.8", 30080, type="LoadBalancer", sessionAffinity="ClientIP", loadBalancerSourceRanges=["192.0.2.0/25"])
+    objects = [pod("shop/a", "h1"), sticky, backends("shop/a", "10.244.0.4"), policy("shop/a", "a", "b"), egress_ip("a", "192.0.2.82")]
+    nb = Ovsdb(directory, schema_of(release, "ovn-nb", directory))
+    try:
+        for cluster in joined(nb):
+            assert cluster.refusals(*objects) == {}
+            cluster.apply(*objects, whole=True)
+            assert not any(cluster.counts.values())
+        rules = [row for row in nb.rows("NAT") if row["type"] == "snat"]
+        assert {row["logical_ip"]: row["external_ip"] for row in rules} == {"10.244.0.0/16": "192.0.2.1", "10.244.0.4": "192.0.2.82"}
+        if release >= "22.06":
+            assert [row["gateway_port"][0] for row in rules] == ["uuid", "uuid"]
+    finally:
+        nb.stop()
+
+
+def test_backends_at_other_addresses_of_nodes(cluster: Cluster) -> None:
+    """k3s advertises the API server at the ExternalIP of its node. An address that nodes share belongs to none of them."""
+    first, second = (one["status"]["addresses"] for one in cluster.base if one["kind"] == "Node")
+    first += [{"type": "ExternalIP", "address": "203.0.113.1"}, {"type": "InternalIP", "address": "10.8.0.1"}, {"type": "ExternalIP", "address": "203.0.113.9"}]
+    second += [{"type": "ExternalIP", "address": "203.0.113.2"}, {"type": "ExternalIP", "address": "203.0.113.9"}]
+    spec = {"podSelector": {}, "egress": [{"to": [{"ipBlock": {"cidr": "203.0.113.0/24"}}]}]}
+    objects = [pod("shop/a", "h2"), made("NetworkPolicy", "shop/api", spec=spec)]
+    for number, address in enumerate(["203.0.113.1", "10.8.0.1", "203.0.113.9"], 1):
+        objects += [service(f"shop/s{number}", f"10.96.0.{number}"), backends(f"shop/s{number}", address)]
+    assert cluster.refusals(*objects) == {}
+    assert cluster.vips() == {"10.96.0.1:80": "10.244.0.2:8080", "10.96.0.2:80": "10.244.0.2:8080", "10.96.0.3:80": "203.0.113.9:8080"}
+    (match,) = (row["match"] for row in cluster.nb.rows("ACL") if "203.0.113.0/24" in row["match"])
+    assert "10.244.0.2" in match, "the policy still allows the backend"
+    assert "10.244.1.2" not in match, "and opens no other node"
 
 
 def test_only_differences_are_written(cluster: Cluster) -> None:

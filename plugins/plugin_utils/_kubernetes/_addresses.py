@@ -8,6 +8,7 @@ In the network of a node, address 1 is the router, 2 the node, and 3 the node as
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Container, Mapping, Sequence
 from functools import lru_cache
 from ipaddress import IPv4Address, IPv4Network
@@ -18,12 +19,13 @@ from ._settings import PREFIX, Settings
 
 
 class Node(NamedTuple):
-    """A node of the cluster. `address` is the one that it has outside OVN."""
+    """A node of the cluster. `address` is the one that it has outside OVN, and `addresses` has all of these, also the external ones."""
 
     name: str
     chassis: str
     network: IPv4Network
     address: str
+    addresses: frozenset[str]
 
     @property
     def switch(self) -> str:
@@ -48,7 +50,6 @@ def nodes_of(objects: Objects, settings: Settings, refused: Refusals) -> dict[st
     for one in oldest_first(objects["Node"]):
         name = one["metadata"]["name"]
         networks = [IPv4Network(text, strict=False) for text in one["spec"].get("podCIDRs", ()) if ":" not in text]
-        addresses = [entry["address"] for entry in one["status"].get("addresses", ()) if entry["type"] == "InternalIP" and ip_of(entry["address"])]
         if name not in settings.nodes:
             problem = "is not in the inventory; add its host to the group ovn_kubernetes, check ovn_kubernetes_node, and run northbound.ovn.deploy"
         elif not networks:
@@ -58,11 +59,35 @@ def nodes_of(objects: Objects, settings: Settings, refused: Refusals) -> dict[st
         elif rivals := [other.name for other in found.values() if other.network.overlaps(networks[0])]:
             problem = f"podCIDR: {networks[0]} overlaps that of the node {rivals[0]}; delete one of the two nodes"
         else:
-            outside = [text for text in addresses if not is_in(text, [settings.pods, settings.services])]
-            found[name] = Node(name, settings.nodes[name], networks[0], outside[0] if outside else "")
+            internal, external = _outside(one, "InternalIP", settings), _outside(one, "ExternalIP", settings)
+            found[name] = Node(name, settings.nodes[name], networks[0], internal[0] if internal else "", frozenset(internal + external))
             continue
         refused.append((one, problem))
     return found
+
+
+def _outside(node: Object, kind: str, settings: Settings) -> list[str]:
+    """Return the IPv4 addresses of one type that a node has outside OVN."""
+    addresses = [entry["address"] for entry in node["status"].get("addresses", ()) if entry["type"] == kind]
+    return [text for text in addresses if ip_of(text) and not is_in(text, [settings.pods, settings.services])]
+
+
+def aliases_of(objects: Objects, nodes: Mapping[str, Node]) -> dict[str, str]:
+    """Return the addresses of the nodes inside OVN, by those outside.
+
+    Policies treat both alike. So a further address only counts if it is a backend, as the ExternalIP of a k3s server is, and if no other node has it.
+    """
+    backends = set()
+    for one in objects["EndpointSlice"]:
+        for endpoint in one["endpoints"]:
+            backends.update(endpoint["addresses"])
+    holders = Counter(address for node in nodes.values() for address in node.addresses)
+    aliases = {}
+    for node in nodes.values():
+        for address in sorted(node.addresses):
+            if address == node.address or (address in backends and holders[address] == 1):
+                aliases[address] = node.host(2)
+    return aliases
 
 
 def lease(pods: Sequence[Object], nodes: Mapping[str, Node], before: Leases) -> tuple[Leases, list[Object]]:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Follow the objects of a cluster, and write the status of Services and Events.
 
-Of the client library, only the kubeconfig and the transport are used: its classes are slow, and lack the fields of newer servers.
+Of the client library, only the kubeconfig and the connection pool are used: its classes are slow and lack the fields of newer servers, and its functions
+for requests differ between its releases.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ import time
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from typing import Any, Optional
+from urllib.parse import urlencode
 
 from ._objects import KINDS, OPTIONAL, Object, reduced
 from ._settings import OWNER, Unusable
@@ -34,7 +36,8 @@ class Api:
     """The API server of a kubeconfig."""
 
     def __init__(self, kubeconfig: str) -> None:
-        import kubernetes  # only central hosts have it
+        import kubernetes  # only central hosts have these
+        import urllib3
 
         configuration = kubernetes.client.Configuration()
         try:
@@ -43,21 +46,32 @@ class Api:
             remedy = "check it with kubectl; it must contain its certificates, as kubectl config view --flatten prints it"
             raise Unusable(f"ovn_kubernetes_kubeconfig: is not a valid kubeconfig ({type(error).__name__}); {remedy}") from None
         configuration.retries, configuration.connection_pool_maxsize = False, len(KINDS) + 1
-        self._client = kubernetes.client.ApiClient(configuration)
-        self._errors = (kubernetes.client.ApiException, kubernetes.client.rest.urllib3.exceptions.HTTPError, OSError, ValueError)
+        self._configuration = configuration
+        self._pool = kubernetes.client.rest.RESTClientObject(configuration).pool_manager
+        self._timeout = urllib3.Timeout
+        self._errors = (urllib3.exceptions.HTTPError, OSError, ValueError)
 
     @contextmanager
     def _answer(self, method: str, path: str, body: Any = None, seconds: int = 30, **query: Any) -> Iterator[Any]:
-        headers = {"Content-Type": "application/merge-patch+json" if method == "PATCH" else "application/json"}
-        options = {"auth_settings": ["BearerToken"], "_preload_content": False, "_return_http_data_only": True, "_request_timeout": (5, seconds)}
+        place = self._configuration.host + path
+        url = f"{place}?{urlencode(query)}" if query else place
+        data = None if body is None else json.dumps(body)
+        timeout = self._timeout(connect=5, read=seconds)
         try:
-            with self._client.call_api(path, method, query_params=[*query.items()], header_params=headers, body=body, **options) as answer:
+            with self._pool.request(method, url, body=data, headers=self._headers(method), timeout=timeout, preload_content=False) as answer:
+                if not 200 <= answer.status < 300:
+                    raise ApiError(f"{method} {place}: {answer.status} {answer.reason}; {_remedy(answer.status)}", answer.status)
                 yield answer
         except self._errors as error:
-            status = getattr(error, "status", 0)
-            remedy = "check ovn_kubernetes_kubeconfig, and apply cluster-objects.yml of the role" if status in (401, 403) else "check the API server"
-            reason = f"{status} {getattr(error, 'reason', '')}" if status else " ".join(str(error).split())[-200:]
-            raise ApiError(f"{method} {self._client.configuration.host}{path}: {reason}; {remedy}", status) from None
+            reason = " ".join(str(error).split())[-200:]
+            raise ApiError(f"{method} {place}: {reason}; check the API server") from None
+
+    def _headers(self, method: str) -> dict[str, str]:
+        headers = {"User-Agent": OWNER, "Content-Type": "application/merge-patch+json" if method == "PATCH" else "application/json"}
+        token = self._configuration.auth_settings().get("BearerToken")  # the library renews one that has expired
+        if token:
+            headers["Authorization"] = token["value"]
+        return headers
 
     def call(self, method: str, path: str, body: Any = None) -> Any:
         """Send a request, and return the answer."""
@@ -83,6 +97,12 @@ class Api:
         event: dict[str, Any] = {"metadata": {"generateName": f"{OWNER}-"}, "involvedObject": about}
         event |= {"type": "Warning", "reason": "Refused", "message": text[:1000], "source": {"component": OWNER}, "firstTimestamp": now, "lastTimestamp": now}
         self.call("POST", f"/api/v1/namespaces/{about.get('namespace', 'default')}/events", event)
+
+
+def _remedy(status: int) -> str:
+    if status in (401, 403):
+        return "check ovn_kubernetes_kubeconfig, and apply cluster-objects.yml of the role"
+    return "check the API server"
 
 
 class Store:

@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._places imp
 from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._ranges import Ranges
 
 from . import _network, _node_ports
-from ._addresses import Leases, Node, balancer_addresses, egress_ips, is_in, lease, nodes_of
+from ._addresses import Leases, Node, aliases_of, balancer_addresses, egress_ips, is_in, lease, nodes_of
 from ._objects import ADMIN, Object, Objects, Refusals, title
 from ._settings import PREFIX, Settings
 from ._site import Site
@@ -63,9 +63,10 @@ def desired(objects: Objects, before: Leases, site: Site, settings: Settings) ->
             workloads.append({"port": pod["port"], "addresses": address, "namespace": namespace, "labels": labels, "ports": pod["ports"]})
     balancers = balancer_addresses(objects, settings, site.taken, refused)
     services = [_service(one, balancers, site, settings, refused) for one in objects["Service"]]
-    slices = [*_slices(objects, nodes, site, settings, refused)]
+    aliases = aliases_of(objects, nodes)
+    slices = [*_slices(objects, aliases, site, settings, refused)]
     given = [*services, *slices, *_others(objects, site, refused)]
-    places = _places(nodes, site, settings)
+    places = _places(nodes, aliases, site, settings)
     gateway = {"router": settings.router, "port": site.uplinks[0].port} if site.uplinks else {}
     found = translate(given, workloads, {}, PREFIX, places, gateway)
     by_uid = {one["metadata"]["uid"]: one for one in given} if found.refused else {}
@@ -79,7 +80,7 @@ def desired(objects: Objects, before: Leases, site: Site, settings: Settings) ->
     return Desired(document, leases, balancers, refused, bool(waiting))
 
 
-def _places(nodes: Mapping[str, Node], site: Site, settings: Settings) -> Places:
+def _places(nodes: Mapping[str, Node], aliases: Mapping[str, str], site: Site, settings: Settings) -> Places:
     """Return where Services are available."""
     switches, addresses = {name: node.switch for name, node in nodes.items()}, [*map(str, settings.addresses)]
     return Places(
@@ -90,7 +91,7 @@ def _places(nodes: Mapping[str, Node], site: Site, settings: Settings) -> Places
         cluster_ips_on_routers=False,
         ranges=Ranges.of({"cluster_ips": [str(settings.services)], "external_ips": addresses, "egress_ips": addresses}),
         node_switches=switches,
-        aliases={IPv4Address(node.address): node.network[2] for node in nodes.values() if node.address},
+        aliases={IPv4Address(outside): IPv4Address(inside) for outside, inside in aliases.items()},
     )
 
 
@@ -111,10 +112,9 @@ def _service(one: Object, balancers: Mapping[str, Optional[str]], site: Site, se
     return {**one, "spec": spec, "status": {"loadBalancer": {"ingress": [{"ip": address}] if address else []}}}
 
 
-def _slices(objects: Objects, nodes: Mapping[str, Node], site: Site, settings: Settings, refused: Refusals) -> Iterator[Object]:
+def _slices(objects: Objects, aliases: Mapping[str, str], site: Site, settings: Settings, refused: Refusals) -> Iterator[Object]:
     """Return the EndpointSlices. A backend in the network of a node gets the node's address in OVN, so that the node also reaches itself."""
-    inside = {node.address: node.host(2) for node in nodes.values()}
-    members = {*inside, *(address for one in site.workloads for address in one["addresses"])}
+    members = {*aliases, *(address for one in site.workloads for address in one["addresses"])}
     exposed = {title(one) for one in objects["Service"] if one["spec"].get("type") in ("NodePort", "LoadBalancer") or one["spec"].get("externalIPs")}
     for one in (one for one in objects["EndpointSlice"] if one["addressType"] == "IPv4"):
         metadata, ends = one["metadata"], one["endpoints"]
@@ -125,7 +125,7 @@ def _slices(objects: Objects, nodes: Mapping[str, Node], site: Site, settings: S
                     (one, f"{strangers[0]} is not a pod, a node or one of ovn_kubernetes_workloads, so its Service, which hosts outside reach, ignores it")
                 )
                 continue
-        yield {**one, "endpoints": [{**end, "addresses": [inside.get(text, text) for text in end["addresses"]]} for end in ends]}
+        yield {**one, "endpoints": [{**end, "addresses": [aliases.get(text, text) for text in end["addresses"]]} for end in ends]}
 
 
 def _others(objects: Objects, site: Site, refused: Refusals) -> Iterator[Object]:
@@ -172,6 +172,9 @@ def _joined(translated: Document, switches: dict[str, Row], router: Row, site: S
     for row in translated.get("logical_switches", ()):
         rows[row["name"]]["acls"] += row["acls"]
     router["nat"] += [rule for row in translated.get("logical_routers", ()) for rule in row["nat"]]
+    if not site.has_gateway_port and len(site.uplinks) == 1:  # the rules then apply to the only one
+        for rule in router["nat"]:
+            del rule["gateway_port"]
     return {
         "load_balancers": balancers,
         "load_balancer_groups": [{"name": PREFIX, "load_balancer": group}],

@@ -40,6 +40,7 @@ class Site(NamedTuple):
     :param missing: the switches and ports of the settings that do not exist.
     :param has_tiers: whether OVN has the tiers of ACLs that the policies of administrators need.
     :param ports: the names of the router's ports.
+    :param has_gateway_port: whether NAT rules have this column, which OVN 22.03 lacks.
     """
 
     uplinks: Sequence[Uplink] = ()
@@ -51,6 +52,7 @@ class Site(NamedTuple):
     missing: Sequence[str] = ()
     has_tiers: bool = True
     ports: Sequence[str] = ()
+    has_gateway_port: bool = True
 
 
 def read_site(client: Client, settings: Settings) -> Site:
@@ -89,6 +91,7 @@ def read_site(client: Client, settings: Settings) -> Site:
         [name for name, rows in zip([*settings.switches, *(one["port"] for one in settings.workloads)], named) if len(rows) != 1],
         client.schema.has("ACL", "tier"),
         [port["name"] for port in ports],
+        client.schema.has("NAT", "gateway_port"),
     )
 
 
