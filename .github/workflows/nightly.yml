@@ -60,7 +60,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        release: ["22.04", "24.04", "26.04"]
+        release: ["24.04", "26.04"] # GitHub retires its runners with 22.04
     env:
       ANSIBLE_INVENTORY: ${{ github.workspace }}/.github/ubuntu/inventory.yml
       ANSIBLE_CALLBACK_RESULT_FORMAT: yaml

@@ -126,6 +126,17 @@ def test_version_of_a_release(version: str, output: str, tmp_path: Path) -> None
     assert (tmp_path / "output").read_text() == output
 
 
+def test_runners_are_current_and_prepared() -> None:
+    """GitHub retires Ubuntu 22.04. Without prepare-runner, root finds another Podman, and no Python for the newest ansible-core."""
+    for name in ("ci", "nightly"):
+        workflow = _workflow(name)
+        assert "22.04" not in str(workflow)
+        for job in workflow["jobs"].values():
+            commands = [step["run"] for step in job.get("steps", ()) if "run" in step]
+            if any(command.startswith(("sudo .ci/run", "sudo make")) for command in commands):
+                assert commands[0] == "sudo .github/prepare-runner"
+
+
 def test_actions_are_pinned() -> None:
     actions = [action for path in ROOT.glob(".github/workflows/*.yml") for action in re.findall(r"uses: (\w.*)", path.read_text())]
     assert actions
