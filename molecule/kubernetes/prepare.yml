@@ -58,7 +58,7 @@
         path: "{{ item }}"
         state: directory
         mode: "0755"
-      loop: [/root/.kube, /etc/kubernetes/manifests, /opt/cni/bin, "{{ lab_keys }}"]
+      loop: [/root/.kube, /etc/kubernetes/manifests, "{{ lab_keys }}"]
 
     - name: Write the settings of containerd and the cluster
       ansible.builtin.copy:
@@ -72,7 +72,7 @@
         lab_contents:
           /usr/local/sbin/lab-kernel: "{{ lookup('ansible.builtin.file', lab_files ~ '/kernel.sh') }}"
           /usr/local/sbin/lab-runc: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', lab_files ~ '/runc.py') }}"
-          /etc/containerd/config.toml: "{{ lookup('ansible.builtin.file', lab_files ~ '/containerd.toml') }}"
+          /etc/containerd/config.toml: "{{ lookup('ansible.builtin.file', lab_files ~ '/containerd.toml') | replace('/opt/cni/bin', '/usr/lib/cni') }}"
           /etc/kubernetes/kubelet.yml: "{{ lookup('ansible.builtin.file', lab_files ~ '/kubelet.yml') }}"
           /root/.kube/config: "{{ lookup('ansible.builtin.file', lab_files ~ '/admin.conf') | replace('127.0.0.1', lab_server) }}"
           /root/cluster-objects.yml: "{{ lookup('ansible.builtin.file', '../../roles/ovn_kubernetes/files/cluster-objects.yml') }}"
@@ -102,7 +102,6 @@
     - name: Start the cluster
       ansible.builtin.shell: |
         set -e
-        ln -s /usr/lib/cni/loopback /opt/cni/bin/
         ln -s /opt/orchestrators/kubectl /usr/local/bin/
         systemctl daemon-reload
         systemctl enable --now containerd

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connect this node of Kubernetes to its switch, as the controller describes its port in the Southbound. It runs as root, beside the container drivers.
 
-follow NODE: keep the interface, its routes and the rules for node ports as they should be. clean: remove them.
+follow NODE: keep the interface, its routes and the rules for node ports as they should be. clean: remove them, and the role's CNI scripts.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import os
 import socket
 import sys
 import time
+from collections.abc import Sequence
 from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from pathlib import Path
 from typing import NamedTuple
@@ -25,6 +26,8 @@ from port_settings import Problem, Row, Wanted
 DEVICE, TABLE, ROUTES = "k8s0", "ovn_kubernetes", "6642"  # the last one is the number of a routing table, and of its rule
 CNI_FILE = Path("/etc/cni/net.d/05-northbound-ovn-cluster.conflist")
 CNI = json.dumps({"cniVersion": "1.0.0", "name": "ovn-cluster", "plugins": [{"type": "northbound-ovn", "cluster": True}]})
+CNI_DIRECTORIES = ("/opt/cni/bin", "/usr/lib/cni")
+SCRIPT = b"#!/bin/sh\n# Written by the Ansible role northbound.ovn.ovn_kubernetes.\n"  # how the role's files in these directories begin
 FORWARDING = Path(f"/proc/sys/net/ipv4/conf/{DEVICE}/forwarding")
 INTERVAL = 10  # seconds after which what other programs have removed returns
 # They forward the node ports at the node's own address to OVN. Clients get another source address than the node's, which passes all policies.
@@ -139,9 +142,19 @@ def report(state: str) -> None:
         systemd.sendto(f"STATUS={' '.join(state.split())}".encode(), os.environ["NOTIFY_SOCKET"])
 
 
+def remove_plugins(directories: Sequence[str]) -> None:
+    """Remove the scripts by which the role has added CNI plugins to these directories. Plugins of others stay."""
+    for directory in directories:
+        for name in ("loopback", "northbound-ovn"):
+            path = Path(directory, name)
+            if path.is_file() and path.read_bytes().startswith(SCRIPT):
+                path.unlink()
+
+
 def clean() -> None:
     """Remove the network of the container runtime, the rules, and the interface with its routes."""
     CNI_FILE.unlink(missing_ok=True)
+    remove_plugins(CNI_DIRECTORIES)
     replace_rules("")
     for command in (["ip", "-4", "rule", "delete", "table", ROUTES], ["ovs-vsctl", "--timeout=30", "--if-exists", "del-port", DEVICE]):
         with contextlib.suppress(Problem):  # the node was never connected, or Open vSwitch is already gone

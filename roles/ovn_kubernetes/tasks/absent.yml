@@ -12,7 +12,7 @@
     enabled: false
   loop: "{{ __ovn_kubernetes_found.results | selectattr('stat.exists') | map(attribute='item') }}"
 
-- name: Remove the interface, routes and rules of the node
+- name: Remove the interface, routes, rules and CNI scripts of the node
   ansible.builtin.command:
     cmd: /usr/bin/python3 -ES /usr/local/libexec/ovn/kubernetes_node.py clean
     removes: /usr/local/libexec/ovn/kubernetes_node.py

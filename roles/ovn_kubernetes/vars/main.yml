@@ -27,6 +27,14 @@ __ovn_kubernetes_all_files:
     - {dest: /usr/local/libexec/ovn/kubernetes_node.py, src: kubernetes_node.py}
     - {dest: /etc/systemd/system/ovn-kubernetes-node.service, content: "{{ lookup('ansible.builtin.template', 'ovn-kubernetes-node.service.j2') }}"}
 
+# The usual directory of CNI plugins, and that of Debian's packages. The scripts of this role are small, and do not count as the plugin loopback.
+__ovn_kubernetes_cni_directories: [/opt/cni/bin, /usr/lib/cni]
+__ovn_kubernetes_with_loopback: >-
+  {{ __ovn_kubernetes_loopbacks.results | selectattr('stat.exists') | selectattr('stat.size', 'gt', 1024) | map(attribute='item') | list }}
+__ovn_kubernetes_cni_plugins:
+  - "{{ __ovn_kubernetes_cni_directories | first }}/northbound-ovn"
+  - "{{ __ovn_kubernetes_with_loopback | first | default(__ovn_kubernetes_cni_directories | last) }}/loopback"
+
 # Messages about wrong variables.
 __ovn_kubernetes_complaints: >-
   {{ __ovn_kubernetes_rules | rejectattr('holds') | map(attribute='message') | list
