@@ -80,13 +80,16 @@ class Chassis:
 
 
 class Site:
-    """The databases and ovn-northd of one OVN release, and chassis of the installed release, as during an upgrade."""
+    """The databases and ovn-northd of one OVN release, and chassis of the installed release, as during an upgrade.
 
-    def __init__(self, directory: Path, release: str) -> None:
+    :param own_rows: as for `Ovsdb`.
+    """
+
+    def __init__(self, directory: Path, release: str, own_rows: bool = False) -> None:
         self.directory = directory
         self.release = release
         suite = suites()[release]
-        self.nb, self.sb = (Ovsdb(directory, CACHE / "schemas" / suite / f"ovn-{name}.ovsschema", suite=suite) for name in ("nb", "sb"))
+        self.nb, self.sb = (Ovsdb(directory, CACHE / "schemas" / suite / f"ovn-{name}.ovsschema", suite=suite, own_rows=own_rows) for name in ("nb", "sb"))
         self.northd = northd(directory, self.nb, self.sb, suite)
         self.chassis: dict[str, Chassis] = {}
 

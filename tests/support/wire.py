@@ -38,6 +38,7 @@ class Wire:
         wait_for(lambda: all(path.exists() for path in self._files.values()), "the ports record what they send")
         switches = {directory: control(directory) for directory in {ovs.directory for ovs in ports.values()}}
         self._rpc = {port: switches[ovs.directory] for port, ovs in ports.items()}
+        self._taken = dict.fromkeys(ports, _FILE_HEADER)
 
     def close(self) -> None:
         """Close the connections to the switches."""
@@ -50,12 +51,22 @@ class Wire:
 
     def seen(self, port: str, since: int = 0) -> list[bytes]:
         """Return the packets that the host at a port has received, after the first `since` bytes of its record."""
-        data = self._files[port].read_bytes()[max(since, _FILE_HEADER) :]
+        with self._files[port].open("rb") as record:
+            record.seek(max(since, _FILE_HEADER))
+            data = record.read()
         packets = []
         while len(data) >= _PACKET_HEADER:
             (length,) = struct.unpack("=I", data[8:12])
+            if len(data) < _PACKET_HEADER + length:  # the switch is still writing it
+                break
             packets.append(data[_PACKET_HEADER : _PACKET_HEADER + length])
             data = data[_PACKET_HEADER + length :]
+        return packets
+
+    def take(self, port: str) -> list[bytes]:
+        """Return the packets that the host at a port has received since the last call."""
+        packets = self.seen(port, self._taken[port])
+        self._taken[port] += sum(_PACKET_HEADER + len(packet) for packet in packets)
         return packets
 
     def sizes(self) -> dict[str, int]:
