@@ -189,6 +189,8 @@ options:
       - What to wait for after a change, as C(ovn-nbctl --wait) does. If nothing changed, the task does not wait.
       - V(sb) waits until C(ovn-northd) has updated the Southbound database.
       - V(hv) also waits until every chassis has installed the flows. If O(timeout) expires, the error lists the chassis that are late.
+      - Since OVN 26.09, a new backend with a health check gets no connections until it has answered. So after a change of a load balancer, V(hv) also waits
+        for the first checks of each backend whose port is up, and warns about those that stay offline.
       - After waiting, the task warns about rows that it has written and that have no effect or a wrong one. These are routes, routing policies and NAT rules
         without logical flows, ports that share an address with another port of the switch, and ports that got no dynamic address from OVN.
     type: str

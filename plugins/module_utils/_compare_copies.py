@@ -27,6 +27,7 @@ from ._preview._confirm import Witness
 from ._preview._findings import CompiledNetwork, Findings, compiled
 from ._preview._packets import Packets
 from ._program._daemons import Daemons
+from ._southbound._unchecked_backends import use_unchecked_backends
 from ._twin._chassis import PROGRAMS as CHASSIS
 from ._twin._fewer_chassis import use_one_chassis
 from ._twin._learned_routes import add_learned_routes
@@ -56,6 +57,7 @@ def compare_copies(module: AnsibleModule, change: Change, deadline: float) -> tu
                 if packets:
                     use_one_chassis(client)
             site.compile()
+            use_unchecked_backends(site.client)
             networks.append(compiled(site, Witness(stack, site, module.run_command, params["executable"], lambda: daemons.left)))
         try:
             return Findings(networks[0], networks[1], params["limit"], deadline, packets), networks

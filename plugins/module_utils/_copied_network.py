@@ -32,6 +32,7 @@ from ._questions._outcomes import Observe
 from ._short_form._chassis import read_chassis
 from ._short_form._options import is_network
 from ._southbound._read import native_rows
+from ._southbound._unchecked_backends import never_started_backends, use_unchecked_backends
 from ._topology._apply import apply_topology
 from ._topology._document import Problems, names_owners, nodes
 from ._topology._options import Ownership
@@ -111,6 +112,7 @@ def compile_copy(module: AnsibleModule, stack: ExitStack) -> tuple[str, Optional
     with closing(site.client(NORTHBOUND)) as northbound:
         assume_alive(northbound, bindings.closed if bindings else ())
     site.compile()
+    use_unchecked_backends(site.client)
     return site.remote, network
 
 
@@ -135,6 +137,7 @@ def run_copy(module: AnsibleModule, stack: ExitStack, deadline: float, is_limite
             check_chassis(failed, northbound, bindings)
             keep_active_gateways(northbound, bindings, failed)
         site.start()
+        use_unchecked_backends(site.client)
     tester = Tester(daemons, paths, vswitch, site, bindings, failed, is_limited)
     return site.remote, daemons.explained()(tester.observe), network
 
@@ -180,7 +183,9 @@ def copy_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str])
 def _where(southbound: Client) -> tuple[Bindings, ReadChassis]:
     """Return where the ports of a site are, and its chassis."""
     chassis = read_chassis(southbound)
-    return Bindings(southbound), lambda dummy: chassis
+    bindings = Bindings(southbound)
+    bindings.closed -= never_started_backends(southbound)  # their hosts answer in the copy, as those of all unbound ports do
+    return bindings, lambda dummy: chassis
 
 
 def read_learned_routes(module: AnsibleModule, northbound: Client, has_site: bool) -> list[LearnedRoute]:

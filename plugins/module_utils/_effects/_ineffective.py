@@ -24,6 +24,7 @@ from .._southbound._wait import PAUSE, incremented, synchronise, wait_for
 from .._tables._named import label_of
 from ._duplicate_claims import CLAIMING, taken_keys, taken_tunnel_keys
 from ._missing_chassis import REFERRING, missing_chassis
+from ._offline_backends import wait_for_backends
 
 PORTS, ROUTER_PORTS = "Logical_Switch_Port", "Logical_Router_Port"
 LOG = "the log of ovn-northd"
@@ -78,7 +79,10 @@ def wait_for_effect(
     except OvsdbError as e:
         e.warnings = known  # they can contain the reason
         raise
-    return [*known, *_without_effect(client, southbound, target, rows, known)]
+    warnings = [*known, *_without_effect(client, southbound, target, rows, known)]
+    if level == "hv":
+        warnings += wait_for_backends(client, southbound, rows.get("Load_Balancer", ()))
+    return warnings
 
 
 def _without_effect(client: Client, southbound: Callable[[], Client], target: int, rows: Mapping[str, Collection[str]], known: list[str]) -> list[str]:
