@@ -38,8 +38,11 @@ if sys.pycache_prefix:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    text = "quick tests on the newest release of OVN that they support (change), the other tests of CI (releases), or broad repetitions (long)"
-    parser.addoption("--part", choices=["all", "change", "releases", "long"], default="all", help=text)
+    text = (
+        "quick tests on the newest release of OVN that they support (change), the other tests of CI (releases), broad repetitions (long), "
+        "these three (all), or the tests that take more than an hour (timers)"
+    )
+    parser.addoption("--part", choices=["all", "change", "releases", "long", "timers"], default="all", help=text)
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -47,8 +50,14 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
     CI runs a quick test on the oldest and the newest release that it supports, and a test of tests/slow.txt on the newest one.
     It leaves the other releases, and the tests of tests/long.txt, to `make test-long`.
+    Tests marked `real_timers` belong to no other part than `timers`.
     """
     part = config.getoption("part")
+    hours = {item for item in items if item.get_closest_marker("real_timers")}
+    if part == "timers":
+        _keep(config, items, hours)
+        return
+    _keep(config, items, set(items) - hours)
     if part == "all":
         return
     found = {item: _release_and_test(item) for item in items}
@@ -62,7 +71,10 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     every = on_newest | (set(items) - slow - generated)
     long = _listed("long.txt", items) | on_middle | (listed - on_newest)
     quick = on_newest - slow - listed - long
-    chosen = {"change": quick, "releases": every - quick - long, "long": every & long}[part]
+    _keep(config, items, {"change": quick, "releases": every - quick - long, "long": every & long}[part])
+
+
+def _keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.Item]) -> None:
     config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
     items[:] = [item for item in items if item in chosen]
 
