@@ -22,7 +22,7 @@ class MissingRow(LookupError):
     """A table does not have the row yet."""
 
 
-def wait_for(ready: Callable[[], object], what: str, seconds: float = 60.0) -> None:
+def wait_for(ready: Callable[[], object], what: str, seconds: float = 60.0, pause: float = 0.01) -> None:
     """Wait until ready() returns true. A connection error or a missing row counts as false."""
     deadline = time.monotonic() + seconds
     while True:
@@ -31,7 +31,7 @@ def wait_for(ready: Callable[[], object], what: str, seconds: float = 60.0) -> N
                 return
         if time.monotonic() > deadline:
             raise TimeoutError(f"{what}: not within {seconds} s")
-        time.sleep(0.01)
+        time.sleep(pause)
 
 
 def run(*argv: str | Path, env: dict[str, str] | None = None, check: bool = True) -> str:

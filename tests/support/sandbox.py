@@ -18,7 +18,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, program_of, schemas
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 
 _HOLD = "mount -t tmpfs tmpfs /run && mkdir /run/netns && ip link set lo up && echo ready && exec sleep infinity"
@@ -32,10 +32,11 @@ gc.freeze()
 
 
 class Sandbox:
-    """An isolated hypervisor, whose ovn-controller uses a Southbound of the test."""
+    """An isolated hypervisor, whose ovn-controller uses a Southbound of the test. Its daemons are the installed ones, or those of a Debian suite."""
 
-    def __init__(self, directory: Path, sb: Ovsdb, name: str) -> None:
+    def __init__(self, directory: Path, sb: Ovsdb, name: str, suite: str | None = None) -> None:
         self.name = name
+        self._suite = suite
         self.directory = directory / name
         self.directory.mkdir()
         argv = ["unshare", "--user", "--map-root-user", "--net", "--mount", "--propagation", "private", "sh", "-ec", _HOLD]
@@ -72,7 +73,8 @@ class Sandbox:
         wait_for(lambda: self.ovs.row("Open_vSwitch")["datapath_types"] != ["set", []] and quiet(), f"{self.name} is settled")
 
     def _daemon(self, name: str, ready: Any) -> Daemon:
-        return Daemon([*self.enter, program(name), "--pidfile", self.ovs.unix], self.directory, name, ready)
+        path = program_of(self._suite, name) if self._suite else program(name)
+        return Daemon([*self.enter, path, "--pidfile", self.ovs.unix], self.directory, name, ready)
 
     def run(self, *argv: str, check: bool = True) -> str:
         """Run a program on the hypervisor."""

@@ -186,6 +186,30 @@ def test_only_gateway_is_not_to_be_drained() -> None:
         assert ("drain_chassis" in str(made)) == bool(standby)
 
 
+@pytest.mark.parametrize(
+    ("threshold", "version", "chassis", "severity"),
+    [
+        ("300", "25.03.0", ["h1", "h2"], "problems"),
+        ("10.0.0.0/24:60;0", "24.03.6", ["h1", "h2"], "problems"),
+        ("300", "25.03.0", ["h1"], "warnings"),
+        ("300", "23.03.1", ["h1", "h2"], "warnings"),
+        ("0", "25.03.0", ["h1", "h2"], None),
+        ("300", "25.03.3", ["h1", "h2"], None),
+        ("300", "26.03.0", ["h1", "h2"], None),
+    ],
+)
+def test_mac_aging(threshold: str, version: str, chassis: list[str], severity: str | None) -> None:
+    hosts = site(chassis)
+    options = {"mac_binding_age_threshold": threshold}
+    routers = [{"name": "edge", "options": options, "ports": ["edge-public"]}, {"name": "inner", "options": options, "ports": ["inner-web"]}]
+    put(hosts, "c1.networks.tables.Logical_Router", routers)
+    for host in chassis:
+        put(hosts, f"{host}.daemons.daemons.ovn-controller.release", version)
+    result = report(hosts, chassis)
+    named = {kind: finding["where"] for kind in ("problems", "warnings") for finding in result[kind] if finding["about"] == "routers"}
+    assert named == ({severity: ["edge"]} if severity else {})
+
+
 def test_drained_chassis() -> None:
     hosts = site()
     rows = [{"chassis_name": "h1", "priority": 0, "external_ids": {DRAIN_KEY: "drained 20 0"}}, {"chassis_name": "h2", "priority": 9, "external_ids": {}}]

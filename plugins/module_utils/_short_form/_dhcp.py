@@ -24,7 +24,7 @@ def dhcpv4_options(subnet: Subnet, server_mac: str, mtu: int) -> dict[str, str]:
     }
     if 4 in subnet.next_hops:
         options["router"] = text_of(subnet.next_hops[4])
-    return {**options, **_dns_servers(subnet, 4)}
+    return {**options, **_dns_option(subnet, 4)}
 
 
 def dhcpv6_options(subnet: Subnet, server_mac: str) -> dict[str, str]:
@@ -32,19 +32,25 @@ def dhcpv6_options(subnet: Subnet, server_mac: str) -> dict[str, str]:
     options = {"server_id": server_mac}
     if "." not in subnet.domain:  # OVN sends any domain as one label here. Router advertisements have the right one.
         options["domain_search"] = f'"{subnet.domain}"'
-    return {**options, **_dns_servers(subnet, 6)}
+    return {**options, **_dns_option(subnet, 6)}
 
 
 def router_advertisements(subnet: Subnet, mtu: int, release: Version) -> dict[str, str]:
     """Return `ipv6_ra_configs` of the router's port."""
     settings = {"address_mode": "dhcpv6_stateful", "send_periodic": "true", "mtu": str(mtu), "dnssl": subnet.domain}
+    if servers := _dns_servers(subnet, 6):
+        settings["rdnss"] = servers[0]  # without a server, dhcpcd ignores the domain
     if subnet.isolated:
         settings["router_preference"] = "LOW"
     return only_safe(settings, release)
 
 
-def _dns_servers(subnet: Subnet, version: int) -> dict[str, str]:
-    servers = [text_of(server) for server in subnet.dns if version_of(server) == version]
+def _dns_servers(subnet: Subnet, version: int) -> list[str]:
+    return [text_of(server) for server in subnet.dns if version_of(server) == version]
+
+
+def _dns_option(subnet: Subnet, version: int) -> dict[str, str]:
+    servers = _dns_servers(subnet, version)
     if not servers:
         return {}
     if len(servers) == 1:

@@ -37,6 +37,7 @@ OF_NETWORKS = {
     "mtu": Safe(ALL, "No branch has a later fix."),
     "router_preference": Safe(ALL, "No branch has a later fix."),
     "dnssl": Safe(ALL, "Solicited advertisements have it since 22.03.0 (bb1587796)."),
+    "rdnss": Safe(ALL, "The same as dnssl. It takes only one server."),
     "ovn-owned": Safe((24, 3), "Earlier releases lack it, and no branch has a later fix."),
     "health checks for IPv4": Safe(ALL, "Up to 24.03.2, ovn-controller can rarely crash when it reconnects (a0a5dd8ce). Unchecked backends cost more."),
     "health checks for IPv6": Safe((23, 3), "Earlier releases drop the packets for a checked IPv6 address."),
@@ -45,7 +46,7 @@ OF_NETWORKS = {
 }
 # The roles need no decision by release, as long as all entries are safe in all of them.
 OF_ROLES = {
-    "role=ovn-controller": Safe(ALL, "The bugs of RBAC concern BFD routes and learned routes, which users turn on themselves (a55eb4a15, cfa3f06b3)."),
+    "rbac": Safe(ALL, "The bugs of RBAC concern BFD routes and learned routes, which users turn on themselves (a55eb4a15, cfa3f06b3)."),
     "inactivity_probe": Safe(ALL, "No branch has a later fix."),
     "ovn-remote-probe-interval": Safe(ALL, "No branch has a later fix."),
     "ovn-ofctrl-wait-before-clear": Safe(ALL, "Before 24.03.2, it also delays the flows after a restart of ovs-vswitchd, by its own value (bbf2f9419)."),

@@ -1,0 +1,114 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ordinary guests: the DHCP clients and resolvers of Debian's packages, each in namespaces of its own on a sandbox."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program
+from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+
+PACKAGES = CACHE / "guests"
+FILES = Path(__file__).parent / "guest_files"
+
+
+class System(NamedTuple):
+    """How a guest configures its network.
+
+    :param command: runs until the guest stops.
+    :param files: the configuration that it needs beside the defaults of the packages, by path.
+    """
+
+    command: str
+    files: dict[str, str]
+
+
+_DBUS = "dbus-daemon --config-file=/run/dbus/system.conf --fork --nopidfile --nosyslog"
+_SYSTEMD = "export SYSTEMD_LOG_TARGET=console; ln -sf /run/systemd/resolve/stub-resolv.conf /etc/resolv.conf"
+_LINK_LOCAL = "until ip address show eth0 scope link -tentative | grep -q inet6; do sleep 0.5; done"
+SYSTEMS = {
+    "dhclient": System(f"ip link set eth0 up; dhclient -d eth0 & {_LINK_LOCAL}; dhclient -6 -d eth0", {}),
+    "dhcpcd": System("dhcpcd --nobackground eth0", {}),
+    "udhcpc": System(
+        f"ip link set eth0 up; busybox udhcpc -f -p /run/udhcpc.pid & {_LINK_LOCAL}; chmod +x /etc/udhcpc6; busybox udhcpc6 -f -s /etc/udhcpc6",
+        {"etc/udhcpc6": '#!/bin/sh\n[ "$1" != bound ] || ip address add "$ipv6" dev eth0\n'},  # Debian has no script for it
+    ),
+    "NetworkManager": System(f"{_DBUS}; NetworkManager --debug", {}),
+    # As netplan and the cloud images configure it.
+    "networkd": System(
+        f"{_SYSTEMD}; {_DBUS}; /usr/lib/systemd/systemd-resolved & /usr/lib/systemd/systemd-networkd",
+        {"etc/systemd/network/eth0.network": "[Match]\nName=eth0\n[Network]\nDHCP=yes\nUseDomains=yes\n[DHCPv4]\nUseMTU=yes\n"},
+    ),
+}
+
+
+def build_musl_lookup(directory: Path) -> Path:
+    """Build a program that looks up a name with musl, the C library of Alpine."""
+    run(program("musl-gcc"), "-static", "-o", directory / "musl-lookup", FILES / "lookup.c")
+    return directory / "musl-lookup"
+
+
+class Guest:
+    """A running guest, whose interface eth0 is connected to a bridge of its host by the interface `name`."""
+
+    def __init__(self, host: Sandbox, name: str, system: System) -> None:
+        self.host, self.name = host, name
+        self.root = host.directory / name
+        self.root.mkdir()
+        for path, text in system.files.items():
+            (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+            (self.root / path).write_text(text)
+        namespaces = ["unshare", "--net", "--mount", "--uts", "--pid", "--kill-child"]
+        argv = [*host.enter, *namespaces, "sh", FILES / "boot", PACKAGES, self.root, system.command]
+        self._daemon = Daemon(argv, host.directory, name, (self.root / "run/booted").exists)
+        self._pid = Path(f"/proc/{self._daemon.pid}/task/{self._daemon.pid}/children").read_text().strip()
+
+    def plug(self, bridge: str, mac: str) -> None:
+        """Give the guest its interface, with the MTU of Ethernet. On br-int, its switch port has the name of the guest."""
+        self.host.run("ip", "link", "add", self.name, "up", "type", "veth", "peer", "eth0", "address", mac, "netns", self._pid)
+        self.run("ethtool", "--offload", "eth0", "tx", "off")  # the userspace datapath does not complete checksums
+        self.host.ovs.ctl("add-port", bridge, self.name, "--", "set", "Interface", self.name, f"external_ids:iface-id={self.name}")
+
+    def start(self) -> None:
+        """Let the guest configure its network."""
+        (self.root / "run/plugged").touch()
+
+    def install(self, file: Path) -> None:
+        """Copy a program into the root directory."""
+        shutil.copy(file, self.root)
+
+    def run(self, *argv: str, check: bool = True) -> str:
+        """Run a program in the guest."""
+        assert self._daemon.code is None, f"{self.name} has stopped\n{self.log()}"
+        enter = ["nsenter", f"--target={self._pid}", "--user", "--net", "--mount", "--uts", "--pid", "--root", "--wd", "--preserve-credentials"]
+        return run(*enter, *argv, env={"PATH": "/usr/sbin:/usr/bin"}, check=check)
+
+    def interface(self) -> dict[str, Any]:
+        """Return eth0 with its addresses, as `ip -json` shows it."""
+        return dict(json.loads(self.run("ip", "-json", "address", "show", "eth0"))[0])
+
+    def addresses(self) -> set[str]:
+        """Return the addresses that the guest can use, without link-local ones."""
+        return {address["local"] for address in self.interface()["addr_info"] if address["scope"] == "global" and not address.get("tentative")}
+
+    def until(self, ready: Callable[[], object], what: str) -> None:
+        """Wait until `ready()` is true. The error has the log of the guest."""
+        try:
+            wait_for(ready, f"{self.name} {what}", 120, pause=0.3)
+        except TimeoutError as error:
+            raise TimeoutError(f"{error}\n{self.log()}") from None
+
+    def log(self) -> str:
+        """Return the end of what the programs of the guest have printed."""
+        return self._daemon.log()
+
+    def stop(self) -> None:
+        """Stop the guest with all its processes."""
+        self._daemon.kill()
