@@ -1,10 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The scripts in docs/hypervisors.md connect guests of Xen and Proxmox VE. Network namespaces replace the guests, and a directory replaces XenStore."""
+"""The scripts in docs/hypervisors.md connect guests of QEMU, Xen and Proxmox VE. Network namespaces replace the guests, and a directory replaces XenStore."""
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import subprocess
@@ -18,9 +19,11 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 
-GUIDE = (ROOT / "docs/hypervisors.md").read_text().split("## Xen and Proxmox VE")[1]
-XEN, PROXMOX = re.findall(r"^```sh\n(#!.*?)^```", GUIDE, re.MULTILINE | re.DOTALL)
-ADDRESSES = {"vm-3": "10.1.0.36", "tap100i0": "10.1.0.37", "tap100i1": "10.1.0.38"}
+GUIDE = (ROOT / "docs/hypervisors.md").read_text()
+QEMU, XEN, PROXMOX = re.findall(r"^```sh\n(#!.*?)^```", GUIDE, re.MULTILINE | re.DOTALL)
+BRIDGE_MTU = "#!/bin/sh -e\n" + "".join(re.findall(r"^ovs-vsctl set Interface br-int .*\n", GUIDE, re.MULTILINE))
+MTU = 1442  # of the subnet in the guide
+ADDRESSES = {"vm-1": "10.1.0.34", "vm-3": "10.1.0.36", "tap100i0": "10.1.0.37", "tap100i1": "10.1.0.38"}
 XENSTORE = {"xenstore-read": 'cat "$XENSTORE$1"', "xenstore-write": 'printf %s "$2" >"$XENSTORE$1"'}
 BACKEND = "/local/domain/0/backend/vif/3/0"
 
@@ -56,6 +59,10 @@ class Hypervisor(Sandbox):
         command = [*self.enter, str(self._write("script", text)), *arguments]
         return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60, check=False)
 
+    def mtu(self, device: str) -> int:
+        """Return the MTU of a device."""
+        return int(json.loads(self.run("ip", "-json", "link", "show", "dev", device))[0]["mtu"])
+
     def connected(self) -> dict[str, str]:
         """Return the switch port of each interface that has one."""
         found = {row["name"]: dict(row["external_ids"][1]) for row in self.ovs.rows("Interface")}
@@ -78,18 +85,26 @@ def test_guests_reach_each_other(host: Hypervisor, nb: Ovsdb) -> None:
     assert host.script(XEN, "online", "type_if=vif").returncode == 0
     assert (host.backend / "hotplug-status").read_text() == "connected"
 
-    # Proxmox VE adds the devices to the bridge before it runs the script. That of net1 is behind its firewall.
+    host.run("ip", "link", "add", "small", "mtu", "1300", "type", "veth")  # br-int follows its smallest port
+    host.ovs.ctl("add-port", "br-int", "small")
+    assert host.script(BRIDGE_MTU).returncode == 0
+
+    # Proxmox VE adds the devices to the bridge, with the MTU of the bridge, before it runs the script. That of net1 is behind its firewall.
     for device, address in (("tap100i0", ADDRESSES["tap100i0"]), ("fwln100o1", ADDRESSES["tap100i1"]), ("tap1001i0", "10.1.0.39")):
         host.guest(device, address)
         host.run("ip", "link", "set", device, "up")
-        host.ovs.ctl("add-port", "br-int", device)
+        host.ovs.ctl("add-port", "br-int", device, "--", "set", "Interface", device, f"mtu_request={host.mtu('br-int')}")
     assert host.script(PROXMOX, "100", "pre-start").returncode == 0
     assert host.connected() == {"vm-3": "vm-3"}
     assert host.script(PROXMOX, "100", "post-start").returncode == 0
     assert host.connected() == {"vm-3": "vm-3", "tap100i0": "tap100i0", "fwln100o1": "tap100i1"}
 
+    host.guest("vm-1", ADDRESSES["vm-1"])
+    assert host.script(QEMU, "vm-1").returncode == 0
+    assert {device: host.mtu(device) for device in host.connected()} == dict.fromkeys(("vm-1", "vm-3", "tap100i0", "fwln100o1"), MTU)
+
     wait_for(lambda: all(row["up"] is True for row in nb.rows("Logical_Switch_Port")), "all ports are up")
-    for name in ("tap100i0", "tap100i1"):
+    for name in ("vm-1", "tap100i0", "tap100i1"):
         assert " 0% packet loss" in host.run("ip", "netns", "exec", ADDRESSES["vm-3"], "ping", "-n", "-c", "1", "-W", "5", ADDRESSES[name])
 
     assert host.script(XEN, "offline", "type_if=vif").returncode == 0
