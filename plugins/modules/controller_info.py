@@ -152,6 +152,11 @@ chassis:
       description: VLANs of the physical networks whose ports in Open vSwitch do not transport all. 0 stands for packets without a tag.
       type: dict
       sample: {public: [10, 20]}
+    vlan_devices:
+      description: VLAN devices on the ports of an uplink's Linux bridge. Each takes the frames of its VLAN, so the physical network cannot use this VLAN.
+      type: list
+      elements: dict
+      sample: [{name: eno1.100, vlan: 100, parent: eno1, linux_bridge: vmbr0, network: public}]
     unclaimed:
       description: The C(iface-id) of each interface that ovn-controller has not connected, or of all if the chassis is not known to be registered.
       type: dict

@@ -121,7 +121,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deployment import 
 from ansible_collections.northbound.ovn.plugins.module_utils._module import TLS_SPEC, start, tls, warn
 from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import printable
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _chassis_plan
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _chassis_plan, _uplink_findings
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemons import other_options
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, PID_FILE, controller_runs
 
@@ -173,6 +173,8 @@ def differences(module: AnsibleModule) -> dict[str, Any]:
         plan["warnings"] += warnings
     if plan["problems"]:
         module.fail_json(msg=printable(" ".join(plan["problems"])))
+    for device in _uplink_findings.vlan_devices(run, plan["uplinks"]):
+        plan["warnings"].append(f"ovn_controller_bridge_mappings: {device.warning}")
     warn(module, plan["warnings"])
     found = {"certificate": _host.certificate(run, params["host_certificate"]), "firewall": _host.firewalls(run), "chassis": chassis}
     return {**result, "differences": {part: reasons for part, reasons in found.items() if reasons}}

@@ -6,9 +6,12 @@
 from __future__ import annotations
 
 import hashlib
+import json
+import shutil
 from pathlib import Path
 from typing import Any
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
@@ -83,3 +86,23 @@ def test_overridden_setting(directory: Path, sb: Ovsdb) -> None:
         assert "ovn-encap-ip-h1=127.0.0.9 overrides" in str(found["warnings"])
     finally:
         host.stop()
+
+
+def test_vlan_device_on_a_port_of_the_linux_bridge(directory: Path, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Some kernels lack 802.1Q, so a wrapper adds the device to the real links."""
+    device = {"ifname": "eno1.100", "link": "eno1", "linkinfo": {"info_kind": "vlan", "info_data": {"protocol": "802.1Q", "id": 100}}}
+    real, wrapper = shutil.which("ip"), directory / "wrapper/ip"
+    wrapper.parent.mkdir()
+    wrapper.write_text(f"""#!/bin/sh\n[ "$*" = "-details -json link show" ] || exec {real} "$@"\n{real} "$@" | sed 's/]$/,{json.dumps(device)}]/'\n""")
+    wrapper.chmod(0o755)
+    monkeypatch.setenv("PATH", str(wrapper.parent), prepend=":")
+    host = Sandbox(directory, sb, "h1")
+    settings = {**SETTINGS, "sb_remotes": [sb.unix], "bridge_mappings": [{"network": "public", "bridge": "br-ex", "linux_bridge": "vmbr0"}]}
+    try:
+        host.run("ip", "link", "add", "vmbr0", "type", "bridge")
+        host.run("ip", "link", "add", "eno1", "master", "vmbr0", "type", "veth")
+        warnings = str(host.module("deployment_info", {"settings": settings}, warnings=True)["warnings"])
+    finally:
+        host.stop()
+    assert "eno1.100 takes the frames of VLAN 100 from eno1" in warnings
+    assert "Make vmbr0 VLAN-aware" in warnings

@@ -239,17 +239,3 @@ def test_underlay_mtu(mtus: dict[str, int], settings: dict[str, Any], recorded: 
     made = plan({**FACTS, **{name: {**FACTS[name], "mtu": mtu} for name, mtu in mtus.items()}}, **settings)
     assert made["cms_options"] == ([f"northbound.ovn:underlay_mtu={recorded}"] if recorded else [])
     assert recorded_underlay(made["cms_options"]) == (recorded or 1500)
-
-
-@pytest.mark.parametrize(("parent", "count"), [("eth2", 1), ("eth3", 0), ("vmbr0", 0)])
-def test_vlan_device_on_a_port_of_the_linux_bridge(parent: str, count: int) -> None:
-    facts = {
-        **FACTS,
-        "interfaces": [*FACTS["interfaces"], "vmbr0", "vlan100"],
-        "vmbr0": {"device": "vmbr0", "type": "bridge"},
-        "eth2": {**FACTS["eth2"], "master": "vmbr0"},
-        "vlan100": {"device": "vlan100", "type": "vlan", "parent": parent},
-    }
-    made = plan(facts, bridge_mappings=[{"network": "p", "bridge": "br-ex", "linux_bridge": "vmbr0"}])
-    assert made["problems"] == []
-    assert len([warning for warning in made["warnings"] if "vlan100 takes the frames of its VLAN from eth2" in warning]) == count

@@ -15,6 +15,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status im
 from ansible_collections.northbound.ovn.plugins.module_utils._tables._columns import DRAIN_KEY
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemon_findings import FLOWS
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._finding import Finding
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vlans import VlanDevice
 from ansible_collections.northbound.ovn.plugins.plugin_utils._health._chassis import findings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._health._report import Report
 from ansible_collections.northbound.ovn.plugins.plugin_utils._plans._health import health
@@ -300,6 +301,22 @@ def test_single_problem(path: str, value: Any, severity: str, says: str) -> None
     word = {"problem": "PROBLEM  ", "warning": "warning  "}[severity]
     assert [line for line in found["lines"] if line.startswith(word + says) or (line.startswith(word) and says in line)], found["lines"]
     assert found["healthy"] is (severity == "warning"), found["lines"]
+
+
+@pytest.mark.parametrize(
+    ("network", "tags", "severities"),
+    [("public", [100], ["PROBLEM"]), ("public", [None, 100], ["warning"]), ("public", [None, 200], []), ("dmz", [100], [])],
+)
+def test_vlan_device_that_takes_the_vlan_of_a_localnet_port(network: str, tags: list[Any], severities: list[str]) -> None:
+    hosts = site()
+    put(hosts, "h1.controller.chassis.vlan_devices", [VlanDevice("eno1.100", 100, "eno1", "vmbr0", network)._asdict()])
+    ports = [{"name": f"outside-{tag}", "options": {"network_name": "public"}, "tag": tag} for tag in tags]
+    put(hosts, "c1.networks.tables.Logical_Switch_Port", ports)
+    lines = [line for line in report(hosts)["lines"] if "eno1.100" in line]
+    assert [line.split()[0] for line in lines] == severities
+    for line in lines:
+        assert 'h1: The uplink of the physical network "public" does not receive VLAN 100, which outside-100 has.' in line
+        assert "Make vmbr0 VLAN-aware" in line
 
 
 def test_silent_tunnel_with_ipsec() -> None:

@@ -179,21 +179,6 @@ def _mappings(settings: Mapping[str, Any]) -> dict[str, str]:
     return mappings
 
 
-def _taken_vlans(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> Iterator[str]:
-    """Yield a warning for each VLAN device on a port of an uplink's Linux bridge. The kernel gives it the frames of its VLAN before the bridge sees them."""
-    vlans = [name for name in facts.get("interfaces") or [] if _fact(facts, name).get("type") == "vlan"]
-    for mapping in settings.get("bridge_mappings") or []:
-        bridge = mapping.get("linux_bridge")
-        for vlan in vlans:
-            port = _fact(facts, vlan).get("parent")
-            if bridge and port and _fact(facts, port).get("master") == bridge:
-                yield (
-                    f"ovn_controller_bridge_mappings: {vlan} takes the frames of its VLAN from {port} before the Linux bridge {bridge} sees them, so the"
-                    f" physical network {mapping['network']} lacks this VLAN. If OVN needs it, make {bridge} VLAN-aware, and replace {vlan} by a VLAN"
-                    f" of {bridge}."
-                )
-
-
 def _stt(settings: Mapping[str, Any]) -> str:
     """Why STT tunnels would lose every packet; empty if they work."""
     release = str(settings.get("release") or "")
@@ -300,7 +285,6 @@ def plan(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any
         made["problems"].append(f"ovn_controller_bridge_mappings: {problem}")
         settings = {**settings, "bridge_mappings": []}
     made["warnings"] = list(_uplinks.warnings(settings.get("bridge_mappings") or []))
-    made["warnings"] += _taken_vlans(facts, settings)
     parts: dict[str, Callable[[], Any]] = {
         "encap_ips": lambda: _encap_ips(facts, settings),
         "bridges": lambda: _bridges(facts, settings),

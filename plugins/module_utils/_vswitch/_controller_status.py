@@ -98,6 +98,7 @@ def to_result(status: Status) -> Status:
         "cut_off": _cut_off(status),
         "dropping": status.get("dropping", []),
         "vlans": _vlans(status),
+        "vlan_devices": status.get("vlan_devices", []),
         "unclaimed": _unclaimed(status),
     }
 

@@ -12,7 +12,7 @@ from collections.abc import Collection
 from typing import Any
 
 from .._program._run import Run
-from . import _host_ports
+from . import _host_ports, _vlans
 from ._controller_status import mappings
 from ._finding import DEPLOY, SOME, Finding, Results
 from ._uplinks import DIRECTORY
@@ -35,13 +35,26 @@ def forwarded(uplinks: list[dict[str, Any]]) -> dict[str, list[str]]:
     return {one["network"]: sorted({f"{entry['port']}/{entry['protocol']}" for entry in one["host"]["forward"]}) for one in uplinks if "host" in one}
 
 
+def vlan_devices(run: Run, uplinks: list[dict[str, Any]]) -> list[_vlans.VlanDevice]:
+    """Return the VLAN devices that take a VLAN away from the uplinks into a Linux bridge."""
+    bridged = [uplink for uplink in uplinks if "linux_bridge" in uplink]
+    if not bridged:
+        return []
+    links = json.loads(run(["ip", "-details", "-json", "link", "show"])[1] or "[]")
+    devices: list[_vlans.VlanDevice] = []
+    for uplink in bridged:
+        devices += _vlans.devices(links, uplink["network"], uplink["linux_bridge"])
+    return devices
+
+
 def check(run: Run, status: dict[str, Any], needed: Collection[str]) -> Results:
-    """Check the uplinks, and add their forwarded ports and the state of the service to `status`. Harmless differences are left to the service."""
+    """Check the uplinks, and add their forwarded ports, VLAN devices and the service's state to `status`. Harmless differences are left to the service."""
     found = read(run)
     status["forwarded"] = forwarded(found["uplinks"])
     ports = set().union(*status["forwarded"].values())
     used, rules = (_host_ports.listening(run), _host_ports.translated(run)) if ports else (set(), [])
     status["shadowed"] = sorted(port for port in ports if port in used or _host_ports.rule_for(rules, port))
+    status["vlan_devices"] = [device._asdict() for device in vlan_devices(run, found["uplinks"])]
     status["uplinks_stopped"] = bool(found["uplinks"]) and run(["systemctl", "is-active", "--quiet", "ovn-uplinks"])[0] != 0
     if found["error"]:
         yield Finding("uplink_unknown", "The uplinks of ovn-uplinks cannot be checked.", f"{found['error']}.", f"Run {DEPLOY}.", SOME)

@@ -7,13 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from itertools import chain
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._tables._priorities import Member
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemon_findings import FLOWS
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._finding import Finding
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vlans import excluded
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vlans import missing
 
 from ._report import PROBLEM, WARNING, Report
 
@@ -76,12 +77,15 @@ def vlans(report: Report, answers: Answers, localnet: Sequence[Mapping[str, Any]
 
     :param localnet: the switch ports of this type.
     """
+    by_network: dict[str, list[Mapping[str, Any]]] = {}
+    for port in localnet:
+        by_network.setdefault(port["options"].get("network_name", ""), []).append(port)
     for host, answer in answers.items():
-        for network in answer["chassis"]["vlans"]:
-            ports = [port for port in localnet if port["options"].get("network_name") == network]
-            found = [one for port in ports for one in excluded(answer["chassis"]["vlans"], network, port["name"], port["tag"])]
-            for one in found:
-                report.add(PROBLEM if len(found) == len(ports) else WARNING, "interfaces", one.message, host)
+        for network, ports in by_network.items():
+            faults = [list(missing(answer["chassis"], network, port["name"], port["tag"])) for port in ports]
+            severity = PROBLEM if all(faults) else WARNING
+            for finding in chain.from_iterable(faults):
+                report.add(severity, "interfaces", finding.message, host)
 
 
 def drained(report: Report, rows: Sequence[Mapping[str, Any]]) -> None:

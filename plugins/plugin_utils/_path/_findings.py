@@ -11,7 +11,7 @@ from typing import Any, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._interface_findings import wrong_address
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vlans import excluded
+from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vlans import missing
 
 from ._options import needs
 
@@ -90,7 +90,7 @@ class Findings:
 def _wrong_vlans(path: Row, chassis: str, answer: Row) -> Iterator[Row]:
     links = [one for one in (*path["exits"], *path["entrances"]) if one["chassis"] == chassis]
     for link in (*links, *(one for one in path["crossings"] if chassis in (one["from"], one["to"]))) if "chassis" in answer else ():
-        yield from (one._asdict() for one in excluded(answer["chassis"]["vlans"], link["network"], link["port"], link["vlan"]))
+        yield from (one._asdict() for one in missing(answer["chassis"], link["network"], link["port"], link["vlan"]))
 
 
 def _cause(chassis: str, finding: Row) -> Cause:
