@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The settings of OVN that the collection turns on by itself, and from which release on each one is safe.
 
-Distributions keep early updates, such as 23.03.1 and 25.03.0. So a release counts only if the update that they ship is safe, and a new entry needs a look at the
-later fixes of each branch in OVN's history. The hashes are those of its branch main.
+Distributions keep early updates, such as 23.03.1 and 25.03.0. So a release counts only if the update that they ship is safe, and a new entry needs a look at
+the later fixes of each branch in OVN's history. The hashes are those of its branch main.
 """
 
 from __future__ import annotations
