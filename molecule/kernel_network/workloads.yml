@@ -26,13 +26,17 @@
         cmd: |
           set -e
           mkdir -p /srv/{{ item }}/usr
-          cp --no-dereference /bin /lib /lib64 /srv/{{ item }}
+          cp --no-dereference --remove-destination /bin /lib /lib64 /srv/{{ item }}
           podman network create --driver ovn --ignore ovn
-          podman run --detach --name {{ item }} --network ovn --volume /usr:/usr:ro --rootfs /srv/{{ item }} python3 {{ lab_files }}/serve.py {{ item }}
+          podman run --detach --replace --name {{ item }} --network ovn --volume /usr:/usr:ro --rootfs /srv/{{ item }} \
+            python3 {{ lab_files }}/serve.py {{ item }}
           ip netns attach {{ item }} "$(podman inspect --format '{{ '{{.State.Pid}}' }}' {{ item }})"
           timeout 300 sh -c "until ss --net {{ item }} --no-header --listening --udp 'sport = 5432' | grep -q .; do sleep 1; done"
           ip netns exec {{ item }} ethtool --show-features eth0
       register: lab_container
+      until: "'did not install the flows' not in lab_container.stderr" # an emulated host can need longer than the driver waits
+      retries: 5
+      delay: 5
       changed_when: true
       loop: "{{ lab_containers }}"
 

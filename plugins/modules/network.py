@@ -94,6 +94,7 @@ options:
       - It gets an address in the uplink, or in the subnet that C(subnet) names. C(address) pins it; V(router) is the router's address in the uplink. Load
         balancers with different ports can share a pinned address.
       - C(health_check=false) sends connections also to backends that do not respond. Before OVN 23.03, only IPv4 backends are checked.
+        Before OVN 26.09, a backend that has never started gets connections too.
       - C(was) is its previous name, whose addresses it takes over.
     type: dict
   security_groups:

@@ -57,7 +57,8 @@ __ovn_controller_differs: "{{ __ovn_controller_checked | default(false) or 'chas
 # What a chassis must have.
 __ovn_controller_packages: >-
   {{ __ovn_names_own.chassis_packages + __ovn_names_own.module_packages
-     + (__ovn_names_own.filter_packages if 'filter' in __ovn_controller_platforms or __ovn_controller_offload_settings.hardware_offload else [])
+     + (__ovn_names_own.filter_packages if 'filter' in __ovn_controller_platforms or __ovn_controller_offload_settings.hardware_offload is not none
+        else [])
      + (['nftables'] if ovn_controller_bridge_mappings | map(attribute='host', default='') | select | length > 0 else [])
      + (__ovn_names_own.dpdk_packages if ovn_controller_dpdk_devices or ovn_controller_dpdk_config else []) }}
 __ovn_controller_units: >-
