@@ -111,7 +111,7 @@ def test_guests(network: Any, versions: int, lab: Lab) -> None:
                 check_download(guest, destination)
         if guest.name == "networkd" and network is shop and warns_of_edns(made):
             assert not glibc_lookup(guest, "web-2"), "the warning is true: systemd-resolved believes the DNS server outside"
-            continue
+            guest.run("ln", "-sf", "/run/systemd/resolve/resolv.conf", "/etc/resolv.conf")  # the remedy of docs/network.md
         for name, expected in names.items():
             check_name(guest, name, expected)
         check_download(guest, "website" if network is shop else "web-2")
