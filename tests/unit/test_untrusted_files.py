@@ -131,7 +131,7 @@ def test_unit(group: str, unit: str, top: str) -> None:
 
 # Calls that read a file: open without a mode that writes, and the methods of Path.
 _READS = re.compile(r"(io\.)?open\((?!.*'[wxa]b?')|.*\.read_(text|bytes)\(")
-# What the programs of the roles read, which cannot import the guard: files of the kernel and of root, and a pidfile that they open without waiting.
+# What the programs of the roles read, which cannot import the guard: files of the kernel and of root, and files that they open without waiting.
 _OWN_READS = {
     "ovn-underlay.py": {"open(path, encoding='utf-8')"},
     "ovn_metrics.py": {"open(os.open(f'{directory}/{daemon}.pid', os.O_RDONLY | os.O_NONBLOCK), 'rb', buffering=0)"},
@@ -139,7 +139,11 @@ _OWN_READS = {
     "uplink_steps.py": {"open(f'/proc/sys/net/{name}', encoding='ascii')", "open(f'{STATE}/{name}', encoding='utf-8')"},
     "uplinks.py": {"open(os.path.join(os.path.dirname(__file__), 'uplinks.json'), encoding='utf-8')"},
     "jump.py": {"open('/proc/self/ns/net', encoding='utf-8')", "open(netns, encoding='utf-8')"},
-    "kubernetes_node.py": {"CNI_FILE.read_text(encoding='utf-8')", "FORWARDING.read_text(encoding='ascii')"},
+    "kubernetes_node.py": {
+        "CNI_FILE.read_text(encoding='utf-8')",
+        "FORWARDING.read_text(encoding='ascii')",
+        "open(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_NOFOLLOW), 'rb', buffering=0)",
+    },
     "chassis.py": {"open(f'/proc/{pid}/cmdline', encoding='utf-8')"},
 }
 

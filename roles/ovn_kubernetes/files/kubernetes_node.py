@@ -142,12 +142,21 @@ def report(state: str) -> None:
         systemd.sendto(f"STATUS={' '.join(state.split())}".encode(), os.environ["NOTIFY_SOCKET"])
 
 
+def is_own_script(path: Path) -> bool:
+    """Whether the role has written a file. Another user may own its directory, so this follows no link and waits for no pipe."""
+    try:
+        with open(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_NOFOLLOW), "rb", buffering=0) as file:
+            return file.read(len(SCRIPT)) == SCRIPT
+    except OSError:
+        return False
+
+
 def remove_plugins(directories: Sequence[str]) -> None:
     """Remove the scripts by which the role has added CNI plugins to these directories. Plugins of others stay."""
     for directory in directories:
         for name in ("loopback", "northbound-ovn"):
             path = Path(directory, name)
-            if path.is_file() and path.read_bytes().startswith(SCRIPT):
+            if is_own_script(path):
                 path.unlink()
 
 
