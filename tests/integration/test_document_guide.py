@@ -28,6 +28,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 pytestmark = pytest.mark.slow
 EXAMPLE = ROOT / "examples" / "document"
 GUIDE = "".join((ROOT / "docs" / f"{name}.md").read_text() for name in ("topology", "owners", "undo", "repository"))
+NO_EDNS = re.compile(r"\[WARNING\]: workloads: OVN 23\.03\.\d does not answer DNS queries with EDNS")
 
 
 class Repository:
@@ -49,12 +50,12 @@ class Repository:
         }
 
     def play(self, name: str, *arguments: str, fails: bool = False, **variables: Any) -> str:
-        """Run a playbook of the example or, without .yml, of the collection. Return its output."""
+        """Run a playbook of the example or, without .yml, of the collection. Return its output, which may only warn of a bug of OVN 23.03."""
         playbook = name if name.endswith(".yml") else f"northbound.ovn.{name}"
         done = play(self.core, self.path, "-i", "inventory", playbook, "-e", json.dumps({**self.variables, **variables}), *arguments)
         output = done.stdout + done.stderr
         assert (done.returncode != 0) is fails, output
-        assert fails or "WARNING" not in output, output
+        assert fails or "WARNING" not in NO_EDNS.sub("", output), output
         assert "DEPRECAT" not in output, output
         return output
 
