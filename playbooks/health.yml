@@ -221,6 +221,19 @@
       failed_when: false # the report tells it
       when: __ovn_serves | bool
 
+    - name: List backends that no health check has reached
+      northbound.ovn.row_info:
+        database: OVN_Southbound
+        tables:
+          Service_Monitor:
+            conditions: [[status, ==, null]]
+            columns: [logical_port]
+      module_defaults:
+        northbound.ovn.row_info: {timeout: 10, leader_only: false}
+      register: __ovn_health_unchecked
+      failed_when: false # the report tells it
+      when: __ovn_health_ports.ports | default([]) | length > 0
+
     - name: List disabled ports, routers that learn routes, and the priorities of gateways
       northbound.ovn.nb_info:
         tables:

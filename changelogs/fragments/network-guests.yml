@@ -11,3 +11,4 @@ bugfixes:
   - network - the result ``libvirt`` has the MTU of the subnet. A virtual machine got the smallest MTU of all workloads on its host.
 minor_changes:
   - network - warn if the site's OVN does not answer DNS queries with EDNS.
+  - health - warn of backends that have never started, and to which a load balancer sends connections.

@@ -11,18 +11,24 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing
 from pathlib import Path
 from threading import Event
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._effects._offline_backends import wait_for_backends
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._southbound._unchecked_backends import use_unchecked_backends
+from ansible_collections.northbound.ovn.plugins.plugin_utils._health import _southbound
+from ansible_collections.northbound.ovn.plugins.plugin_utils._health._report import Report
 from ansible_collections.northbound.ovn.tests.support.networks import add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
 from ansible_collections.northbound.ovn.tests.support.releases import schema_of
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
 from ansible_collections.northbound.ovn.tests.support.twin import install
 from ansible_collections.northbound.ovn.tests.support.two_gateways import (
     ACTIVE,
@@ -99,6 +105,38 @@ def test_backends_that_have_never_started_answer_in_the_copy(new_site: Site) -> 
     assert not is_reachable(new_site, "packets")
 
 
+def backends_that_health_names(site: Site) -> list[str]:
+    task = named_tasks()["playbooks/health.yml: List backends that no health check has reached"]
+    monitors = run_module("row_info", {"remotes": site.sb.remotes, **task["northbound.ovn.row_info"]})["tables"]["Service_Monitor"]
+    report = Report({})
+    _southbound.backends(report, run_module("port_binding_info", {"remotes": site.sb.remotes, "down": True})["ports"], monitors)
+    return sorted(port for ports in report.found.values() for port in ports)
+
+
+def test_health_names_backends_that_have_never_started(directory: Path) -> None:
+    """Before 26.09, a load balancer uses them."""
+    with ExitStack() as stack:
+        site = Site(directory, "25.03")
+        stack.callback(site.stop)
+        apply(site, {**SHOP, "wait": "sb"})
+        assert backends_that_health_names(site) == ["web-1", "web-2"]
+        set_offline(site)
+        assert backends_that_health_names(site) == []
+
+
+@pytest.mark.parametrize(("release", "warns"), [("26.03", False), ("26.09", True)])
+def test_southbound_that_cannot_be_read(directory: Path, release: str, warns: bool) -> None:
+    with ExitStack() as stack:
+        nb = Ovsdb(directory, schema_of(release, "ovn-nb", directory))
+        stack.callback(nb.stop)
+        row = {"ip_port_mappings": ["map", [["172.29.1.5", "web-1:172.29.1.2"]]]}
+        (inserted,) = nb.transact({"op": "insert", "table": "Load_Balancer", "row": row})
+        northbound = stack.enter_context(closing(Client(nb.database, nb.remotes, timeout=TIMEOUT)))
+        missing = [f"unix:{directory}/missing.sock"]
+        warnings = wait_for_backends(northbound, lambda: Client("OVN_Southbound", missing, timeout=1), [inserted["uuid"][1]])
+    assert ["it is unknown whether" in warning for warning in warnings] == [True] * warns
+
+
 def write_balancer(site: Site, backend: str, wait: str, **options: int) -> list[str]:
     """Write a load balancer with these options of its health check, and return the warnings."""
     balancer = {
@@ -113,6 +151,7 @@ def write_balancer(site: Site, backend: str, wait: str, **options: int) -> list[
 
 
 def answer_late(traffic: Traffic, stop: Event) -> None:
+    """Let the backend miss its first health checks, so that the task has to wait. On a slow machine the task may find it online, and still passes."""
     time.sleep(3)
     while not stop.is_set():
         traffic.run_for(0.1)

@@ -211,6 +211,14 @@ def test_mac_aging(threshold: str, version: str, chassis: list[str], severity: s
     assert named == ({severity: ["edge"]} if severity else {})
 
 
+def test_backend_that_has_never_started() -> None:
+    """web-2 is no backend, and a chassis has web-3, so its first check is about to be sent."""
+    hosts = site()
+    put(hosts, "c1.ports.ports", [PORT, {**PORT, "logical_port": "web-2"}, {**PORT, "logical_port": "web-3", "chassis": "h1"}])
+    put(hosts, "c1.unchecked", {"tables": {"Service_Monitor": [{"logical_port": name} for name in ("web-1", "web-3", "web-4")]}})
+    assert [warning["where"] for warning in report(hosts)["warnings"] if "load balancer" in warning["text"]] == [["web-1"]]
+
+
 def test_drained_chassis() -> None:
     hosts = site()
     rows = [{"chassis_name": "h1", "priority": 0, "external_ids": {DRAIN_KEY: "drained 20 0"}}, {"chassis_name": "h2", "priority": 9, "external_ids": {}}]

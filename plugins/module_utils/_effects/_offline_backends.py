@@ -14,6 +14,7 @@ from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import OvsdbError, few
 from .._southbound._read import Row, native_rows, rows_of, where
 from .._southbound._unchecked_backends import OFFLINE, backends_start_offline, wait_for_statuses
+from .._tables._releases import older
 
 _MAPPINGS = Select("Load_Balancer", (), ("ip_port_mappings",))
 _OFFLINE_MONITORS = Select("Service_Monitor", (OFFLINE,), ("logical_port", "port", "options"))
@@ -39,15 +40,24 @@ def wait_for_backends(northbound: Client, southbound: Callable[[], Client], bala
 
     :param balancers: the uuids of the load balancers.
     """
-    offline: list[Backend] = []
-    with suppress(OvsdbError):
+    try:
         ports = _checked_ports(northbound, balancers)
-        if ports:
-            offline = _wait(northbound, southbound, ports)
+        if not ports:
+            return []
+        offline = _wait(northbound, southbound, ports)
+    except OvsdbError as error:
+        return _unknown(northbound, error)
     if not offline:
         return []
     names = few(sorted({f"{backend.logical_port}:{backend.port}" for backend in offline}))
     return [f"wait: backends get no connections, because they have not answered their health checks yet: {names}; check the service and the ACLs there"]
+
+
+def _unknown(northbound: Client, error: OvsdbError) -> list[str]:
+    """Return a warning that the backends were not read, unless the release uses new backends at once."""
+    if older(northbound.schema.name, "26.09", northbound.schema.version):
+        return []
+    return [f"wait: it is unknown whether the backends have passed their first health checks, and get connections: {error.message}"]
 
 
 def _checked_ports(northbound: Client, balancers: Collection[str]) -> set[str]:

@@ -28,7 +28,7 @@ LIMITS = {
 DATABASES = ("OVN_Northbound", "OVN_Southbound")
 INTERCONNECTION = ("OVN_IC_Northbound", "OVN_IC_Southbound")
 # The queries of every central host to its own databases, each with a key of its result.
-QUERIES = {"chassis": "chassis", "ports": "ports", "disabled": "tables", "networks": "tables"}
+QUERIES = {"chassis": "chassis", "ports": "ports", "disabled": "tables", "networks": "tables", "unchecked": "tables"}
 
 
 def check(hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[str]], limits: Mapping[str, Sequence[float]], election_timer: int) -> dict[str, Any]:
@@ -165,6 +165,8 @@ class _Site:
             known = {*moving, *(row["name"] for row in northbound["Logical_Switch_Port"])}
             known.update(port for host in faulty for port in unclaimed.get(host, {}).values())
             _southbound.ports(report, self.read("ports")["ports"], known, {name for name, host in self.names.items() if host in faulty}, unclaimed)
+        if self.read("ports") and self.read("unchecked"):
+            _southbound.backends(report, self.read("ports")["ports"], self.read("unchecked")["tables"]["Service_Monitor"])
         if chassis and northbound and chassis["learned_routes"] is False:
             first = self.hosts[self.central[0]]
             routers = [(name, given or {}) for host in self.speakers for name, given in (self.hosts[host].get("ovn_bgp_routers") or {}).items()]

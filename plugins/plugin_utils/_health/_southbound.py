@@ -120,6 +120,19 @@ def ports(
             report.add(PROBLEM if port["type"] in GATEWAYS else WARNING, "ports", text, name)
 
 
+def backends(report: Report, down: Sequence[Mapping[str, Any]], unchecked: Sequence[Mapping[str, Any]]) -> None:
+    """Report backends that have never started. Before OVN 26.09 their load balancers use them, because only a backend's own chassis checks it.
+
+    :param down: the ports that port_binding_info found unbound or not up.
+    :param unchecked: the rows of Service_Monitor without a status.
+    """
+    monitored = {monitor["logical_port"] for monitor in unchecked}
+    text = "a load balancer sends connections to this backend, which has never started, and they time out. Start it, or remove it from the load balancer."
+    for port in down:
+        if port["logical_port"] in monitored and not port.get("chassis"):
+            report.add(WARNING, "ports", text, port["logical_port"])
+
+
 def routers(report: Report, learning: Sequence[str]) -> None:
     """Report routers that are to learn routes, in a release whose access control prevents it."""
     for name in learning:
