@@ -18,7 +18,8 @@ from .._network._routers import balancers_of
 from .._ovsdb._client import MANY, Client, Select
 from .._southbound._equal_routes import is_within
 from .._southbound._read import Row, native_of
-from .._tables._releases import needs, older
+from .._tables._known_bugs import STATEFUL_ACL_STOPS_EVPN
+from .._tables._releases import needs, northd_version, older, parse_version
 from ._advice import SHOWN
 
 Operations = list[dict[str, Any]]
@@ -123,7 +124,7 @@ def _stateful_rules(client: Client, operations: Operations) -> Iterator[str]:
     if older(client.schema.name, "26.03", client.schema.version) or not any(map(_can_stop_evpn, operations)):
         return
     (options,) = _preview(client, operations, Select("NB_Global", (), ("options",)))
-    if not any(re.match(r"26\.03\.[01]\b", row["options"].get("northd_internal_version", "")) for row in options):
+    if not any(STATEFUL_ACL_STOPS_EVPN.affects(parse_version(northd_version(row["options"]))) for row in options):
         return
     (switches,) = _preview(client, operations, Select("Logical_Switch", (), ("name", "other_config")))
     connected = {row["name"] for row in switches if _VNI in row["other_config"]}

@@ -15,7 +15,7 @@ from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import OvsdbError
 from .._southbound._read import native_rows
 from .._tables._known_bugs import NO_ANSWER_WITH_EDNS
-from .._tables._releases import parse_version, release
+from .._tables._releases import northd_version, older, parse_version, release
 from .._topology._advice import document_advice, match_warnings
 from .._topology._apply import Source, TopologyOutcome, apply_source
 from .._topology._document import Node, Problems, nodes
@@ -153,9 +153,11 @@ def _name_warnings(network: DesiredNetwork) -> Iterator[str]:
 
 def _resolver_warnings(client: Client) -> Iterator[str]:
     """Warn if the site's OVN does not answer all resolvers. The version of ovn-northd stands for that of the chassis, which no database has."""
+    if not older(client.schema.name, "24.03", client.schema.version):
+        return
     (settings,) = native_rows(client, Select("NB_Global", (), ("options",)))
     for row in settings:
-        version = row["options"].get("northd_internal_version", "").partition("-")[0]
+        version = northd_version(row["options"])
         if NO_ANSWER_WITH_EDNS.affects(parse_version(version)):
             yield (
                 f"workloads: OVN {version} does not answer DNS queries with EDNS, so systemd-resolved, dig and Go programs may not resolve the names of the"

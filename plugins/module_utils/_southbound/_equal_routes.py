@@ -17,7 +17,8 @@ from typing import Any
 
 from .._addresses import ips_of, split_endpoint
 from .._ovsdb._client import Client, Select
-from .._tables._releases import older, parse_version, release
+from .._tables._known_bugs import ROUTE_FOR_EACH_REASON
+from .._tables._releases import northd_version, older, parse_version, release
 from ._read import Row, items, native_of
 
 KEY = "dynamic-routing-redistribute"
@@ -90,8 +91,8 @@ class _Network:
             for port in own:
                 self._around[port["_uuid"]] = own
                 self._hosts[port["_uuid"]] = [repeating[uuid] for uuid in switch["ports"] if uuid in repeating] if repeating else []
-        numbers = parse_version(self._settings.get("northd_internal_version") or schema_release)
-        self._corrected = not ((25, 3) <= numbers < (25, 3, 2) or (25, 9) <= numbers < (25, 9, 1))
+        version = parse_version(northd_version(self._settings) or schema_release)
+        self._corrected = not ROUTE_FOR_EACH_REASON.affects(version)
 
     def problems(self) -> Iterator[str]:
         """Return a text for each route that is written twice."""

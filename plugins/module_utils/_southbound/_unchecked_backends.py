@@ -9,6 +9,7 @@ from collections.abc import Callable
 from contextlib import closing
 
 from .._ovsdb._client import Client, Select
+from .._tables._releases import parse_version
 from ._read import native_rows
 from ._wait import synchronise
 
@@ -20,7 +21,7 @@ _FORGET = {"op": "update", "table": "Service_Monitor", "where": [list(OFFLINE)],
 
 def backends_start_offline(southbound: Client) -> bool:
     """Return whether ovn-northd gives a new backend the status offline."""
-    return tuple(map(int, southbound.schema.version.split("."))) >= _SCHEMA_OF_26_09
+    return parse_version(southbound.schema.version) >= _SCHEMA_OF_26_09
 
 
 def never_started_backends(southbound: Client) -> set[tuple[str, int]]:

@@ -37,3 +37,7 @@ AGING_LOSES_PACKETS = Bug([Updates((22, 9), (24, 3, 6)), Updates((24, 9), (24, 9
 NO_ANSWER_WITH_EDNS = Bug(
     [Updates((22, 3), (22, 3, 6)), Updates((22, 6), (23, 3, 3)), Updates((23, 6), (23, 6, 3)), Updates((23, 9), (23, 9, 2))],
 )
+# ovn-northd writes an advertised route once for each reason to announce it, and the Southbound rejects its transaction.
+ROUTE_FOR_EACH_REASON = Bug([Updates((25, 3), (25, 3, 2)), Updates((25, 9), (25, 9, 1))])
+# A stateful ACL in a switch stops the packets to the fabric that EVPN connects to it.
+STATEFUL_ACL_STOPS_EVPN = Bug([Updates((26, 3), (26, 3, 2))])

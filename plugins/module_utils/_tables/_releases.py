@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from functools import cache
 
 Version = tuple[int, ...]  # a release of OVN, such as (25, 3), or one of its updates, such as (25, 3, 0)
@@ -68,6 +69,11 @@ def parse_version(text: str) -> Version:
     if not numbers:
         return ()
     return tuple(_numbers(numbers[0]))
+
+
+def northd_version(options: Mapping[str, str]) -> str:
+    """Return the version of ovn-northd, such as `25.03.0`, from the options of NB_Global; empty if it has never run."""
+    return options.get("northd_internal_version", "").partition("-")[0]
 
 
 @cache
