@@ -64,7 +64,7 @@
         - {subnet: 10.0.0.0/14, router: "{{ lab_shop.uplink.addresses[0] }}"}
         - {subnet: "fd00::/30", router: "{{ lab_shop.uplink.addresses[1] }}"}
 
-    - name: Make a connection for each check
+    - name: Open a connection for each check
       ansible.builtin.command:
         cmd: python3 {{ lab_files }}/compare.py {{ lab_clients | join(' ') }}
         stdin: "{{ lab_question | to_json }}"

@@ -23,4 +23,4 @@
       systemctl restart openvswitch-switch
       ovs-vsctl get Open_vSwitch . external_ids:ovn-remote
       ovs-vsctl br-exists br-int
-  changed_when: false
+  changed_when: true

@@ -7,7 +7,7 @@
       #!/bin/sh -e
       ovs-vsctl --if-exists del-port "$1"
       ovs-vsctl add-port br-int "$1" -- set Interface "$1" external_ids:iface-id="$1"
-      ip link set "$1" up
+      ip link set "$1" mtu 1400 up
 
 - name: Write the unit of a virtual machine of QEMU
   ansible.builtin.copy:
@@ -21,7 +21,7 @@
       [Service]
       ExecStart=qemu-system-x86_64 -m 128 -nodefaults -nographic -kernel /opt/guest/kernel -initrd /opt/guest/initrd \
         -netdev tap,id=net0,ifname=vm-1,script=/usr/local/sbin/ovn-ifup,downscript= \
-        -device virtio-net-pci,netdev=net0,mac=02:00:00:00:01:34
+        -device virtio-net-pci,netdev=net0,mac=02:00:00:00:01:34,host_mtu=1400
       ExecStopPost=ovs-vsctl --if-exists del-port vm-1
       Restart=on-failure
 
