@@ -9,3 +9,4 @@ bugfixes:
   - >-
     ovn_controller - with the kernel datapath and OVN 24.09 or later, new chassis use the connection tracking zones 10000 to 59999, so that OVN does not
     share or flush the zones of a host firewall. A chassis that already uses zones keeps them, and its open connections.
+  - ovn_controller - a ``host`` uplink fragments IPv4 packets that are too large for workloads. On a Linux bridge with br_netfilter, large datagrams were lost.

@@ -237,6 +237,23 @@ def test_udp_flows_follow_the_rules(outer: str, inner: str, length: int) -> None
     assert [line.split()[-1] for line in arrived.splitlines()] == ["5000", "5001", "5002", f"{inner}2", f"{outer}21", "5001", "5000"]
 
 
+@pytest.mark.parametrize(("limit", "largest"), [({}, "1500"), ({"workload_mtu": 1442}, "1436")])
+def test_host_fragments_what_is_too_large_for_workloads(limit: dict[str, int], largest: str) -> None:
+    """The second run finds the route that the first has created."""
+    script = f"""
+        send='import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(bytes(4000), ("192.0.2.21", 8080))'
+        receive='import socket; ipv4 = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(0x800))'
+        receive="$receive; print(max(len(ipv4.recv(9000)) for number in range(6)))"
+        ip link set dev eth0 mtu 1500
+        apply "$uplinks"
+        {OUTSIDE}
+        ip netns exec up-ex timeout 60 "$python" -c "$receive" &
+        timeout 60 sh -c 'while kill -0 $2 2>/dev/null; do ip netns exec wire "$0" -c "$1"; done' "$python" "$send" $!; wait
+    """
+    host = {"addresses": ["192.168.250.1/24"], "forward": [{"protocol": "udp", "port": 8080, "to": "192.168.250.2", "to_port": 80}]}
+    assert isolated(script, mac="02:00:00:00:00:01", host=host, **limit) == [largest]
+
+
 def test_guest_behind_a_firewall_bridge_of_proxmox_reaches_a_forward() -> None:
     """Its packets pass connection tracking twice: in the zone of its firewall bridge, and then in the host's."""
     script = """

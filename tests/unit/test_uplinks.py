@@ -71,6 +71,14 @@ def test_kinds() -> None:
     assert plan({**host("192.168.9.1/24"), "bridge": "br-other"})["uplinks"][0]["mac"] == routed["mac"], "the next hop is the same on each gateway"
 
 
+@pytest.mark.parametrize(
+    ("settings", "mtu"),
+    [({}, 1442), ({"encap_types": ["vxlan"]}, 1450), ({"ipsec": True}, 1400), ({"cms_options": ["northbound.ovn:underlay_mtu=9000"]}, 8942)],
+)
+def test_mtu_of_workloads(settings: dict[str, Any], mtu: int) -> None:
+    assert plan(host(), **settings)["uplinks"][0]["workload_mtu"] == mtu
+
+
 def test_loop() -> None:
     assert "eth1 and eth2 form a loop" in plan({"interfaces": ["eth1", "eth2"]})["warnings"][0]
 

@@ -130,6 +130,13 @@ def _underlay_mtu(facts: Mapping[str, Any], settings: Mapping[str, Any], ips: li
     return [] if mtu == _mtu.ETHERNET else [f"{_mtu.UNDERLAY}{mtu}"]
 
 
+def _workload_mtu(settings: Mapping[str, Any], cms_options: list[Any], ips: list[str]) -> int:
+    """The largest MTU of workloads that the tunnels of this chassis allow. Wrong tunnel types are refused elsewhere."""
+    types = [kind for kind in settings.get("encap_types") or [] if kind in _mtu.PREFERENCE]
+    underlay = _mtu.recorded_underlay([str(option) for option in cms_options])
+    return _mtu.for_workloads(underlay, types or ["geneve"], ips, bool(settings.get("ipsec")))
+
+
 def _bridges(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     netdev = settings.get("datapath") == "netdev"
     bridges: dict[str, dict[str, Any]] = {}
@@ -301,6 +308,9 @@ def plan(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any
     made["problems"] += [] if made["encap_ips"] else _lost(facts, settings)
     made["underlay_differences"] = _underlay_differences(facts, settings, made["encap_ips"])
     made["cms_options"] += _underlay_mtu(facts, settings, made["encap_ips"])
+    for uplink in made["uplinks"]:
+        if "host" in uplink:
+            uplink["workload_mtu"] = _workload_mtu(settings, made["cms_options"], made["encap_ips"])
     made["cms_options"] += _inside_host.options(made["uplinks"])
     owners = ((name, what) for name in facts.get("interfaces") or [] if made["bridge_mappings"] and (what := needed(facts, settings, name)))
     made["needed"] = {one: what for name, what in owners for one in (name, _fact(facts, name).get("parent")) if one}

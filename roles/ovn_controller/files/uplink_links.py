@@ -118,7 +118,19 @@ def routed(uplink: Row, links: dict[str, Row]) -> Steps:
     if ipv6 and not any(one["local"].startswith("fe80:") for one in links[device]["addr_info"]):  # without it, the host cannot ask for neighbors
         yield Step(f"{device} lacks a link-local address", later("ip", "address", "replace", LINK_LOCAL, "dev", device))
     for address in (address for address in wanted if address in present):
-        yield from route(device, ipaddress.ip_interface(address))
+        interface = ipaddress.ip_interface(address)
+        yield from route(device, interface)
+        if interface.version == 4 and "workload_mtu" in uplink:
+            yield from route_mtu(device, interface, min(uplink["workload_mtu"], links[device]["mtu"]))
+
+
+def route_mtu(device: str, address: ipaddress.IPv4Interface | ipaddress.IPv6Interface, mtu: int) -> Steps:
+    """Let the host fragment what is too large for workloads. OVN cannot, and br_netfilter can join the sender's fragments into larger ones."""
+    network = str(address.network)
+    routes = json.loads(run("ip", "-json", "route", "show", "exact", network, "dev", device) or "[]")
+    if routes and {"mtu": mtu} not in routes[0].get("metrics", []):
+        change = later("ip", "route", "change", network, "dev", device, "proto", "kernel", "src", str(address.ip), "mtu", str(mtu))
+        yield Step(f"the route to {network} does not have the MTU {mtu}", change, harmless=True)
 
 
 def route(device: str, address: ipaddress.IPv4Interface | ipaddress.IPv6Interface) -> Steps:
