@@ -105,6 +105,24 @@ def test_jump_to_an_empty_chain(site: Site) -> None:
     assert run(site, "logical_router_policy", jump) == []
 
 
+@pytest.mark.parametrize(
+    ("module", "row"),
+    [
+        ("logical_router_policy", {"priority": 77, "match": "udp.dst == 67", "action": "drop"}),
+        ("logical_router_static_route", {"ip_prefix": "172.30.0.0/16", "nexthop": "discard"}),
+    ],
+)
+def test_routers_that_share_a_flow(site: Site, module: str, row: Args) -> None:
+    first, second, disabled = (f"{module}-{name}" for name in ("first", "second", "disabled"))
+    for router in (first, second, disabled):
+        site.nb.ctl("lr-add", router)
+    site.nb.ctl("set", "Logical_Router", disabled, "enabled=false")
+    assert run(site, module, {"router": first, **row}) == []
+    assert run(site, module, {"router": second, **row}) == []
+    (warning,) = run(site, module, {"router": disabled, **row})
+    assert "has no effect" in warning
+
+
 def test_some_next_hops_without_a_path(site: Site) -> None:
     policy = {"router": "edge", "priority": 10, "match": "ip4.src == 10.1.0.12", "action": "reroute", "nexthops": [NEAR, "10.1.0.8", FAR]}
     (warning,) = run(site, "logical_router_policy", policy)

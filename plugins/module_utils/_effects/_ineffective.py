@@ -136,16 +136,31 @@ def _without_flows(northbound: Client, southbound: Client, table: str, uuids: Co
             continue  # the flows depend on the state of the session
         if any(text.startswith("router ") and f" {hop} (next hop of " in text for text in known for hop in row.get("nexthops") or [row.get("nexthop")]):
             continue  # the check of addresses has named it
+        if _shares_flows(northbound, table, row):
+            continue
         if hint not in hints:
             yield f"{table} {label_of(table, row)} has no effect, since ovn-northd creates no logical flows for it: {expected.reason}"
         elif hops[hint] and hops[hint] < given:
             yield f"{table} {label_of(table, row)} uses only {hops[hint]} of its {given} next hops: {_NEXT_HOP}s"
 
 
+def _router_of(northbound: Client, table: str, row: Row) -> Row:
+    """Return the router of a route or policy."""
+    column = "policies" if table == "Logical_Router_Policy" else "static_routes"
+    (routers,) = native_rows(northbound, Select("Logical_Router", ((column, "includes", ["uuid", row["_uuid"]]),), ("ports", "enabled")))
+    return routers[0]
+
+
+def _shares_flows(northbound: Client, table: str, row: Row) -> bool:
+    """Whether a route or policy needs no next hop, and so has flows in each enabled router. Routers share such flows, whose hint names only one row."""
+    if row.get("action") not in ("allow", "drop") and row.get("nexthop") != "discard":
+        return False
+    return _router_of(northbound, table, row)["enabled"] is not False
+
+
 def _has_path(northbound: Client, table: str, row: Row) -> bool:
     """Whether a port of the router has a network that contains a next hop of a route or policy."""
-    column = "policies" if table == "Logical_Router_Policy" else "static_routes"
-    (router,) = native_rows(northbound, Select("Logical_Router", ((column, "includes", ["uuid", row["_uuid"]]),), ("ports",)))[0]
+    router = _router_of(northbound, table, row)
     networks = [ip_interface(network).network for port in _rows(northbound, ROUTER_PORTS, router["ports"]) for network in port["networks"]]
     hops = [ip_address(hop) for hop in row.get("nexthops") or [row["nexthop"]]]
     return bool(row.get("output_port")) or any(hop.is_link_local or hop in network for hop in hops for network in networks)
