@@ -51,7 +51,7 @@ options:
       - C(address) pins the router's own addresses.
       - C(chassis) pins the gateways, the preferred one first. By default, the router gets up to five gateway chassis that have the physical network, or any
         chassis that have it if none is a gateway.
-      - C(mtu) is that of the physical network, by default 1500. The router answers larger packets with an ICMP error, so that senders use smaller ones.
+      - C(mtu) is that of the physical network, by default 1500. The router answers packets that are too large for it, or for the subnets, with an ICMP error.
     type: dict
   subnets:
     description:

@@ -20,7 +20,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
 from ansible_collections.northbound.ovn.tests.benchmark.competitors import Argv, Competitor, Figure, Topology
-from ansible_collections.northbound.ovn.tests.support.networks import add_gateways
+from ansible_collections.northbound.ovn.tests.support.networks import add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 
@@ -67,7 +67,7 @@ def main() -> int:
         servers = [Ovsdb(Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))), schemas(f"ovn-{name}")[0]) for name in ("nb", "nb", "sb")]
         for server in servers:
             stack.callback(server.stop)
-        add_gateways(servers[2], "gw1", "gw2")
+        add_site(servers[2])
         print("| step | network | topology | ratio |\n| --- | ---: | ---: | ---: |")
         for step, numbers in steps.items():
             short, made = Task(servers[0], size).run("network", {**options(numbers), "sb_remotes": servers[2].remotes})

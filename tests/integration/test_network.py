@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._short_form import _apply
 from ansible_collections.northbound.ovn.plugins.module_utils._topology import _record
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, UPLINK, Networks, add_gateways, shop
+from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, UPLINK, Networks, add_gateways, add_site, shop
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, ctl
@@ -21,7 +21,7 @@ LOCALNET = {"name": "wan", "type": "localnet", "addresses": ["unknown"], "option
 
 @pytest.fixture
 def site(bench: Bench, sb: Ovsdb) -> Networks:
-    add_gateways(sb, "gw1", "gw2")
+    add_site(sb)
     return Networks(bench.db, sb)
 
 
@@ -227,7 +227,6 @@ def test_losing_most_workloads_needs_a_limit(site: Networks) -> None:
 
 
 def test_gateways(site: Networks) -> None:
-    add_gateways(site.sb, "elsewhere", network="storage")
     first = {name: site.apply(small(name))["uplink"]["chassis"] for name in "abcdef"}
     assert {tuple(chassis) for chassis in first.values()} == {("gw1", "gw2"), ("gw2", "gw1")}
     add_gateways(site.sb, "gw3")
@@ -241,6 +240,13 @@ def test_gateways(site: Networks) -> None:
     site.sb.wipe()
     assert site.apply(small("b"), warns='uplink.network: no chassis has the physical network "public"')["uplink"]["chassis"] == [*first["b"], "gw3"]
     assert site.apply(small("z"), warns="uplink.network: no chassis")["uplink"]["chassis"] == []
+
+
+def test_two_gateways_without_a_third_chassis(site: Networks) -> None:
+    site.sb.ctl("chassis-del", "elsewhere")
+    active, standby = site.apply(small("a"), warns="are the only chassis, so the uplink stops if either of them fails")["uplink"]["chassis"]
+    for pinned in ([active, standby], [active]):
+        site.apply({**small("a"), "uplink": {**UPLINK, "chassis": pinned}})
 
 
 def test_mtu_of_the_tunnels(site: Networks) -> None:

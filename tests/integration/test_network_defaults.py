@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._health import _mac
 from ansible_collections.northbound.ovn.plugins.plugin_utils._health._report import Report
 from ansible_collections.northbound.ovn.tests.support import guest_lab
 from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, Guest, System
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, UPLINK, Networks, add_gateways, shop
+from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, UPLINK, Networks, add_site, shop
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.releases import schema_of
@@ -29,7 +29,7 @@ EARLIER_ROWS = Path(__file__).parent / "networks/shop-with-aging.json"  # what c
 
 @pytest.fixture
 def site(nb: Ovsdb, sb: Ovsdb) -> Networks:
-    add_gateways(sb, "gw1", "gw2")
+    add_site(sb)
     return Networks(nb, sb)
 
 
@@ -41,7 +41,7 @@ def lab(directory: Path) -> Iterator[guest_lab.Lab]:
 
 @pytest.mark.parametrize(("release", "threshold"), [("ovn 22.03", None), ("ovn 24.03", None), ("ovn 25.09", None), ("ovn 26.03", "300"), ("ovn 26.09", "300")])
 def test_mac_aging(release: str, threshold: str | None, sb: Ovsdb, directory: Path) -> None:
-    add_gateways(sb, "gw1", "gw2")
+    add_site(sb)
     nb = Ovsdb(directory, schema_of(release.removeprefix("ovn "), "ovn-nb", directory))
     try:
         (router,) = Networks(nb, sb).apply(shop())["document"]["logical_routers"]

@@ -11,7 +11,7 @@ from concurrent.futures import ProcessPoolExecutor
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.network_changes import flat, live
-from ansible_collections.northbound.ovn.tests.support.networks import Networks, add_gateways
+from ansible_collections.northbound.ovn.tests.support.networks import Networks, add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -22,7 +22,7 @@ SEEDS = range(int(os.environ.get("NETWORK_SEEDS", "1")))
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_random_changes_from_two_processes(bench: Bench, sb: Ovsdb, seed: int) -> None:
-    add_gateways(sb, "gw1", "gw2")
+    add_site(sb)
     site = Networks(bench.db, sb)
     with ProcessPoolExecutor(2, multiprocessing.get_context("spawn")) as processes:
         lives = [*processes.map(live, [site.remotes] * 2, "ab", [seed] * 2)]

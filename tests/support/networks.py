@@ -43,6 +43,12 @@ def add_gateways(sb: Ovsdb, *names: str, network: str = "public", encap: str = "
         )
 
 
+def add_site(sb: Ovsdb) -> None:
+    """Register the gateways gw1 and gw2, and the third chassis that their failover needs."""
+    add_gateways(sb, "gw1", "gw2")
+    add_gateways(sb, "elsewhere", network="storage")
+
+
 class Networks:
     """Runs the module on a Northbound and a Southbound."""
 

@@ -106,7 +106,8 @@ class _Attempt:
         self.nodes = nodes(self.rows.document, problems)
         problems.raise_if_any()
         refuse_names_of_others(client, self.rows, own)
-        self.warnings = [*self._chassis_warnings(site), *_name_warnings(network), *match_warnings(client, self.nodes, matches)]
+        self.warnings = [*self._chassis_warnings(site), *self._failover_warnings(site)]
+        self.warnings += [*_name_warnings(network), *match_warnings(client, self.nodes, matches)]
         self.results = _results(network, choices, site, self.rows, any(one.is_userspace for one in self.chassis or ()))
         options = {"owner": network.name, "exact": True, "prune": True, "managed_elsewhere": self.elsewhere, "prune_limit": self.limit or _limit(network, own)}
         return Source(self.nodes, ownership_of(options, self.rows.document, problems, derived=True), others.guards, journal)
@@ -142,6 +143,17 @@ class _Attempt:
             if not any(segment.network in some for some in networks.values()):
                 remedy = "add it to ovn_controller_bridge_mappings, deploy, and run this task again"
                 yield f'{key}: no chassis has the physical network "{segment.network}", so no packet gets there; {remedy}'
+
+    def _failover_warnings(self, site: Site) -> Iterator[str]:
+        """Warn if the two chosen gateways are the whole site. A gateway that reaches no other chassis assumes that it is cut off, and stops."""
+        if self.chassis is None or not self.network.uplink or self.network.uplink.chassis:
+            return
+        if len(site.gateways) == 2 and {one.name for one in self.chassis} == set(site.gateways):
+            active, standby = site.gateways
+            yield (
+                f"uplink: the gateways {active} and {standby} are the only chassis, so the uplink stops if either of them fails; add a third chassis,"
+                f" or set uplink.chassis to [{active}], or to both if you accept that"
+            )
 
 
 def _name_warnings(network: DesiredNetwork) -> Iterator[str]:
