@@ -22,7 +22,7 @@ ovn_chassis:
       hosts:
         h1:
           ansible_host: "{{ lab_prefix }}-h1"
-          lab_clients: [web-1, db-1, desk-1]
+          lab_clients: [web-1, db-1, admin-1, desk-1, store-1]
           ovn_controller_gateway: true
           ovn_controller_bridge_mappings:
             - {network: public, bridge: br-ex, linux_bridge: vmbr0}
@@ -35,8 +35,8 @@ ovn_chassis:
                   - {port: 8080, to: 192.168.250.20, to_port: 80, protocol: udp}
         h2:
           ansible_host: "{{ lab_prefix }}-h2"
-          lab_clients: [web-2, desk-2]
-          lab_containers: [web-2]
+          lab_clients: [web-2, desk-2, store-2]
+          lab_containers: [web-2, store-2]
           ovn_controller_gateway: true
           ovn_controller_podman: true
           ovn_controller_bridge_mappings:

@@ -1,5 +1,5 @@
 ---
-# Two networks with the defaults of the module. Only the target of the host's forwarded port has a pinned address.
+# Networks with the defaults of the module. Only the order of the gateways and the target of the forwarded port are pinned.
 - name: Create the networks
   hosts: c1
   gather_facts: false
@@ -18,12 +18,14 @@
           vlan: "{{ lab_vlan }}"
           gateway: [192.0.2.254/24, "2001:db8::1/64"]
           addresses: [192.0.2.10-192.0.2.99, "2001:db8::10-2001:db8::99"]
+          chassis: [h1, h2]
         subnets:
           web: {cidr: [10.1.0.0/24, "fd00:1::/64"]}
           db: {cidr: [10.2.0.0/24, "fd00:2::/64"]}
         workloads:
           web-1: {subnet: web, groups: [web], floating_ip: auto}
           web-2: {subnet: web, groups: [web], floating_ip: auto}
+          admin-1: {subnet: web, floating_ip: auto}
           db-1: {subnet: db, groups: [db]}
           batch-1: {subnet: db}
         load_balancers:
@@ -57,3 +59,11 @@
             - {direction: ingress, protocol: udp, ports: [80]}
             - {direction: egress}
       register: lab_office_result
+
+    - name: Create a network without connection tracking
+      northbound.ovn.network:
+        name: storage
+        subnets:
+          stores: {cidr: [10.4.0.0/24, "fd00:4::/64"]}
+        workloads: {store-1: {}, store-2: {}}
+      register: lab_storage_result

@@ -15,6 +15,9 @@
 - name: Verify the failover of a gateway
   ansible.builtin.import_playbook: failover.yml
 
+- name: Verify the report of a VLAN device
+  ansible.builtin.import_playbook: vlan_device.yml
+
 - name: Verify hardware offload
   ansible.builtin.import_playbook: offload.yml
 

@@ -19,7 +19,7 @@
           - lab_now | regex_findall('id=\d+') == lab_before | regex_findall('id=\d+')
           - lab_of_ovn | length > 0
           - "'1' not in lab_of_ovn"
-        fail_msg: "{{ lab_zones.results | map(attribute='stdout_lines') }}"
+        fail_msg: "{{ lab_zones.results | map(attribute='stdout') }}"
         quiet: true
       vars:
         lab_before: "{{ lab_zones.results[0].stdout }}"

@@ -14,4 +14,4 @@
   changed_when: false # it only connects and reads
   vars:
     lab_connections:
-      - {client: web-2, to: "{{ lab_web_1.addresses }}", servers: [web-1], size: "{{ 10 * lab_bulk }}"}
+      - {client: store-2, to: "{{ lab_store_1.addresses }}", servers: [store-1], size: "{{ 10 * lab_bulk }}"}

@@ -20,6 +20,8 @@
       - {client: web-1, to: "{{ lab_web_1.floating_ips }}", servers: [web-1], size: 100000}
       - {client: web-2, to: "{{ lab_web_2.floating_ips }}", servers: [web-2], size: 100000}
       - {client: web-2, to: "{{ lab_web_1.floating_ips }}", servers: [web-1], seen_as: "{{ lab_web_2.floating_ips }}", size: 100000}
+      # Both are on the gateway, where the userspace datapath would exceed its limit of recirculations.
+      - {client: admin-1, to: "{{ lab_web_1.floating_ips }}", servers: [web-1], seen_as: "{{ lab_admin_1.floating_ips }}", size: 100000}
 
 - name: Test masquerading and forwarded ports
   ansible.builtin.import_tasks: connect.yml

@@ -30,7 +30,7 @@ OF_NETWORKS = {
     ),
     "always_learn_from_arp_request": Safe(ALL, "In 23.03.1, an IPv6 next hop cannot announce a new MAC address from its link-local address (e3b798bec)."),
     "dynamic_neigh_routers": Safe(ALL, "No branch has a later fix."),
-    "gateway_mtu": Safe(ALL, "Its bugs only spoil the ICMP error, which would be missing without it (0e49f49c7, 43f741c2f)."),
+    "gateway_mtu": Safe(ALL, "Its bugs spoil the ICMP error, which would be missing without it (0e49f49c7, 43f741c2f), or hardware offload (35a3092a5)."),
     "nat-addresses": Safe(ALL, "Its bugs only omit announcements, which would all be missing without it (289ec19b0)."),
     "address_mode": Safe(ALL, "23.03.1 ignores a solicitation without a source address, and the guest asks again (430c0fd32)."),
     "send_periodic": Safe(ALL, "Only on inner ports. On a gateway port, standby gateways send the router's MAC address (5577e1c50)."),
