@@ -9,7 +9,8 @@ bugfixes:
   - network - the router sends packets of at most 1500 bytes into the uplink, and answers larger ones with an ICMP error. Set ``uplink.mtu`` if the physical
     network has jumbo frames.
   - network - the result ``libvirt`` has the MTU of the subnet. A virtual machine got the smallest MTU of all workloads on its host.
-  - logical_router_policy, logical_router_static_route, network - no false warning that a row has no effect if another router has an equal one that drops or allows.
+  - logical_router_policy, logical_router_static_route, network - no false warning that a row has no effect if another router has an equal one
+    that drops or allows.
 minor_changes:
   - network - warn if the two gateways of an uplink are the only chassis, because the failure of either then stops the uplink.
   - network - warn if the site's OVN does not answer DNS queries with EDNS.

@@ -1,5 +1,6 @@
 ---
-# With skip_hw, the kernel's TC forwards the flows that a card would take. Debian's kernel lacks CONFIG_NET_TC_SKB_EXT, so it takes none with connection tracking.
+# With skip_hw, the kernel's TC forwards the flows that a card would take.
+# Debian's kernel lacks CONFIG_NET_TC_SKB_EXT, so it takes none with connection tracking.
 - name: Verify that flows stay out of TC without hardware offload
   hosts: h2
   gather_facts: false
