@@ -12,6 +12,7 @@ bugfixes:
   - logical_router_policy, logical_router_static_route, network - no false warning that a row has no effect if another router has an equal one
     that drops or allows.
 minor_changes:
+  - network - warn if a running workload gets a new address, because its guest keeps the old one.
   - network - warn if the two gateways of an uplink are the only chassis, because the failure of either then stops the uplink.
   - network - warn if the site's OVN does not answer DNS queries with EDNS.
   - health - warn of backends that have never started, and to which a load balancer sends connections.

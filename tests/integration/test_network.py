@@ -202,6 +202,19 @@ def test_names_of_others(site: Networks) -> None:
     site.refused({**small("b"), "uplink": {**UPLINK, "network": "lan"}}, 'uplink.network: the switch "lan" has no localnet port')
 
 
+def test_running_workload_gets_a_new_address(site: Networks) -> None:
+    def pinned(cidr: list[str], running: str, stopped: str) -> dict[str, Any]:
+        return {"name": "a", "subnets": {"a": {"cidr": cidr}}, "workloads": {"running": {"address": running}, "stopped": {"address": stopped}}}
+
+    ipv4, both = ["10.1.0.0/24"], ["10.1.0.0/24", "fd00:1::/64"]
+    site.apply(pinned(ipv4, "10.1.0.5", "10.1.0.6"))
+    ctl(site.nb, ["set Logical_Switch_Port running up=true"])
+    site.apply(pinned(both, "10.1.0.5", "10.1.0.7"))
+    for check in (True, False):
+        site.apply(pinned(both, "10.1.0.8", "10.1.0.9"), check=check, warns="are cut off while they use the old one: running;")
+    site.apply(pinned(both, "10.1.0.8", "10.1.0.9"))
+
+
 def test_messages_have_the_keys_of_the_network(site: Networks) -> None:
     site.apply(shop(load_balancers={"db-1": {"port": 80, "to": {"group": "db"}}}), warns="load_balancers.db-1: gets no DNS name")
     ctl(site.nb, ["set Logical_Switch_Port db-1 up=true"])

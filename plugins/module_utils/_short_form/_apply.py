@@ -10,9 +10,10 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
+from .._addresses import text_of
 from .._match._task import Matches
 from .._ovsdb._client import Client, Select
-from .._ovsdb._errors import OvsdbError
+from .._ovsdb._errors import OvsdbError, few
 from .._southbound._read import native_rows
 from .._tables._known_bugs import NO_ANSWER_WITH_EDNS
 from .._tables._releases import northd_version, older, parse_version, release
@@ -106,7 +107,7 @@ class _Attempt:
         self.nodes = nodes(self.rows.document, problems)
         problems.raise_if_any()
         refuse_names_of_others(client, self.rows, own)
-        self.warnings = [*self._chassis_warnings(site), *self._failover_warnings(site)]
+        self.warnings = [*self._chassis_warnings(site), *self._failover_warnings(site), *_renumbering_warnings(network, own, choices)]
         self.warnings += [*_name_warnings(network), *match_warnings(client, self.nodes, matches)]
         self.results = _results(network, choices, site, self.rows, any(one.is_userspace for one in self.chassis or ()))
         options = {"owner": network.name, "exact": True, "prune": True, "managed_elsewhere": self.elsewhere, "prune_limit": self.limit or _limit(network, own)}
@@ -154,6 +155,22 @@ class _Attempt:
                 f"uplink: the gateways {active} and {standby} are the only chassis, so the uplink stops if either of them fails; add a third chassis,"
                 f" or set uplink.chassis to [{active}], or to both if you accept that"
             )
+
+
+def _renumbering_warnings(network: DesiredNetwork, own: Own, choices: Choices) -> Iterator[str]:
+    """Warn about running workloads that lose an address. OVN does not refuse the renewal of the old lease, but ignores it."""
+    renumbered = []
+    for name, workload in network.workloads.items():
+        if workload.port not in own.running or workload.port not in own.holdings.ports:
+            continue
+        held = own.holdings.held["workloads", own.holdings.ports[workload.port]]
+        if not set(map(text_of, held.addresses)) <= set(choices.addresses["workloads", name]):
+            renumbered.append(name)
+    if renumbered:
+        yield (
+            f"workloads: running workloads get a new address, and are cut off while they use the old one: {few(renumbered)};"
+            " restart them, or their DHCP clients"
+        )
 
 
 def _name_warnings(network: DesiredNetwork) -> Iterator[str]:

@@ -24,7 +24,7 @@ from ._raw import Rows
 
 PORTS, SWITCHES, ROUTERS = "Logical_Switch_Port", "Logical_Switch", "Logical_Router"
 _COLUMNS = {
-    PORTS: ("name", "type", "addresses"),
+    PORTS: ("name", "type", "addresses", "up"),
     **dict.fromkeys((SWITCHES, ROUTERS, "Logical_Router_Port", "Load_Balancer", "Port_Group", "Address_Set"), ("name",)),
     **dict.fromkeys(("DHCP_Options", "DNS"), ()),
 }
@@ -34,13 +34,14 @@ class Own(NamedTuple):
     """The rows of a network's owner.
 
     :param names: the names of rows by table.
-    :param ports: the uuids of its switch ports.
+    :param ports: the uuids of its switch ports; `running` has the names of those that are up.
     :param is_network: the module `network` has made them, not `topology`.
     """
 
     holdings: Holdings
     names: dict[str, set[str]]
     ports: set[str]
+    running: set[str]
     is_network: bool
 
 
@@ -58,7 +59,8 @@ def read_own(client: Client, owner: str) -> Own:
             if table == PORTS and not wire["type"] and marks.WORKLOAD not in ids:  # a port that `topology` has made keeps its addresses too
                 ids = {marks.WORKLOAD: wire["name"], marks.ADDRESSES: next(iter(sorted(addresses.to_native(wire["addresses"]))), "")}
             _note(holdings, table, wire.get("name", ""), ids)
-    return Own(holdings, names, {wire["_uuid"][1] for wire in results[PORTS]}, is_network)
+    running = {wire["name"] for wire in results[PORTS] if wire["up"] is True}
+    return Own(holdings, names, {wire["_uuid"][1] for wire in results[PORTS]}, running, is_network)
 
 
 def _note(holdings: Holdings, table: str, name: str, ids: Mapping[str, str]) -> None:
