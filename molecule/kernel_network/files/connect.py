@@ -96,7 +96,10 @@ def echo(connection: Connection) -> Reply:
     request = os.urandom(connection.size)
     with socket.socket(family, kind) as client:
         client.settimeout(connection.timeout)
-        client.connect((connection.to, connection.port))
+        try:
+            client.connect((connection.to, connection.port))
+        except TimeoutError as error:
+            raise TimeoutError(f"the SYN from port {client.getsockname()[1]} got no reply") from error
         if connection.protocol == "tcp":
             answer = exchange_stream(client, request)
         else:
