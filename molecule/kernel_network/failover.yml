@@ -3,7 +3,7 @@
   hosts: ovn_chassis:r1
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [addresses.yml]
+  vars_files: [vars/addresses.yml]
   vars:
     connections:
       - {client: internet, to: "{{ lab_web_2.floating_ips }}", servers: [web-2], size: 100000}

@@ -4,7 +4,7 @@
 - name: Verify that flows stay out of TC without hardware offload
   hosts: h2
   gather_facts: false
-  vars_files: [addresses.yml]
+  vars_files: [vars/addresses.yml]
   tasks:
     - name: Read the flows in TC
       ansible.builtin.import_tasks: tasks/offloaded.yml
@@ -17,7 +17,7 @@
 - name: Verify that hardware offload moves flows to TC
   hosts: h2
   gather_facts: false
-  vars_files: [addresses.yml]
+  vars_files: [vars/addresses.yml]
   tasks:
     - name: Enable hardware offload on both gateways
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
@@ -42,7 +42,7 @@
 - name: Verify that no flow stays in TC when hardware offload is turned off
   hosts: h2
   gather_facts: false
-  vars_files: [addresses.yml]
+  vars_files: [vars/addresses.yml]
   tasks:
     - name: Deploy the gateways without the variables
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml

@@ -54,7 +54,7 @@
   hosts: ovn_chassis:r1
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [addresses.yml]
+  vars_files: [vars/addresses.yml]
   tasks:
     - name: Route the inside subnets to the shop, so that only OVN keeps outside hosts from them
       ansible.builtin.command: ip route replace {{ item.subnet }} via {{ item.router }}

@@ -3,7 +3,7 @@
   hosts: ovn_chassis:r1
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [addresses.yml]
+  vars_files: [vars/addresses.yml]
   tasks:
     - name: Wait for the preferred gateway
       ansible.builtin.import_tasks: tasks/gateway.yml

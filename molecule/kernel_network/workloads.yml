@@ -12,8 +12,9 @@
 
     - name: Start their servers
       ansible.builtin.shell:
+        executable: /bin/bash
         cmd: |
-          set -e
+          set -eo pipefail
           for name in {{ lab_clients | difference(lab_containers) | join(' ') }}; do
             systemd-run --unit=serve-$name ip netns exec $name python3 {{ lab_files }}/serve.py $name
             timeout 300 sh -c "until ss --net $name --no-header --listening --udp 'sport = 5432' | grep -q .; do sleep 1; done"
@@ -23,8 +24,9 @@
     # The container shares /usr with its host, so it needs no image.
     - name: Start the containers with Podman
       ansible.builtin.shell:
+        executable: /bin/bash
         cmd: |
-          set -e
+          set -eo pipefail
           mkdir -p /srv/{{ item }}/usr
           cp --no-dereference --remove-destination /bin /lib /lib64 /srv/{{ item }}
           podman network create --driver ovn --ignore ovn

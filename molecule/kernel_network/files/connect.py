@@ -176,6 +176,8 @@ def check_all(connections: Sequence[Connection]) -> bool:
     if not connections:
         sys.exit("no connection to test")
     for client in {connection.client for connection in connections}:
+        # ip cannot delete the path MTUs of an advertised route. They go with that route, and the client also has a static one.
+        subprocess.run(["ip", "-netns", client, "-6", "route", "flush", "proto", "ra"], check=True)
         for version in ("-4", "-6"):
             subprocess.run(["ip", "-netns", client, version, "route", "flush", "cache"], check=True)
     with ThreadPoolExecutor(max_workers=8) as pool:

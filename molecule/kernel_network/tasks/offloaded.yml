@@ -2,8 +2,9 @@
 # Open vSwitch removes a flow after ten idle seconds, so one task makes the connections and reads the flows.
 - name: Read the flows in TC while the container sends through the tunnel
   ansible.builtin.shell:
+    executable: /bin/bash
     cmd: |
-      set -e
+      set -eo pipefail
       echo '{{ lab_connections | to_json }}' | python3 {{ lab_files }}/connect.py >&2 &
       while kill -0 $! 2>/dev/null; do
         ovs-appctl dpctl/dump-flows --names type=tc

@@ -1,5 +1,5 @@
 ---
-# What networks.yml has chosen.
+# What ../networks.yml has chosen.
 lab_shop: "{{ hostvars.c1.lab_shop_result }}"
 lab_office: "{{ hostvars.c1.lab_office_result }}"
 lab_web_1: "{{ lab_shop.workloads['web-1'] }}"
