@@ -136,8 +136,8 @@ def _without_flows(northbound: Client, southbound: Client, table: str, uuids: Co
             continue  # the flows depend on the state of the session
         if any(text.startswith("router ") and f" {hop} (next hop of " in text for text in known for hop in row.get("nexthops") or [row.get("nexthop")]):
             continue  # the check of addresses has named it
-        if _shares_flows(northbound, table, row):
-            continue
+        if _always_has_flows(northbound, table, row):
+            continue  # routers share equal flows, whose hint names only one of the rows
         if hint not in hints:
             yield f"{table} {label_of(table, row)} has no effect, since ovn-northd creates no logical flows for it: {expected.reason}"
         elif hops[hint] and hops[hint] < given:
@@ -151,8 +151,8 @@ def _router_of(northbound: Client, table: str, row: Row) -> Row:
     return routers[0]
 
 
-def _shares_flows(northbound: Client, table: str, row: Row) -> bool:
-    """Whether a route or policy needs no next hop, and so has flows in each enabled router. Routers share such flows, whose hint names only one row."""
+def _always_has_flows(northbound: Client, table: str, row: Row) -> bool:
+    """Whether a route or policy has flows whatever the ports of its router are: it needs no next hop, and the router is enabled."""
     if row.get("action") not in ("allow", "drop") and row.get("nexthop") != "discard":
         return False
     return _router_of(northbound, table, row)["enabled"] is not False

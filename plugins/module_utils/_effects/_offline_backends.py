@@ -46,14 +46,14 @@ def wait_for_backends(northbound: Client, southbound: Callable[[], Client], bala
             return []
         offline = _wait(northbound, southbound, ports)
     except OvsdbError as error:
-        return _unknown(northbound, error)
+        return _unread_backends_warnings(northbound, error)
     if not offline:
         return []
     names = few(sorted({f"{backend.logical_port}:{backend.port}" for backend in offline}))
     return [f"wait: backends get no connections, because they have not answered their health checks yet: {names}; check the service and the ACLs there"]
 
 
-def _unknown(northbound: Client, error: OvsdbError) -> list[str]:
+def _unread_backends_warnings(northbound: Client, error: OvsdbError) -> list[str]:
     """Return a warning that the backends were not read, unless the release uses new backends at once."""
     if older(northbound.schema.name, "26.09", northbound.schema.version):
         return []

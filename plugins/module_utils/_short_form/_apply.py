@@ -183,7 +183,7 @@ def _name_warnings(network: DesiredNetwork) -> Iterator[str]:
 def _resolver_warnings(client: Client) -> Iterator[str]:
     """Warn if the site's OVN does not answer all resolvers. The version of ovn-northd stands for that of the chassis, which no database has."""
     if not older(client.schema.name, "24.03", client.schema.version):
-        return
+        return  # no update of these releases has the bug
     (settings,) = native_rows(client, Select("NB_Global", (), ("options",)))
     for row in settings:
         version = northd_version(row["options"])

@@ -120,6 +120,7 @@ def routed(uplink: Row, links: dict[str, Row]) -> Steps:
     for address in (address for address in wanted if address in present):
         interface = ipaddress.ip_interface(address)
         yield from route(device, interface)
+        # Routers may only fragment IPv4. The key is missing if a deploy has stopped between this program and its configuration.
         if interface.version == 4 and "workload_mtu" in uplink:
             yield from route_mtu(device, interface, min(uplink["workload_mtu"], links[device]["mtu"]))
 
