@@ -58,6 +58,7 @@ action_groups:
     - topology
     - topology_history_info
     - topology_info
+    - topology_owner_info
     - topology_preview
   sb:
     - capture_point_info

@@ -13,6 +13,9 @@
       ovn_apply_wait: "{{ ovn_apply_wait | default('hv', true) }}"
       ovn_apply_answer_by: "{{ ovn_apply_answer_by | default('auto', true) }}"
       ovn_apply_timeout: "{{ ovn_apply_timeout | default(120) }}"
+      ovn_apply_digest: "{{ ovn_apply_digest | default(false) }}"
+      ovn_apply_prune_limit: "{{ ovn_apply_prune_limit | default(false) }}"
+      ovn_apply_only_own: "{{ ovn_apply_only_own | default(false) }}"
 
 - name: Apply the documents
   hosts: ovn_central
@@ -23,11 +26,13 @@
     __ovn_expectations: "{{ ovn_expectations | default([]) }}"
     __ovn_wait: "{{ ovn_apply_wait | default('hv', true) }}"
     __ovn_prune_limit: "{{ ovn_apply_prune_limit | default('') }}"
+    __ovn_only_own: "{{ ovn_apply_only_own | default(false) }}"
     __ovn_comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
     __ovn_timeout: {timeout: "{{ ovn_apply_timeout | default(120) }}"}
   module_defaults:
     northbound.ovn.topology: "{{ __ovn_topology | combine(__ovn_timeout) }}"
     northbound.ovn.network: "{{ __ovn_topology | combine(__ovn_timeout) }}"
+    northbound.ovn.topology_owner_info: "{{ __ovn_northbound | combine(__ovn_timeout) }}"
     northbound.ovn.sync: "{{ __ovn_both | combine(__ovn_timeout) }}"
     northbound.ovn.port_binding_info: "{{ __ovn_southbound | combine(__ovn_timeout) }}"
     northbound.ovn.reachability: "{{ __ovn_tests | combine(__ovn_timeout, {'answer_by': ovn_apply_answer_by | default('auto', true)}) }}"
@@ -35,6 +40,13 @@
     - name: Continue on the first reachable central host
       ansible.builtin.meta: end_host
       when: inventory_hostname != __ovn_reachable | first
+
+    - name: Read the repository of each owner
+      northbound.ovn.topology_owner_info:
+      register: __ovn_known
+
+    - name: Find the owners that have lost their directory
+      ansible.builtin.import_tasks: tasks/repository.yml
 
     - name: Plan the changes
       ansible.builtin.include_tasks: tasks/plan_documents.yml
@@ -91,7 +103,7 @@
 
         - name: Apply the documents in their order
           ansible.builtin.include_tasks: tasks/apply_document.yml
-          loop: "{{ __ovn_run.owners if __ovn_changes.changing else [] }}"
+          loop: "{{ __ovn_run.owners if __ovn_changes.changing else __ovn_repository.unmarked }}"
           loop_control:
             loop_var: __ovn_owner
 

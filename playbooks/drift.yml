@@ -13,6 +13,7 @@
   module_defaults:
     northbound.ovn.topology: "{{ {'timeout': 120} | combine(__ovn_topology) }}"
     northbound.ovn.network: "{{ {'timeout': 120} | combine(__ovn_topology) }}"
+    northbound.ovn.topology_owner_info: "{{ {'timeout': 120} | combine(__ovn_northbound) }}"
   tasks:
     - name: Continue on the first reachable central host
       ansible.builtin.meta: end_host
@@ -43,9 +44,21 @@
       diff: true
       ignore_errors: true # the next task fails
 
+    - name: Read the rules of others, and the repository of each owner
+      northbound.ovn.topology_owner_info:
+        owners: "{{ __ovn_run.owners }}"
+        managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit, true) }}"
+      register: __ovn_known
+
+    - name: Find the owners that have lost their directory
+      ansible.builtin.import_tasks: tasks/repository.yml
+
     - name: Check that the Northbound matches the documents
       northbound.ovn.plan:
         name: document_drift
         given:
           planned: "{{ __ovn_compared }}"
+          foreign_rules: "{{ __ovn_known.foreign_rules }}"
+          trusted: "{{ ovn_drift_trusted | default([], true) }}"
+          abandoned: "{{ __ovn_repository.abandoned }}"
         refusal: The Northbound does not match the documents.

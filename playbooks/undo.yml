@@ -27,7 +27,12 @@
         given:
           owner: "{{ ovn_owner | default([], true) }}"
           user: "{{ __ovn_user }}"
-          settings: "{{ __ovn_connections | combine({'ovn_undo_wait': __ovn_wait, 'ovn_undo_timeout': __ovn_timeout}) }}"
+          settings: "{{ __ovn_shared_settings | combine(__ovn_settings) }}"
+      vars:
+        __ovn_settings:
+          ovn_undo_wait: "{{ __ovn_wait }}"
+          ovn_undo_timeout: "{{ __ovn_timeout }}"
+          ovn_undo_digest: "{{ ovn_undo_digest | default(false) }}"
       register: __ovn_run
       run_once: true
 
@@ -55,7 +60,6 @@
       diff: false
       changed_when: false # only a search
       failed_when: false # the next tasks report it
-      when: __ovn_history.changes | selectattr('backup_file') | list | length > 0
 
     - name: Select the host that has the backup
       northbound.ovn.plan:

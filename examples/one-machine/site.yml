@@ -13,6 +13,7 @@
     - name: Create the network of the shop
       northbound.ovn.network:
         name: shop
+        only_own: true
         uplink:
           network: public
           gateway: 192.168.250.1/24

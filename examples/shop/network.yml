@@ -10,4 +10,5 @@
   tasks:
     - name: Apply the network, and wait until every chassis is up to date
       northbound.ovn.network:
+        only_own: true
         wait: hv

@@ -21,7 +21,7 @@
           order: "{{ ovn_owners | default([], true) }}"
           selected: "{{ ovn_owner | default([], true) }}"
           user: "{{ __ovn_user }}"
-          settings: "{{ __ovn_connections | combine(__ovn_settings | default({})) }}"
+          settings: "{{ __ovn_shared_settings | combine(__ovn_settings | default({})) }}"
       register: __ovn_run
       run_once: true
 

@@ -8,6 +8,8 @@
         document: "{{ __ovn_document[__ovn_owner] }}"
         exact: true
         prune_limit: "{{ __ovn_prune_limit if __ovn_prune_limit != '' else omit }}"
+        only_own: "{{ __ovn_only_own }}"
+        repository: "{{ __ovn_repository.repository }}"
         digest: "{{ __ovn_changes.guards[__ovn_owner] | default(omit) }}"
         backup: true
         wait: "{{ __ovn_wait }}"
@@ -19,6 +21,8 @@
     - name: Apply the network {{ __ovn_owner }}
       northbound.ovn.network:
         prune_limit: "{{ __ovn_prune_limit if __ovn_prune_limit != '' else omit }}"
+        only_own: "{{ __ovn_only_own }}"
+        repository: "{{ __ovn_repository.repository }}"
         digest: "{{ __ovn_changes.guards[__ovn_owner] | default(omit) }}"
         backup: true
         wait: "{{ __ovn_wait }}"

@@ -6,6 +6,7 @@
     document: "{{ __ovn_document[item] }}"
     exact: true
     prune_limit: "{{ __ovn_prune_limit if __ovn_prune_limit != '' else omit }}"
+    only_own: "{{ __ovn_only_own }}"
   loop: "{{ __ovn_run.owners }}"
   when: item not in __ovn_networks.owners
   register: __ovn_planned
@@ -16,6 +17,7 @@
 - name: Compare the networks in short form with the Northbound
   northbound.ovn.network:
     prune_limit: "{{ __ovn_prune_limit if __ovn_prune_limit != '' else omit }}"
+    only_own: "{{ __ovn_only_own }}"
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_document[item] | from_json }}"
   loop: "{{ __ovn_run.owners }}"
@@ -31,4 +33,5 @@
     given:
       planned: "{{ __ovn_compared }}"
       reviewed: "{{ ovn_apply_digest | default('') }}"
+      abandoned: "{{ __ovn_repository.abandoned }}"
   register: __ovn_changes

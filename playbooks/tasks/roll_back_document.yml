@@ -44,7 +44,6 @@
         exact: true
         prune_limit: 100%
         digest: "{{ __ovn_restore.digest }}"
-        backup: true
         user: "{{ __ovn_run.user }}"
         comment: "{{ ['Automatic rollback', __ovn_comment] | select | join(': ') }}"
       when: not __ovn_is_overtaken

@@ -7,7 +7,12 @@ __ovn_southbound: >-
      | combine(ovn_southbound | default({} if ovn_northbound is defined else lookup('ansible.builtin.vars', '__ovn_names_southbound'))) }}
 __ovn_both: "{{ __ovn_northbound | combine({'sb_remotes': __ovn_southbound.remotes} if 'remotes' in __ovn_southbound else {}) }}"
 __ovn_tests: "{{ __ovn_southbound | combine({'nb_remotes': __ovn_northbound.remotes} if 'remotes' in __ovn_northbound else {}) }}"
-__ovn_connections: {ovn_northbound: "{{ ovn_northbound | default({}) }}", ovn_southbound: "{{ ovn_southbound | default({}) }}"}
+
+# The variables that all three playbooks check. A guard that is not defined is false.
+__ovn_shared_settings:
+  ovn_northbound: "{{ ovn_northbound | default({}) }}"
+  ovn_southbound: "{{ ovn_southbound | default({}) }}"
+  ovn_documents_site: "{{ ovn_documents_site | default(false) }}"
 
 # The options of all calls of the modules topology and network.
 __ovn_topology: >-

@@ -15,15 +15,17 @@ options:
     description:
       - Before a change, save the rows of the owner to RV(backup_file), with the values that the task changes in other rows. A rollback with
         O(northbound.ovn.topology#module:undo) needs this file.
+      - V(true) backs up every change, and changes nothing if that fails. V(false) writes no backup.
+      - Without this option, a task that describes all rows of its owner backs up a change that removes a row or replaces a value. Any task backs up a
+        change to the rows of another owner. If that fails, the task warns and continues.
     type: bool
-    default: false
   backup_dir:
     description:
       - Directory for the backups, on the host that runs the module. Each owner has a directory in it. Other users must not be able to write there.
     type: path
     default: ~/.local/state/northbound.ovn/topology
   backup_keep:
-    description: Number of backups to keep for each owner. V(0) keeps all.
+    description: Number of backups to keep for each owner and site. V(0) keeps all.
     type: int
     default: 20
   digest:
@@ -35,6 +37,19 @@ options:
     description:
       - The site that the task is for. It fails unless this is the name or the UUID of C(NB_Global), which protects against a wrong inventory.
         M(northbound.ovn.nb_global) sets the name.
+    type: str
+  only_own:
+    description:
+      - Fail if the task would change an existing row that its owner does not have, such as one of another team or of Neutron.
+      - Also fail if it would add a rule, route or reference to a row of another owner, a port to another owner's router or to a subnet of
+        M(northbound.ovn.network), or a rule for another owner's port. Without this option, these get a warning.
+      - The task can still add ports and their ACLs to other switches, and any rows to those without an owner.
+    type: bool
+    default: false
+  repository:
+    description:
+      - Name of the repository that has the owner's document. The playbook C(apply) sets it, so that C(drift) finds an owner whose directory was deleted.
+      - The Northbound keeps it until the owner has no rows. An empty string removes it, for an owner that the playbook no longer manages.
     type: str
   user:
     description:

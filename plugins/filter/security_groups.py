@@ -20,7 +20,7 @@ options:
       - The groups by name, each with C(ports), a list of logical switch ports, and C(rules).
       - C(direction) of a rule is V(ingress) for connections to the ports, or V(egress) for connections from them.
       - C(protocol) is V(tcp), V(udp), V(sctp), V(icmp) or V(icmp6), or another one by number or name, such as V(vrrp) or V(esp).
-      - C(ports) are destination ports or ranges such as V(8000:8100), C(type) and C(code) those of ICMP.
+      - C(ports) are destination ports or ranges such as V(8000-8010), C(type) and C(code) those of ICMP.
       - "C(from) of an ingress rule, or C(to) of an egress rule, is an address, a network, V({group: NAME}), V({address_set: NAME}), or a list of these."
       - C(family) is V(ipv4) or V(ipv6). A rule without it applies to both. With an address set of IPv6 addresses, it must be V(ipv6).
       - With C(stateful=false), connections are not tracked, and replies need a rule of their own. A port must not have such rules and others for the same

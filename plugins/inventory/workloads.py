@@ -61,6 +61,7 @@ options:
       - Connect to the workloads from this port of O(network), which no machine may use. Their security groups must allow ssh from it. It reaches what
         a workload in its subnet reaches, and is not a host of the inventory.
       - The plugin sets C(ansible_ssh_common_args) and C(ansible_control_path) for this. Put your own options into C(ansible_ssh_args).
+        In C(known_hosts), a workload has its address followed by a dot and O(network), since networks can have the same addresses.
     type: str
     version_added: 1.0.0
   jump_host:
@@ -102,6 +103,7 @@ compose:
 """
 
 import hashlib
+import shlex
 from contextlib import closing
 from typing import Any
 
@@ -136,8 +138,18 @@ class InventoryModule(RowInventory):
         network, self._proxy = self.get_option("network"), self._proxy_arguments()
         self._logins = logins(rows, network, self.get_option("jump")) if network else {}
         for group in sorted({group for login in self._logins.values() for group in login.groups}):
+            self._warn_if_shared(group, network)
             self.inventory.add_group(group)
         return [row for row in rows if not network or row["name"] in self._logins]
+
+    def _warn_if_shared(self, group: str, network: str) -> None:
+        """Warn if an earlier source has filled a group with workloads of another network: `shop_web` can be a group of `shop`, or the network `shop-web`."""
+        from ansible_collections.northbound.ovn.plugins.module_utils._tables._columns import OWNER_KEY
+
+        hosts = self.inventory.groups[group].hosts if group in self.inventory.groups else []
+        owners = {host.vars[self.VARIABLE]["external_ids"].get(OWNER_KEY) for host in hosts if self.VARIABLE in host.vars}
+        for other in sorted(owners - {network, None}):
+            self.display.warning(f"The group {group} has workloads of the networks {other!r} and {network!r}. Use their inventories in separate runs.")
 
     def refusal(self, host: str, row: dict[str, Any]) -> str:
         if not self._logins:
@@ -155,7 +167,9 @@ class InventoryModule(RowInventory):
             # Ansible would share one connection between workloads of different networks that have the same address.
             digest = hashlib.sha256(f"{self._proxy} {login.address}".encode()).hexdigest()[:12]
             self.inventory.set_variable(host, "ansible_control_path", f"%(directory)s/{digest}-%%p-%%r")
-            self.inventory.set_variable(host, "ansible_ssh_common_args", self._proxy)
+            # Likewise, they would share one entry of known_hosts.
+            alias = shlex.join(["-o", f"HostKeyAlias={login.address}.{self.get_option('network')}"])
+            self.inventory.set_variable(host, "ansible_ssh_common_args", f"{self._proxy} {alias}")
 
     def _proxy_arguments(self) -> str:
         """Return the arguments of ssh that the option `jump` needs."""

@@ -47,6 +47,7 @@ from ansible.errors import AnsibleLookupError
 from ansible.plugins.loader import lookup_loader
 from ansible.plugins.lookup import LookupBase
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._topology._file_text import decoded
 from ansible_collections.northbound.ovn.plugins.plugin_utils._document_parts import joined
 from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import untrusted
 
@@ -59,7 +60,7 @@ class LookupModule(LookupBase):
 
         def text(path: Path) -> str:
             if path.suffix != ".j2":
-                return str(self._loader._get_file_contents(str(path))[0].decode("utf-8-sig"))  # decrypts files of Ansible Vault
+                return decoded(self._loader._get_file_contents(str(path))[0], str(path))  # decrypts files of Ansible Vault
             template = lookup_loader.get("ansible.builtin.template", loader=self._loader, templar=self._templar)
             # Before ansible-core 2.19, the lookup converts a text that looks like a dictionary.
             options = {} if hasattr(self._templar, "evaluate_expression") else {"convert_data": False}

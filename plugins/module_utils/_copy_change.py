@@ -15,7 +15,7 @@ from typing import Any, Optional
 from ._match._task import Matches
 from ._ovsdb._client import Client
 from ._ovsdb._errors import InvalidValue, OvsdbError
-from ._short_form._apply import apply_network
+from ._short_form._apply import Guards, apply_network
 from ._short_form._chassis import Chassis
 from ._short_form._in_file import network_in
 from ._short_form._model import DesiredNetwork
@@ -69,7 +69,7 @@ class Change:
         if self._network:
             found = chassis(self._network)
             with self._named():
-                apply_network(client, self._network, found, limit="100%", elsewhere=self._elsewhere)
+                apply_network(client, self._network, found, Guards(limit="100%", elsewhere=self._elsewhere))
         else:
             apply_topology(client, self._rows, self._ownership)
 

@@ -8,6 +8,9 @@ Private to the northbound.ovn collection.
 
 from __future__ import annotations
 
+import os
+import shlex
+import socket
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from typing import Any, Optional
@@ -16,9 +19,9 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ._document_file import read
 from ._manage import checked_matches
-from ._module import northbound, southbound, warn
+from ._module import BACKUP_DIR, northbound, southbound, warn
 from ._ovsdb._client import Client
-from ._ovsdb._errors import InvalidValue, OvsdbError
+from ._ovsdb._errors import ConnectFailed, InvalidValue, OvsdbError
 from ._rows._expected import ExpectedRows
 from ._topology._advice import document_advice, match_warnings
 from ._topology._apply import TopologyOutcome, apply_topology
@@ -30,6 +33,8 @@ from ._topology._options import ownership_of
 from ._topology._record import Record, check_site, last_change
 from ._topology._spoofing import spoofing_warnings
 
+_GUARDS = ("digest", "site", "prune_limit", "only_own")  # an empty variable must not turn these options off
+
 
 def manage_document(module: AnsibleModule) -> dict[str, Any]:
     """Run the module `topology`."""
@@ -38,22 +43,64 @@ def manage_document(module: AnsibleModule) -> dict[str, Any]:
     with recorded(module, owner) as record:
         if record.backups and params["undo"]:
             with closing(northbound(params)) as client:
-                record.undone = last_change(journal_of_site(client, params), owner, record.backups)
-            params.update(src=str(record.backups.path(record.undone)), exact=True, prune_limit=params["prune_limit"] or "100%")
+                record.undone, file = last_change(journal_of_site(client, params), owner, record.backups)
+            params.update(src=str(file), exact=True, prune_limit=params["prune_limit"] or "100%")
         return _apply(module, record)
 
 
 @contextmanager
 def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
-    """Return the record of a task's change. An error then names the backup, if the change was written."""
+    """Return the record of a task's change. An error then says whether the change was written, and names its backup."""
     params = module.params
-    backups = Backups(params["backup_dir"], owner, params["backup_keep"]) if owner and (params["backup"] or params.get("undo")) else None
-    record = Record(f"ansible {module._name}{f' of {owner}' if owner else ''}", params["user"] or "", params["comment"] or "", params["digest"], backups)
+    _refuse_empty_guards(module)
+    record = Record(
+        task=f"ansible {module._name} of {owner}" if owner else f"ansible {module._name}",
+        user=params["user"] or "",
+        comment=params["comment"] or "",
+        reviewed=params["digest"],
+        backups=_backups(params, owner) if owner else None,
+        requires_backup=bool(params["backup"]) and not params.get("undo"),
+        repository=params["repository"],
+    )
     try:
         yield record
     except OvsdbError as e:
-        e.results.update({"backup_file": record.backup_file} if record.backup_file else {})
+        if record.backup_file:
+            e.results["backup_file"] = record.backup_file
+        if record.is_written:
+            e.results["changed"] = True
+        if record.is_written and isinstance(e, ConnectFailed):
+            e.message = f"the change was written, but then the task failed: {e.message}"
         raise
+
+
+def _refuse_empty_guards(module: AnsibleModule) -> None:
+    for option in _GUARDS:
+        if option in module.written and module.params[option] in (None, ""):
+            raise InvalidValue(f"{option}: has no value, as after an empty variable, so it would guard nothing; set it, or omit it")
+
+
+def _backups(params: dict[str, Any], owner: str) -> Optional[Backups]:
+    """Return the backups of an owner; `None` if the task wants none."""
+    is_undo = params.get("undo")
+    if params["backup"] is False and not is_undo:
+        return None
+    backups = Backups(params["backup_dir"], owner, params["backup_keep"])
+    if params["backup"] or is_undo:
+        backups.check()
+    return backups
+
+
+def how_to_undo(record: Record) -> str:
+    """Return the command that rolls back a change, if it has a backup."""
+    backups = record.backups
+    if backups is None or not record.backup_file:
+        return ""
+    variables = {"ovn_owner": backups.owner}
+    if str(backups.top) != os.path.realpath(os.path.expanduser(BACKUP_DIR)):
+        variables["ovn_documents_backup_dir"] = str(backups.top)
+    options = " ".join(f"-e {shlex.quote(f'{name}={shlex.quote(value)}')}" for name, value in variables.items())
+    return f"To undo it, run: ansible-playbook -i INVENTORY northbound.ovn.undo {options} (the backup is {record.backup_file} on {socket.gethostname()})"
 
 
 def _check_options(params: dict[str, Any]) -> None:
@@ -110,7 +157,7 @@ def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, h
     """Return the result of a task, with a diff below this header."""
     result = {"changed": bool(outcome.changes), "counts": count(outcome.changes), "digest": record.digest}
     if record.backup_file:
-        result["backup_file"] = record.backup_file
+        result.update(backup_file=record.backup_file, msg=how_to_undo(record))
     if outcome.plans[-1].ownership.exact:
         result["unowned"] = outcome.plans[-1].unowned
     if module._diff:

@@ -13,10 +13,10 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ._manage_document import apply_options, journal_of_site, recorded, result_of
+from ._manage_document import apply_options, how_to_undo, journal_of_site, recorded, result_of
 from ._module import northbound, southbound, warn
-from ._ovsdb._errors import ConnectFailed
-from ._short_form._apply import apply_network
+from ._ovsdb._errors import ConnectFailed, few
+from ._short_form._apply import Guards, apply_network
 from ._short_form._chassis import Chassis, read_chassis
 from ._short_form._model import DesiredNetwork
 from ._short_form._options import KEYS, read_network
@@ -26,13 +26,14 @@ def manage_network(module: AnsibleModule) -> dict[str, Any]:
     """Run the module `network`."""
     params, is_absent = module.params, module.params["state"] == "absent"
     network = read_network({key: params[key] for key in KEYS if key == "name" or (key in module.written and not is_absent)})
-    limit = params["prune_limit"] or ("100%" if is_absent else None)
+    guards = Guards(params["prune_limit"], params["managed_elsewhere"] or (), params["only_own"], is_absent)
     with recorded(module, network.name) as record, closing(northbound(params)) as client:
-        if params["site"] is not None:
-            journal_of_site(client, params)
-        options = apply_options(module, record)
-        applied = apply_network(client, network, chassis_of_site(params, network), limit=limit, elsewhere=params["managed_elsewhere"] or (), **options)
+        journal_of_site(client, params)  # before the Southbound: on a wrong host, this error has the remedy
+        applied = apply_network(client, network, chassis_of_site(params, network), guards, **apply_options(module, record))
     warn(module, applied.warnings)
+    if applied.losses and applied.outcome.changes:
+        losses = "; it ".join(f"{loss.value}: {few(names)}" for loss, names in applied.losses.items())
+        warn(module, [f"network {network.name}: the task {losses}. {how_to_undo(record)}".strip()])
     return {**result_of(module, applied.outcome, record, f"network {network.name}"), **applied.results}
 
 

@@ -30,3 +30,4 @@ SHARED = "northbound.ovn:shared"  # of the switch of a physical network and its 
 KEYS = frozenset({WORKLOAD, LOAD_BALANCER, SUBNET, UPLINK, ADDRESSES, CIDR, CHASSIS, FLOATING_IPS, GATEWAYS, MTU, DNS, DOMAIN, ON_DEMAND, SHARED})
 
 SECURITY_GROUP = "security_group"  # of a port group; the filter security_groups sets it too
+CLUSTER_OWNER = "ovn-kubernetes"  # the owner of the rows of a Kubernetes cluster

@@ -72,13 +72,15 @@ OWNER_SPEC: dict[str, Any] = {
 }
 # For modules that can run a copy of the network, or of one in a file.
 COPY_SPEC: dict[str, Any] = {"src": {"type": "path"}, "document": {"type": "dict"}, "placement": {"type": "path"}, "with": {"type": "dict"}, **OWNER_SPEC}
+BACKUP_DIR = "~/.local/state/northbound.ovn/topology"
 # For modules that record and back up the change of an owner.
 RECORD_SPEC: dict[str, Any] = {
     "prune_limit": {"type": "str"},
-    "backup": {"type": "bool", "default": False},
-    "backup_dir": {"type": "path", "default": "~/.local/state/northbound.ovn/topology"},
+    "only_own": {"type": "bool", "default": False},
+    "backup": {"type": "bool"},
+    "backup_dir": {"type": "path", "default": BACKUP_DIR},
     "backup_keep": {"type": "int", "default": 20},
-    **{option: {"type": "str"} for option in ("digest", "site", "user", "comment")},
+    **{option: {"type": "str"} for option in ("digest", "site", "user", "comment", "repository")},
 }
 SB_REMOTES_SPEC = {"sb_remotes": SB_SPEC["remotes"]}
 WAIT_SPEC: dict[str, Any] = {"wait": {"type": "str", "choices": ["none", "sb", "hv"], "default": "none"}, **SB_REMOTES_SPEC}

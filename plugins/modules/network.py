@@ -15,7 +15,8 @@ description:
     keeps them. Check mode shows the addresses that the run will give.
   - Workloads get DHCP, router advertisements, DNS names and port security. The uplink gets SNAT, anti-spoofing and several gateways.
   - The options describe the whole network. The module generates a document from them, and applies it as M(northbound.ovn.topology) does with
-    O(northbound.ovn.topology#module:exact), so it removes what the options no longer have.
+    O(northbound.ovn.topology#module:exact), so it removes what the options no longer have. A warning names what the network loses, such as workloads,
+    subnets and protections, and the command that undoes the change.
   - It reads the gateways and the tunnel types from the Southbound.
   - Wherever a key takes a list, it also takes a single value. Names consist of letters, digits, hyphens, underscores and dots.
 author:
@@ -55,7 +56,7 @@ options:
     type: dict
   subnets:
     description:
-      - The subnets by name.
+      - The subnets by name. For a network that has some, the task fails without this option, unless O(prune_limit=100%).
       - C(cidr) is an IPv4 subnet, an IPv6 subnet, or a list of both.
       - C(gateway) is the address of the router, by default the first one.
       - C(addresses) lists the ranges from which workloads get addresses. The default is the whole subnet, and for IPv6 its first 65,535 addresses.
@@ -89,7 +90,7 @@ options:
   load_balancers:
     description:
       - The load balancers by name.
-      - C(port) lists its ports and ranges, at most 1,000 ports, and C(protocol) is V(tcp), which is the default, V(udp) or V(sctp).
+      - C(port) lists its ports and ranges such as V(8000-8010), at most 1,000 ports, and C(protocol) is V(tcp), which is the default, V(udp) or V(sctp).
       - C(to) has the backends as C(group), a list of security groups, or C(workloads). Its key C(port) has their port if it is another one.
       - It gets an address in the uplink, or in the subnet that C(subnet) names. C(address) pins it; V(router) is the router's address in the uplink. Load
         balancers with different ports can share a pinned address.
@@ -118,7 +119,8 @@ options:
   prune_limit:
     description:
       - Maximum number of rows that the task may remove, or a percentage of the network's rows.
-      - Without it, the task refuses to remove most rows if more than ten workloads would be removed, or if M(northbound.ovn.topology) has made the rows.
+      - Without it, the task refuses to remove most rows if more than ten workloads and most of them would be removed, whatever it adds. If
+        M(northbound.ovn.topology) has made the rows, it always refuses that, also with O(state=absent).
     type: str
 seealso:
   - module: northbound.ovn.topology
@@ -130,6 +132,7 @@ EXAMPLES = r"""
 - name: Create the network of the shop
   northbound.ovn.network:
     name: shop
+    only_own: true
     uplink: {network: public, gateway: 192.0.2.254/24, addresses: 192.0.2.10-192.0.2.99, dns: [192.0.2.53]}
     subnets:
       web: {cidr: 10.1.0.0/24}
@@ -206,9 +209,13 @@ digest:
   sample: 6f1ed002ab5595859014ebf0951522d9
 backup_file:
   description: Path of the backup, on the host that runs the module.
-  returned: with O(backup), if a change was written
+  returned: if a change was written with a backup
   type: str
-  sample: /root/.local/state/northbound.ovn/topology/shop/20260114T093012.482113Z-5c1f09ab.json
+  sample: /root/.local/state/northbound.ovn/topology/shop/20260114T093012.482113Z-5c1f09ab.7be2d410.json
+msg:
+  description: The command that rolls back the change.
+  returned: if a change was written with a backup
+  type: str
 unowned:
   description: Rows that were added to those of the network by hand. The task keeps them.
   returned: success

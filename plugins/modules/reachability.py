@@ -160,9 +160,9 @@ options:
         choices: [tcp, udp, sctp, icmp, ip]
         default: icmp
       destination_ports:
-        description: Destination ports. The protocols V(tcp), V(udp) and V(sctp) need at least one.
+        description: Destination ports, or ranges such as V(8000-8010). The protocols V(tcp), V(udp) and V(sctp) need at least one. Each port is a check.
         type: list
-        elements: int
+        elements: raw
       ip_version:
         description:
           - IP version to use for ports that have IPv4 and IPv6 addresses. By default IPv4.
@@ -391,7 +391,7 @@ EXPECTATION: dict[str, Any] = {
     "to": {"type": "dict", "required": True, "options": {**END, **dict.fromkeys(SERVICES, LIST)}},
     "packets": {"type": "str", "choices": ["one", "any"], "default": "one"},
     "protocol": {"type": "str", "choices": ["tcp", "udp", "sctp", "icmp", "ip"], "default": "icmp"},
-    "destination_ports": {"type": "list", "elements": "int"},
+    "destination_ports": {"type": "list", "elements": "raw"},
     "ip_version": {"type": "int", "choices": [4, 6]},
     "gateway": {"type": "str"},
     "source": {"type": "str"},

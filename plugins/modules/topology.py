@@ -98,18 +98,14 @@ options:
     description:
       - Roll back the last change of O(owner), instead of applying O(document) or O(src). This applies the backup of that change with O(exact), and fails if
         O(backup_dir) on this host does not have it.
-      - The rollback is a change with a backup too, so a second one restores the change.
+      - The rollback is a change with a backup too, so a second one restores the change. If that backup cannot be written, the task warns and
+        continues.
+      - A warning names later changes, such as a port that was disabled by hand, which the rollback reverts too.
     type: bool
     default: false
   adopt:
     description: Also mark existing rows that have no owner, so that O(prune) removes them when they are no longer in the document. Mutually exclusive with
       O(only_own).
-    type: bool
-    default: false
-  only_own:
-    description:
-      - Fail if the document would change existing rows that do not belong to O(owner), such as those of Neutron or C(ovn-kubernetes). It can still add rows to
-        them, for instance a port to a switch.
     type: bool
     default: false
   batch:
@@ -193,9 +189,13 @@ EXAMPLES = r"""
 RETURN = r"""
 backup_file:
   description: Path of the backup, on the host that runs the module. As O(src) with O(exact), it restores the rows before the change.
-  returned: with O(backup) or O(undo), if a change was written, even if the task then fails to wait for it
+  returned: if a change was written with a backup, even if the task then fails to wait for it
   type: str
-  sample: /root/.local/state/northbound.ovn/topology/shop/20260114T093012.482113Z-5c1f09ab.json
+  sample: /root/.local/state/northbound.ovn/topology/shop/20260114T093012.482113Z-5c1f09ab.7be2d410.json
+msg:
+  description: The command that rolls back the change.
+  returned: if a change was written with a backup
+  type: str
 digest:
   description: Identifies the change, with the old and new values, for O(digest).
   returned: success
@@ -250,7 +250,6 @@ def main() -> None:
             **OWNER_SPEC,
             **RECORD_SPEC,
             "adopt": {"type": "bool", "default": False},
-            "only_own": {"type": "bool", "default": False},
             "batch": {"type": "int"},
             "undo": {"type": "bool", "default": False},
             **MATCH_SPEC,

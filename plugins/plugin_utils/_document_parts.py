@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._rows._typed import WrittenFloat, WrittenInt, kind_of
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._yaml import yaml_load
+from ansible_collections.northbound.ovn.plugins.module_utils._topology._file_text import parsed_yaml
 
 _ENDINGS = (".yml", ".yaml", ".json")
 _IGNORED = (".md", ".txt", ".orig", ".bak", "~")
@@ -43,14 +43,7 @@ def _is_part(path: Path) -> bool:
 
 
 def _part(file: Path, text: Callable[[Path], str]) -> dict[str, Any]:
-    try:
-        content = text(file)
-    except UnicodeDecodeError as e:
-        raise InvalidValue(f"{file} is not UTF-8; save it as UTF-8") from e
-    try:
-        part = yaml_load(content)
-    except Exception as e:  # also those of PyYAML, which have no common class with the others
-        raise InvalidValue(f"{file} is not a valid document: {' '.join(str(e).split())}") from e
+    part = parsed_yaml(text(file), str(file))
     if part is None:
         raise InvalidValue(f"{file} is empty; restore its content, or write {{}} if it has no rows")
     if not isinstance(part, dict):

@@ -36,6 +36,7 @@ FILES = {
     "document_changes": "_documents",
     "document_drift": "_documents",
     "document_networks": "_documents",
+    "document_repository": "_documents",
     "document_settings": "_documents",
     "encap_steps": "_chassis",
     "evpn_plan": "_evpn",

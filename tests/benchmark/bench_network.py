@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the module network with topology for the same rows, each with its own database.
+"""Compare the module network with topology for the same rows, each with its own database, and a change with a backup with one without.
 
 Run it with `make bench`, or `tools/env python tests/benchmark/bench_network.py [--workloads 10000]`.
 """
@@ -25,6 +25,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 
 LIMIT = 2.0  # the maximum ratio of network to topology
+BACKUP_LIMIT = 1.5  # and that of one more workload with a backup to one without
 SUBNET = 200  # workloads in each
 
 
@@ -70,13 +71,18 @@ def main() -> int:
         add_site(servers[2])
         print("| step | network | topology | ratio |\n| --- | ---: | ---: | ---: |")
         for step, numbers in steps.items():
-            short, made = Task(servers[0], size).run("network", {**options(numbers), "sb_remotes": servers[2].remotes})
-            whole, applied = Task(servers[1], size).run("topology", {"owner": "shop", "exact": True, "document": made["document"]})
+            short, made = Task(servers[0], size).run("network", {**options(numbers), "sb_remotes": servers[2].remotes, "backup": False})
+            whole, applied = Task(servers[1], size).run("topology", {"owner": "shop", "exact": True, "document": made["document"], "backup": False})
             if made["counts"] != applied["counts"]:
                 raise RuntimeError(f"{step}: network has changed {made['counts']}, and topology {applied['counts']}")
             ratios.append(short.work / whole.work)
             print(f"| {step} | {short.work:.2f} s | {whole.work:.2f} s | {ratios[-1]:.2f} |", flush=True)
-    return max(ratios) > LIMIT
+        existing = steps["replace 1 %"]
+        task = {"sb_remotes": servers[2].remotes, "backup_dir": stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))}
+        plain, _result = Task(servers[0], size).run("network", {**options(range(existing.start, existing.stop + 1)), **task, "backup": False})
+        saved, _result = Task(servers[0], size).run("network", {**options(range(existing.start, existing.stop + 2)), **task, "backup": True})
+        print(f"\nOne more workload: {saved.work:.2f} s with a backup, {plain.work:.2f} s without, ratio {saved.work / plain.work:.2f}")
+    return max(ratios) > LIMIT or saved.work / plain.work > BACKUP_LIMIT
 
 
 if __name__ == "__main__":

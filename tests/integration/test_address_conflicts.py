@@ -64,7 +64,7 @@ def _shop(bench: Bench) -> None:
 def test_all_modules_agree(bench: Bench, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     case = CASES["wrong"].get(name) or CASES["right"][name]
     _shop(bench)
-    args = {"owner": "other", "document": _document(case)}
+    args = {"owner": "shop", "document": _document(case)}
     found = _warnings(bench, "topology", args, check=True)
     assert bool(found) == (name in CASES["wrong"]), found
     assert [word for word in case.get("names", ()) if word not in " ".join(found)] == [], found
@@ -97,7 +97,8 @@ def test_assigned_address(bench: Bench) -> None:
 def test_pruned_rows(bench: Bench) -> None:
     """A new port can take the address of a pruned one. Without it, the floating IP of another owner leads nowhere."""
     _shop(bench)
-    assert not _warnings(bench, "topology", {"owner": "other", "document": _document({"nat": [CASES["floating"]]})})
+    (border,) = _warnings(bench, "topology", {"owner": "other", "document": _document({"nat": [CASES["floating"]]})})
+    assert "set only_own" in border
     document = copy.deepcopy(SHOP)
     args = {"owner": "shop", "prune": True, "document": document}
     ports = document["logical_switches"][1]["ports"]

@@ -123,8 +123,9 @@ def test_packets(site: Site) -> None:
     for sender, to, number in [*allowed, *denied]:
         result = run_module("trace_info", {**options, "from": sender, "to": to, "destination_port": number}, warnings=True)
         assert (result["verdict"] == "delivered") == ((sender, to, number) in allowed), result["summary"]
-    spoofed = run_module("trace_info", {**options, "from": "vm-1", "source": "10.244.0.2", "to": "10.244.0.4", "destination_port": 8080}, warnings=True)
-    assert spoofed["verdict"] == "dropped"
+    for source in ("10.244.0.2", "10.244.1.4", "10.244.1.5"):  # the node of the pod, and the pods of the other node, one of which its policy admits
+        spoofed = run_module("trace_info", {**options, "from": "vm-1", "source": source, "to": "10.244.0.4", "destination_port": 8080}, warnings=True)
+        assert (spoofed["verdict"], "lr_in_policy" in spoofed["summary"]) == ("dropped", True), spoofed["summary"]
 
 
 def test_unusual_services_keep_their_addresses(cluster: Cluster) -> None:

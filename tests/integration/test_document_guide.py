@@ -28,7 +28,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 pytestmark = pytest.mark.slow
 EXAMPLE = ROOT / "examples" / "document"
 GUIDE = "".join((ROOT / "docs" / f"{name}.md").read_text() for name in ("topology", "owners", "undo", "repository"))
-NO_EDNS = re.compile(r"\[WARNING\]: workloads: OVN 23\.03\.\d does not answer DNS queries with EDNS")
+EXPECTED = re.compile(r"\[WARNING\]: (workloads: OVN 23\.03\.\d does not answer DNS queries with EDNS|network \w+: the task )")
 
 
 class Repository:
@@ -50,12 +50,12 @@ class Repository:
         }
 
     def play(self, name: str, *arguments: str, fails: bool = False, **variables: Any) -> str:
-        """Run a playbook of the example or, without .yml, of the collection. Return its output, which may only warn of a bug of OVN 23.03."""
+        """Run a playbook of the example or, without .yml, of the collection. Return its output, which may only warn of losses, and of a bug of OVN 23.03."""
         playbook = name if name.endswith(".yml") else f"northbound.ovn.{name}"
         done = play(self.core, self.path, "-i", "inventory", playbook, "-e", json.dumps({**self.variables, **variables}), *arguments)
         output = done.stdout + done.stderr
         assert (done.returncode != 0) is fails, output
-        assert fails or "WARNING" not in NO_EDNS.sub("", output), output
+        assert fails or "WARNING" not in EXPECTED.sub("", output), output
         assert "DEPRECAT" not in output, output
         return output
 
@@ -208,6 +208,28 @@ def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
     assert "lab: northbound.ovn.apply would make this change: changed 1 Logical_Switch_Port" in repository.play("drift", fails=True)
     failed = repository.fails_after("pg-add", "other", "lab-2", "--", "acl-add", "other", "to-lport", "2000", "ip", "drop")
     assert "lab: the change was rolled back" in failed
+
+
+def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
+    repository.variables |= {"ovn_owners": [], "ovn_expectations": [], "ovn_apply_wait": "none", "ovn_undo_wait": "none"}
+    crm = repository.path / "documents/crm"
+    crm.mkdir()
+    repository.add("crm", {"name": "crm", "subnets": {"data": {"cidr": "10.7.0.0/24"}}})
+    assert "ovn_apply_digest: is defined but empty" in repository.play("apply", "-e", "ovn_apply_digest=", fails=True)
+    repository.play("apply")
+    repository.add("shop", {"logical_switches": [{"name": "crm-data", "acls": [{"direction": "to-lport", "priority": 7, "match": "ip", "action": "allow"}]}]})
+    assert "only_own refuses that shop adds the ACL" in repository.play("apply", fails=True)
+    repository.add("shop", {})
+    shutil.rmtree(crm)
+    nb.ctl("pg-add", "debug", "web-1", "--", "acl-add", "debug", "to-lport", "2000", "ip", "allow")
+    drifted = repository.play("drift", fails=True)
+    assert "crm: apply has written this owner, and its rows remain, but its directory is gone" in drifted
+    assert "shop: rules of others apply to its ports" in drifted
+    crm.mkdir()
+    repository.add("crm", {"name": "crm", "state": "absent"})
+    assert "removes subnets: data" in " ".join(repository.play("apply", ovn_owner="crm", ovn_apply_prune_limit="100%").split())
+    shutil.rmtree(crm)
+    repository.play("drift", ovn_drift_trusted=["debug"])
 
 
 def test_adoption(repository: Repository, nb: Ovsdb) -> None:

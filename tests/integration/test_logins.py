@@ -90,6 +90,17 @@ def test_jump_and_workloads_that_would_mislead_it(site: Networks, directory: Pat
     )
 
 
+def test_two_networks_in_one_run(site: Networks, directory: Path) -> None:
+    for name in ("shop", "shop-web"):
+        workloads = {f"{name}-1": {"address": "10.1.0.5", "groups": ["web"]}, f"{name}-admin": {}}
+        site.apply({"name": name, "subnets": {"main": {"cidr": "10.1.0.0/24"}}, "security_groups": {"web": []}, "workloads": workloads})
+    first, second = (options(site, network=name, jump=f"{name}-admin", jump_host="hv1") for name in ("shop", "shop-web"))
+    (directory / "first.ovn.yml").write_text(json.dumps(first))
+    found = inventory(directory, second, directory / "first.ovn.yml", warns="The group shop_web has workloads of the networks 'shop' and 'shop-web'")
+    aliases = {shlex.split(host["ansible_ssh_common_args"])[-1] for host in found["_meta"]["hostvars"].values()}
+    assert aliases == {"HostKeyAlias=10.1.0.5.shop", "HostKeyAlias=10.1.0.5.shop-web"}
+
+
 def test_refusals(site: Networks, directory: Path) -> None:
     site.apply(shop())
     for given, says in (

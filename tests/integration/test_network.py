@@ -365,8 +365,45 @@ WRONG = [
     (shop(security_groups={"db": [{"direction": "in"}]}), "security_groups.db[0].direction: must be ingress or egress"),
     (shop(security_groups={"db": [{"direction": "egress", "to": {"subnet": "x"}}]}), "security_groups.db: to: 'x' is not in subnets"),
     (shop(security_groups={"db": [{"direction": "egress", "severity": "loud"}]}), "security_groups.db.severity"),
+    (_workload(subnet=["web", "db"]), "workloads.x.subnet: must be one subnet, not a list; for a machine with several interfaces, add a workload for each"),
+    (_workload(port=["a", "b"]), "workloads.x.port: must be a single value"),
+    (shop(security_groups={"db": [{"direction": "egress", "family": None}]}), "security_groups.db[0].family: must be ipv4 or ipv6"),
     (shop(addresses={"workloads": {"web-1": ["10.1.0.5"]}}), "addresses.workloads.web-1: '10.1.0.5' is not a valid unicast MAC"),
 ]
+
+
+def test_all_mistakes_in_one_run(site: Networks) -> None:
+    options = shop(
+        uplink={"vlan": 5000, "mtu": "large"},
+        subnets={"x": {"cidr": "10.3.0.0/24", "mut": 1400, "isolated": "maybe"}},
+        workloads={"a": {"subnet": "web", "group": ["web"], "address": "10.9.0.1", "mac": "none"}, "b": {"subnet": "x"}, "c": {"subnet": ["web", "db"]}},
+        load_balancers={"x": {"port": "http", "to": {"workloads": ["a", "d"]}}},
+        security_groups={"db": [{"direction": "in", "protocol": "tcp", "ports": "80..90"}, {"direction": "egress", "stateful": "perhaps"}]},
+    )
+    first, *lines = run_module("network", {**site.remotes, **options}, fails=True)["msg"].splitlines()
+    assert first == "13 errors:"
+    assert [line.partition(":")[0] for line in lines] == [
+        *("uplink.vlan", "uplink.mtu", "subnets.x.mut", "subnets.x.isolated"),
+        *("security_groups.db[0].direction", "security_groups.db[0].ports", "security_groups.db[1].stateful"),
+        *("workloads.a.group", "workloads.a.address", "workloads.a.mac", "workloads.c.subnet", "load_balancers.x.to.workloads", "load_balancers.x.port"),
+    ]
+
+
+def test_values_as_people_type_them(site: Networks) -> None:
+    def rows(ports: Any, no: Any) -> Any:
+        rule = {"direction": "ingress", "protocol": "udp", "ports": ports, "stateful": no}
+        balancer = {"port": ports, "to": {"workloads": "a-1"}, "health_check": no}
+        options = {**small("a", port_security=no, floating_ip=no), "security_groups": {"open": rule}, "load_balancers": {"www": balancer}}
+        return site.apply(options, check=True)["document"]
+
+    document = rows([80, "8000-8002"], False)
+    assert "(udp.dst == 80 || 8000 <= udp.dst <= 8002)', 'action': 'allow-stateless'" in str(document)
+    assert rows("80, 8000 - 8002", "false") == rows(["080", "8000:8002"], "Off") == document
+
+
+def test_wrong_host(directory: Path) -> None:
+    sockets = {"remotes": [f"unix:{directory}/nb.sock"], "sb_remotes": [f"unix:{directory}/sb.sock"]}
+    assert run_module("network", {**sockets, **shop()}, fails=True)["msg"].startswith("run the task on a host of ovn_central")
 
 
 def test_wrong_options(site: Networks) -> None:

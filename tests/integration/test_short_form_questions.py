@@ -179,6 +179,13 @@ def test_preview_of_a_new_network(tmp_path: Path) -> None:
     assert ["subnet web"] in [one["from"] for one in created["opened"]]
 
 
+def test_range_of_ports() -> None:
+    expectation = {**expect("deny", "forwarded", "backend"), "protocol": "tcp", "destination_ports": ["21-23"]}
+    result = run_module("reachability", {"document": OFFICE, "answer_by": "simulation", "expectations": [expectation]}, fails=True, warnings=True)
+    assert {check["destination_port"] for check in result["checks"]} >= {21, 22, 23}
+    assert {check["destination_port"] for check in result["failures"]} <= {22, 2222}
+
+
 def test_task_options_are_those_of_the_module() -> None:
     refused = run_module("network", {"name": "shop", "unknown": 1}, fails=True)["msg"]
     assert set(refused.partition("include: ")[2].rstrip(".").split(", ")) == {*KEYS, *TASK_OPTIONS, "state"}

@@ -90,7 +90,8 @@ def apply(bench: Bench, document: Document, check: bool = False, **options: Any)
     if check:
         return predicted
     done = bench.module("topology", args)
-    assert {**done, "invocation": 0} == {**predicted, "invocation": 0}
+    ignored = dict.fromkeys(("invocation", "backup_file", "msg"))
+    assert {**done, **ignored} == {**predicted, **ignored}
     assert (bench.db.stamp() != stamp) is done["changed"]
     stamp = bench.db.stamp()
     again = bench.module("topology", args)

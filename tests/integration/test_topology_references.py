@@ -25,7 +25,8 @@ def apply(bench: Bench, document: Document, **options: Any) -> Result:
     predicted = bench.module("topology", {"document": document, **options}, check=True)
     assert bench.db.stamp() == stamp
     done = bench.module("topology", {"document": document, **options})
-    assert {**done, "invocation": 0} == {**predicted, "invocation": 0}
+    ignored = dict.fromkeys(("invocation", "backup_file", "msg"))
+    assert {**done, **ignored} == {**predicted, **ignored}
     for seed in range(3):
         again = bench.module("topology", {"document": shuffled(document, random.Random(seed)), **options})
         assert again["changed"] is False, again

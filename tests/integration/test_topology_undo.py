@@ -137,7 +137,8 @@ def test_digest_refuses_another_change(bench: Bench, shop: dict[str, Any]) -> No
     later = switch({"name": "a", "addresses": ["unknown"], "external_ids": {"ticket": "1"}}, "b", "c")
     task = {**shop, "exact": True, "digest": apply(bench, shop, later, check=True, exact=True)["digest"]}
     bench.refused("topology", {**task, "document": switch("a", "b", "c")}, "digest", "nothing was written", code="conflict")
-    bench.refused("topology", {**task, "document": later, "digest": ""}, 'digest: "" is not valid')
+    bench.refused("topology", {**task, "document": later, "digest": ""}, "digest: has no value")
+    bench.refused("topology", {**task, "document": later, "digest": "1234"}, 'digest: "1234" is not valid')
     ctl(bench.db, ["lsp-set-enabled b disabled"])
     bench.refused("topology", {**task, "document": later, "batch": 1}, "1 created, 2 changed, 0 removed")
     ctl(bench.db, ["clear Logical_Switch_Port b enabled", "set Logical_Switch_Port a up=true external_ids:vm=1"])
@@ -159,7 +160,7 @@ def test_history(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_journal, "MOST_OF_OWNER", 2)
     monkeypatch.setenv("SUDO_USER", "ada")
     for document in (switch(name="old"), {}):
-        apply(bench, {"owner": "gone", "prune": True}, document)
+        apply(bench, {"owner": "gone", "prune": True, "backup": False}, document)
     apply(bench, {"owner": "bank"}, switch(name="bank"), user="bob")
     done = [apply(bench, {"owner": "shop"}, switch(port), comment=f"commit {port}") for port in "abcc"]
     changes = bench.module("topology_history_info", {})["changes"]

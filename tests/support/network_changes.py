@@ -10,7 +10,7 @@ from collections import Counter
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK
-from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
 
 STEPS = 25
 # The ranges are small, so that the first choice is often taken.
@@ -58,7 +58,8 @@ def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any],
     for step in range(STEPS):
         renamed = _change(network, chance, f"{name}{step}")
         result = run_module("network", {**remotes, **network, "timeout": 600}, warnings=True)
-        assert not warning_texts(result)
+        warnings = [text for text in warning_texts(result) if not LOSSES.match(text)]
+        assert not warnings or (step == 0 and all("shares its physical network" in text for text in warnings)), warnings
         after = flat(result["addresses"])
         for (kind, entry), words in after.items():
             assert kind == "subnets" or before.get((kind, renamed.get(entry, entry)), words) == words, f"{kind} {entry} has moved"

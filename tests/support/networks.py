@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
 
 UPLINK = {"network": "public", "gateway": "192.0.2.254/24", "addresses": "192.0.2.10-192.0.2.99", "dns": ["192.0.2.53"]}
 DUAL_UPLINK = {**UPLINK, "gateway": ["192.0.2.254/24", "2001:db8::1/64"], "addresses": ["192.0.2.10-192.0.2.99", "2001:db8::10-2001:db8::99"]}
@@ -30,6 +30,12 @@ def shop(**changes: Any) -> dict[str, Any]:
     for key, value in changes.items():
         options[key] = {name: one for name, one in {**options.get(key, {}), **value}.items() if one is not None} if isinstance(value, dict) else value
     return options
+
+
+def team(name: str, **changes: Any) -> dict[str, Any]:
+    """Return the options of a network with one subnet and one closed workload. Each change replaces a key."""
+    workloads = {f"{name}-1": {"groups": ["db"]}}
+    return {"name": name, "uplink": UPLINK, "subnets": {"main": {"cidr": "10.1.0.0/24"}}, "workloads": workloads, "security_groups": {"db": []}, **changes}
 
 
 def add_gateways(sb: Ovsdb, *names: str, network: str = "public", encap: str = "geneve") -> None:
@@ -57,9 +63,9 @@ class Networks:
         self.remotes = {"remotes": nb.remotes, "sb_remotes": sb.remotes}
 
     def apply(self, options: dict[str, Any], check: bool = False, warns: str = "") -> dict[str, Any]:
-        """Apply a network, which must give exactly the expected warning."""
+        """Apply a network, which must give exactly the expected warning, beside the one about its losses."""
         result = run_module("network", {**self.remotes, **options}, check=check, warnings=True)
-        found = warning_texts(result)
+        found = [text for text in warning_texts(result) if not LOSSES.match(text)]
         assert [warns in text for text in found] == [True] * bool(warns), found
         return result
 
@@ -74,3 +80,15 @@ class Networks:
     def tables(self) -> set[str]:
         """Return the tables that have rows."""
         return {table for table, rows in self.nb.tables().items() if rows} - {"NB_Global"}
+
+    def topology(self, **options: Any) -> dict[str, Any]:
+        """Run the module topology, which may warn."""
+        return run_module("topology", {**self.remotes, **options}, warnings=True)
+
+    def undo(self, owner: str, **options: Any) -> dict[str, Any]:
+        """Roll back the last change of an owner."""
+        return self.topology(owner=owner, undo=True, **options)
+
+    def export(self) -> dict[str, Any]:
+        """Return the rows of all owners."""
+        return dict(run_module("topology_info", {"remotes": self.nb.remotes})["document"])

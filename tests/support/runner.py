@@ -10,7 +10,9 @@ import gc
 import importlib
 import io
 import json
+import re
 import sys
+import tempfile
 from collections.abc import Iterator, Mapping
 from types import ModuleType
 from typing import Any
@@ -23,6 +25,8 @@ Result = dict[str, Any]
 # Warnings about texts that name missing rows, and about rows that lack a value: most tests and examples have no complete network.
 INCOMPLETE = ("does not exist, so OVN ignores this value", "there is no port", "missing, so")
 REMOVED = "prune removes "  # many tests remove ACLs that drop
+LOSSES = re.compile(r"network \S+: the task ")  # and parts of networks
+_BACKUPS = tempfile.TemporaryDirectory(prefix="backups")  # instead of the home directory
 
 
 class ModuleFailed(AssertionError):
@@ -73,6 +77,8 @@ def run_module(
     """
     module = load(name)
     internal = {"_ansible_check_mode": check, "_ansible_diff": diff, "_ansible_remote_tmp": "/tmp"}
+    if name in ("network", "topology"):
+        args = {"backup_dir": _BACKUPS.name, **args}
     # Ansible's own wrapper sets these; ansible-core 2.19 added the profile.
     basic._ANSIBLE_ARGS = json.dumps({"ANSIBLE_MODULE_ARGS": {**args, **internal}}).encode()
     basic._ANSIBLE_PROFILE = "legacy"
@@ -97,6 +103,7 @@ def run_module(
     assert code == ("1" if failed else "0"), f"{name}: exit code {code}"
     if not warnings:
         found = [warning for warning in result.pop("warnings", []) if not any(words in str(warning) for words in (*INCOMPLETE, REMOVED))]
+        found = [warning for warning in found if not LOSSES.search(str(warning))]
         assert not found, f"{name} warns: {found}"
     assert "deprecations" not in result, f"{name}: {result['deprecations']}"
     return result

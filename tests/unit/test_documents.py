@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._topology._yaml import yaml_load
 from ansible_collections.northbound.ovn.plugins.plugin_utils._document_parts import joined
 from ansible_collections.northbound.ovn.plugins.plugin_utils._plan import plan
 
@@ -37,8 +38,9 @@ def test_parts_are_joined(tmp_path: Path) -> None:
         ({"a.yml": "dns: []", "b.yml": "---\n# rules\n"}, "b.yml is empty"),
         ({"a.yml": "dns: []", "rules.j2": "dns: []"}, "rules.j2 is not a file that ends in"),
         ({"a.yml": "dns:\n"}, "a.yml: dns has no value"),
-        ({"a.yml": "dns: [{name: a}]\ndns: []"}, "a.yml is not a valid document: .*dns"),
-        ({"a.json": '{"dns": [{"name": "a"}'}, "a.json is not a valid document"),
+        ({"a.yml": "dns: [{name: a}]\ndns: []"}, "a.yml: .*dns"),
+        ({"a.json": '{"dns": [{"name": "a"}'}, "a.json is not YAML"),
+        ({"a.yml": "```yaml\ndns: []\n```"}, "a.yml is not YAML: line 1 has a Markdown code fence"),
         ({"a.yml": "- name: a"}, "a.yml must contain a dictionary"),
         ({"a.yml": "nb_global: {name: a}", "b.yml": "nb_global: {name: b}"}, "b.yml: nb_global.name has another value"),
     ],
@@ -46,6 +48,46 @@ def test_parts_are_joined(tmp_path: Path) -> None:
 def test_parts_that_would_lose_rows(tmp_path: Path, files: dict[str, str], message: str) -> None:
     with pytest.raises(InvalidValue, match=message):
         _joined(tmp_path, files)
+
+
+def test_names_and_numbers_stay_as_typed(tmp_path: Path) -> None:
+    text = "workloads: {no: {on_demand: no}, null: {}}\nuplink: {vlan: 0100}\nports: 20:21"
+    assert _joined(tmp_path, {"a.yml": text}) == {"workloads": {"no": {"on_demand": False}, "null": {}}, "uplink": {"vlan": "0100"}, "ports": "20:21"}
+    assert yaml_load("[0100, 0x10, 0]") == [100, 16, 0]
+
+
+def test_empty_guards(tmp_path: Path) -> None:
+    (tmp_path / "shop").mkdir()
+    empty = {"ovn_apply_digest": "", "ovn_undo_digest": " ,", "ovn_documents_site": None, "ovn_apply_prune_limit": "", "ovn_apply_only_own": ""}
+    assert [refusal.split(": ")[0] for refusal in plan("document_settings", tmp_path, [], [], "", empty)["refusals"]] == [*empty]
+    assert plan("document_settings", tmp_path, [], [], "", {"ovn_apply_digest": False, "ovn_apply_prune_limit": 0})["refusals"] == []
+
+
+@pytest.mark.parametrize(
+    ("directories", "repositories", "chosen", "name", "abandoned"),
+    [
+        (["crm", "shop"], {}, "", "crm", []),
+        (["shop"], {"crm": "crm", "shop": "crm"}, "", "crm", ["crm"]),
+        (["app", "shop"], {"crm": "crm", "shop": "crm", "lab": "lab"}, "", "crm", ["crm"]),
+        (["lab", "shop"], {"crm": "crm", "shop": "crm", "lab": "lab"}, "", "lab", []),
+        (["shop"], {"crm": "crm", "shop": "crm"}, "split", "split", []),
+    ],
+    ids=["new", "first one deleted", "beside another repository", "moved to another one", "moved to a new one"],
+)
+def test_repository(directories: list[str], repositories: dict[str, str], chosen: str, name: str, abandoned: list[str]) -> None:
+    run = {"existing": directories, "owners": directories, "is_partial": False}
+    found = plan("document_repository", run, repositories, chosen)
+    assert (found["repository"], [text.split(":")[0] for text in found["abandoned"]]) == (name, abandoned)
+    assert plan("document_repository", {**run, "is_partial": True}, repositories, chosen)["abandoned"] == []
+
+
+def test_drift_trusts_some_rules() -> None:
+    rule = {"owner": "shop", "table": "ACL", "rule": "to-lport 7 ip", "parent_table": "Port_Group", "parent": "debug", "author": None}
+    rules = [rule, {**rule, "parent": "all", "author": "security"}, {**rule, "parent": "pods", "author": "ovn-kubernetes"}]
+    planned = [{"item": "shop", "counts": {}}]
+    (refusal,) = plan("document_drift", planned, rules)["refusals"]
+    assert refusal.endswith(": ACL to-lport 7 ip in Port_Group debug, ACL to-lport 7 ip in Port_Group all, by security")
+    assert plan("document_drift", planned, rules, "debug,security")["refusals"] == []
 
 
 def test_owners_keep_their_order(tmp_path: Path) -> None:
@@ -82,6 +124,8 @@ def test_undo_runs_where_the_backup_is() -> None:
     change = {"time": "now", "user": "alice", "counts": {}, "host": "c2.example.net", "backup_file": "/b.json"}
     assert plan("undo_host", "shop", [change], {"c1": missing, "c2": {"digest": "0"}})["host"] == "c2"
     assert "was written on c2.example.net" in plan("undo_host", "shop", [change], {"c1": missing})["refusals"][0]
+    assert plan("undo_host", "shop", [], {"c1": missing, "c2": {"digest": "0"}})["host"] == "c2", "the history has forgotten the change"
+    assert plan("undo_host", "shop", [], {"c1": missing, "c2": missing})["refusals"] == ["ovn_owner: no backup"]
     assert "`backup: true`" in plan("undo_host", "shop", [{**change, "backup_file": None}], {})["refusals"][0]
 
 

@@ -27,6 +27,10 @@ SECRETS = (
     "  PSK:            hush",
     "neighbor 192.0.2.1 password hush",
     "Command line: root=iscsi ISCSI_PASSWORD=hush",
+    "Authorization: Bearer hush",
+    "kubectl --token hush",
+    "password:hush",
+    "    client-key-data: hush",
     "https://admin:hush@example.net/",
     "-----BEGIN EC PRIVATE KEY-----\nhush\n-----END EC PRIVATE KEY-----",
     "-----BEGIN PRIVATE KEY-----\nhush",
@@ -52,6 +56,14 @@ def test_secrets_in_rows() -> None:
         return {"external_ids": ["map", own], "records": ["map", [["secret", "10.0.0.1"]]], "ports": ["set", ["token", "b"]]}
 
     assert json.loads(clean_rows(json.dumps(row('a "hush"]]'), separators=(",", ":")).encode())) == row("(removed)")
+
+
+def test_secrets_in_comments() -> None:
+    def row(secret: str) -> dict[str, object]:
+        entry = json.dumps({"comment": f"pipeline 17, token={secret}", "number": 1})
+        return {"external_ids": ["map", [["northbound.ovn:journal:change:1", entry], ["comment", f"password: {secret}"]]]}
+
+    assert json.loads(clean_rows(json.dumps(row('"hush"'), separators=(",", ":")).encode())) == row("(removed)")
 
 
 def sent(content: bytes) -> str:

@@ -24,7 +24,7 @@ TWICE = '{"logical_switches": [{"name": "a"}],\n "logical_switches": [{"name": "
         ("s:\n  - acls: [1]\n    ports: []\n    acls: [2]\n", "acls", "lines 2 and 4"),
         ("vips: {10.0.0.1:80: a, '10.0.0.1:80': b}", "10.0.0.1:80", "line 1"),
         ("80: a\n'80': b", "80", "lines 1 and 2"),
-        ("yes: a\ntrue: b", "true", "lines 1 and 2"),
+        ("16: a\n0x10: b", "0x10", "lines 1 and 2"),
         ("a: 1\na: 1\na: 2", "a", "lines 1 and 3"),
         ("a: 1.10\na: 1.1", "a", "lines 1 and 2"),
         ("a: [1]\na:", "a", "lines 1 and 2"),

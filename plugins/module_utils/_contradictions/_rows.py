@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
-from typing import Any
+from typing import Any, Optional
 
-from .._ovsdb._client import MANY, Client, Select
+from .._ovsdb._client import MANY, Client, Select, guard
 from .._ovsdb._schema import Column, is_uuid
 
 Row = Mapping[str, Any]  # native values; an empty column can be missing
@@ -30,19 +30,23 @@ COLUMNS = {
     ROUTE: ("ip_prefix", "nexthop", "output_port", "policy"),
     POLICY: ("priority", "action", "nexthop", "nexthops", "output_port"),
     DHCP: ("cidr", "options", "external_ids"),
-    BALANCER: ("name", "vips"),
+    BALANCER: ("name", "vips", "external_ids"),
     GROUP: ("load_balancer",),
     FORWARDING: ("vip",),
 }
 PEER = "options:router-port"  # the key by which a switch port is found from its router port
-_SHARED = ("load_balancer", "load_balancer_group", *DHCP_COLUMNS, "external_ip")  # several rows can have the same value
+_SHARED = ("load_balancer", "load_balancer_group", *DHCP_COLUMNS, "external_ip", "type")  # several rows can have the same value
 _SEARCHES = 4 * MANY  # in a table other than that of switch ports, above which it is read completely
 
 
 class Rows:
-    """The rows of the tables in `COLUMNS`. A new row has its symbolic name as uuid."""
+    """The rows of the tables in `COLUMNS`. A new row has its symbolic name as uuid.
 
-    def __init__(self, client: Client) -> None:
+    :param guards: gets an operation for each search, which fails a transaction if the result has changed.
+    """
+
+    def __init__(self, client: Client, guards: Optional[list[dict[str, Any]]] = None) -> None:
+        self._guards = guards
         self._client = client
         self._schema = client.schema
         self._tables: dict[str, Table] = {table: {} for table in COLUMNS}
@@ -136,7 +140,11 @@ class Rows:
 
     def _read(self, table: str, wheres: Iterable[tuple[tuple[str, str, Any], ...]]) -> None:
         known, columns = self._tables[table], self._columns(table)
-        wires = [wire for some in self._client.select(*(Select(table, where, columns) for where in wheres)) for wire in some]
+        selects = [Select(table, where, columns) for where in wheres]
+        results = self._client.select(*selects)
+        if self._guards is not None:
+            self._guards += [guard(select, [*map(dict, rows)]) for select, rows in zip(selects, results)]  # copies, since the rows are converted in place
+        wires = [wire for some in results for wire in some]
         new: Table = {uuid: values for uuid, values in self._schema.rows(table, wires) if uuid not in known and uuid not in self._gone}
         known.update(new)
         for key in self._indexes[table]:

@@ -9,19 +9,22 @@ import json
 import re
 from collections.abc import Iterable
 
+from .._tables._columns import JOURNAL_KEY
+
 REMOVED = "(removed)"
 MAPS = ("options", "other_config", "external_ids")  # the keys of other maps are names and addresses
 _MARK = REMOVED.encode()
 _WORD = rb"(?i:psk|pass(?:word|wd|phrase)|secret|token|credential|(?:private|api|auth|access|shared)[_-]?key)s?(?![a-z])"
 _KEY = re.compile(_WORD)
 _OWN = b"northbound.ovn"  # its keys contain the names of owners
+_CHANGE = f"{JOURNAL_KEY}:change:"  # the key of an entry of the journal begins like this
 # In a log, the end of a value is not certain, so the rest of the line goes.
-_ASSIGNED = re.compile(rb"(" + _WORD + rb"""[\w.-]{0,40}(?:[\\"']* ?=|[\\"']+[:,]|: )|\bpassword ).+""")
+_ASSIGNED = re.compile(rb"(" + _WORD + rb"""[\w.-]{0,40}(?:[\\"']* ?=|[\\"']+[:,]|: )|\bpassword[ :]|\bBearer |--token |\bclient-key-data: ).+""")
 _PEM = re.compile(rb'-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^"]*?(?:-----END [A-Z ]{0,20}PRIVATE KEY-----|(?=")|\Z)')
 _PEM_END = re.compile(rb"-----END [A-Z ]{0,20}PRIVATE KEY-----")
 _IN_URL = re.compile(rb'(://[^\s/:@"\\]{0,100}:)[^\s/@"\\]{1,200}@')
 _STRING = rb'"[^"\\]*(?:\\.[^"\\]*)*"'
-_PAIR = re.compile(rb"\[(" + _STRING + rb")," + _STRING + rb"\]")
+_PAIR = re.compile(rb"\[(" + _STRING + rb"),(" + _STRING + rb")\]")
 _MAP = re.compile(rb'"(?:' + "|".join(MAPS).encode() + rb')":\["map",\[(?:\[' + _STRING + rb"," + _STRING + rb"\],?)+\]\]")
 _SHORT = 6  # characters; a shorter value also occurs by chance
 
@@ -56,6 +59,26 @@ def clean_rows(record: bytes) -> bytes:
     """Return a record of a database file without secrets. It is not parsed, since this needs ten times its size in memory."""
 
     def pair(found: re.Match[bytes]) -> bytes:
-        return b'[%s,"%s"]' % (found[1], _MARK) if _is_secret(found[1][1:]) else found[0]
+        if not _KEY.search(found[0]):
+            return found[0]
+        value = _clean_value(json.loads(found[1]), json.loads(found[2]))
+        return b"[%s,%s]" % (found[1], json.dumps(value).encode())
 
     return _MAP.sub(lambda found: _PAIR.sub(pair, found[0]) if _KEY.search(found[0]) else found[0], without_keys(record))
+
+
+def _clean_value(key: str, value: str) -> str:
+    """Return a value of one of the `MAPS` without secrets. People also write them into comments."""
+    if is_secret(key):
+        return REMOVED
+    if key.startswith(_CHANGE):
+        try:
+            entry = json.loads(value)
+            return json.dumps({**entry, "comment": _clean_words(entry["comment"])})
+        except (ValueError, TypeError, KeyError, AttributeError):
+            return _clean_words(value)
+    return value if key.encode().startswith(_OWN) else _clean_words(value)
+
+
+def _clean_words(text: str) -> str:
+    return clean_text(text.encode()).decode()

@@ -20,7 +20,7 @@ _MORE = {
     SWITCH: ("external_ids", "acls", "dns_records"),
     ROUTER: ("external_ids",),
     POLICY: ("match",),
-    BALANCER: ("protocol", "ip_port_mappings", "external_ids"),
+    BALANCER: ("protocol", "ip_port_mappings"),
     "ACL": ("direction", "tier", "priority", "match", "action", "options"),
     "Port_Group": ("name", "ports", "acls", "external_ids"),
     "Address_Set": ("name",),

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import errno
 import os
 import pwd
 import random
@@ -249,7 +250,7 @@ class Client:
                     errors.append(e)
             retry = any(e.transient for e in errors) and (len(self._remotes) > 1 or isinstance(errors[0], NotLeader))
             if not retry or time.monotonic() + pause > self.deadline:
-                raise combined(self.database, errors)
+                raise _on_central_hosts(combined(self.database, errors), self.database)
             time.sleep(pause)
             pause, patience = min(2 * pause, RETRY_MAX), 2 * patience
 
@@ -292,6 +293,13 @@ def _parsed(text: str) -> Schema:
 
 def _permanent(error: ConnectFailed) -> ConnectFailed:
     error.transient = False
+    return error
+
+
+def _on_central_hosts(error: ConnectFailed, database: str) -> ConnectFailed:
+    """Begin with the remedy if this host has no socket of a database that runs on the central hosts."""
+    if database == "OVN_Northbound" and error.details == os.strerror(errno.ENOENT):
+        error.message = f"run the task on a host of ovn_central, as with `hosts: ovn_central[0]`, or set remotes: {error.message}"
     return error
 
 

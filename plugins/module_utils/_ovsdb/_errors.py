@@ -52,7 +52,7 @@ class OvsdbError(Exception):
         self.remote = remote
         self.details = details
         self.warnings: list[str] = []  # what the task has found before the error
-        self.results: dict[str, str] = {}  # what the task returns in spite of the error
+        self.results: dict[str, str | bool] = {}  # what the task returns in spite of the error
         self.written = False  # whether the task has changed the database before the error
 
     def failure(self) -> dict[str, str | None]:

@@ -15,9 +15,11 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from . import _text
+from ._mistakes import Mistakes
 from ._notices import Notices
 from ._text import InvalidPolicy, Row, any_of, expect, known, listed, one_of, port_group_name
 from ._tracking import Traffic, check_tracking
+from ._values import flag, port_ranges
 
 _RULE = frozenset({"direction", "protocol", "ports", "type", "code", "from", "to", "family", "stateful", "log", "severity", "meter", "name", "comment"})
 _PROTOCOLS = ("tcp", "udp", "sctp")
@@ -49,7 +51,8 @@ def port_groups(groups: Mapping[str, Any], prefix: str, notices: Notices, always
     :param prefix: the name of the port group with all ports, and the beginning of all other names.
     :param always_sent: a match for the packets that ports may send without a rule, instead of all DHCP and neighbor discovery.
     """
-    names = _names(groups, prefix)
+    names = group_names(groups, prefix)
+    mistakes = Mistakes()
     members: dict[str, None] = {}
     ports_of: dict[str, list[str]] = {}
     traffic: list[Traffic] = []
@@ -64,10 +67,12 @@ def port_groups(groups: Mapping[str, Any], prefix: str, notices: Notices, always
         ports_of[group] = ports
         acls: dict[tuple[str, str], Row] = {}
         for number, rule in enumerate(listed(content.get("rules"))):
-            acl = _acl(rule, names[group], names, f"{place}: rules[{number}]")
-            acls.setdefault((acl["direction"], acl["match"]), acl)  # a repeated rule allows nothing more
-            traffic.append(traffic_of(rule, group))
+            if check_rule(rule, names, f"{place}: rules[{number}]", mistakes):
+                acl = _acl(rule, names[group], names)
+                acls.setdefault((acl["direction"], acl["match"]), acl)  # a repeated rule allows nothing more
+                traffic.append(traffic_of(rule, group))
         rows.append({"name": names[group], "ports": ports, "external_ids": {"security_group": group}, "acls": [*acls.values()]})
+    mistakes.raise_if_any()
     check_tracking(ports_of, traffic, notices)
     if rows and not members:
         notices.add("no security group has a port, so nothing is filtered", prefix)
@@ -78,8 +83,8 @@ def port_groups(groups: Mapping[str, Any], prefix: str, notices: Notices, always
     return rows
 
 
-def _names(groups: Mapping[str, Any], prefix: str) -> dict[str, str]:
-    """The names of the port groups."""
+def group_names(groups: Iterable[str], prefix: str) -> dict[str, str]:
+    """Return the name of the port group of each security group."""
     names: dict[str, str] = {}
     owners: dict[str, str] = {}
     for group in groups:
@@ -90,16 +95,39 @@ def _names(groups: Mapping[str, Any], prefix: str) -> dict[str, str]:
     return names
 
 
-def _acl(rule: Any, own: str, names: Mapping[str, str], place: str) -> Row:
-    """The ACL of one rule."""
-    expect(isinstance(rule, Mapping), place, f"must be a rule such as {{direction: ingress, protocol: tcp, ports: [80]}}, but is {rule!r}")
-    known(rule, _RULE, place)
-    incoming = rule.get("direction") == "ingress"
-    expect(incoming or rule.get("direction") == "egress", f"{place}: direction", "must be ingress or egress")
-    other, wrong = ("from", "to") if incoming else ("to", "from")
-    expect(wrong not in rule, f"{place}: {wrong}", f"a rule for {rule['direction']} has {other} instead")
-    terms = [_protocol(rule, place), _peers(rule, other, "src" if incoming else "dst", names, place)]
-    action = "allow-related" if rule.get("stateful", True) else "allow-stateless"
+def check_rule(rule: Any, names: Mapping[str, str], place: str, mistakes: Mistakes) -> bool:
+    """Record the mistakes of a rule, and return whether it has none.
+
+    :param names: the port group of each security group.
+    """
+    if not isinstance(rule, Mapping):
+        mistakes.add(f"{place}: must be a rule such as {{direction: ingress, protocol: tcp, ports: [80]}}, but is {rule!r}")
+        return False
+    earlier = len(mistakes.messages)
+    mistakes.attempt(known, rule, _RULE, place)
+    mistakes.attempt(_check_direction, rule, place)
+    mistakes.attempt(_protocol, rule, place)
+    mistakes.attempt(_is_stateful, rule, place)
+    for key in ("from", "to"):
+        mistakes.attempt(_peers, rule, key, names, place)
+    return len(mistakes.messages) == earlier
+
+
+def _check_direction(rule: Mapping[str, Any], place: str) -> None:
+    expect(rule.get("direction") in ("ingress", "egress"), f"{place}: direction", "must be ingress or egress")
+    right, wrong = ("from", "to") if rule["direction"] == "ingress" else ("to", "from")
+    expect(wrong not in rule, f"{place}: {wrong}", f"a rule for {rule['direction']} has {right} instead")
+
+
+def _is_stateful(rule: Mapping[str, Any], place: str) -> bool:
+    return flag(rule.get("stateful", True), f"{place}: stateful")
+
+
+def _acl(rule: Mapping[str, Any], own: str, names: Mapping[str, str]) -> Row:
+    """The ACL of a valid rule."""
+    incoming = rule["direction"] == "ingress"
+    terms = [_protocol(rule, own), _peers(rule, "from" if incoming else "to", names, own)]
+    action = "allow-related" if _is_stateful(rule, own) else "allow-stateless"
     acl = _text.rule("to-lport" if incoming else "from-lport", own, terms, action)
     noted = {"external_ids": {"comment": str(rule["comment"])}} if "comment" in rule else {}
     return {**acl, **noted, **{name: rule[name] for name in ("name", "log", "severity", "meter") if name in rule}}
@@ -107,11 +135,10 @@ def _acl(rule: Any, own: str, names: Mapping[str, str], place: str) -> Row:
 
 def traffic_of(rule: Mapping[str, Any], group: str) -> Traffic:
     """Return the packets of a valid rule."""
-    ranges = [str(port).partition(":") for port in listed(rule.get("ports"))]
-    ports = tuple((int(first), int(last or first)) for first, dummy, last in ranges)
+    ports = tuple(port_ranges(rule.get("ports"), group, least=0))
     incoming = rule["direction"] == "ingress"
     peers = tuple(listed(rule.get("from" if incoming else "to")))
-    return Traffic(group, incoming, bool(rule.get("stateful", True)), _protocol_name(rule), tuple(_versions(rule, group)), ports, peers)
+    return Traffic(group, incoming, _is_stateful(rule, group), _protocol_name(rule), tuple(_versions(rule, group)), ports, peers)
 
 
 def _protocol_name(rule: Mapping[str, Any]) -> str:
@@ -141,21 +168,18 @@ def _protocol(rule: Mapping[str, Any], place: str) -> str:
 
 def _ports(ports: list[Any], field: str, place: str) -> str:
     expect(bool(ports), place, "must have at least one port; omit it to allow all")
-    single, ranges = [], []
-    for port in ports:
-        first, colon, last = str(port).partition(":")
-        numbers = [_number(value, 65535, place) for value in ((first, last) if colon else (first,))]
-        expect(numbers == sorted(numbers), place, f"{port}: the first port of a range must not be greater than the last one")
-        if colon:
-            ranges.append(_text.port_range(field, *numbers))
-        else:
-            single.append(numbers[0])
-    return any_of([one_of(field, [str(port) for port in sorted(set(single))])] * bool(single) + ranges)
+    ranges = port_ranges(ports, place, least=0)
+    single = sorted({first for first, last in ranges if first == last})
+    terms = [_text.port_range(field, first, last) for first, last in ranges if first != last]
+    if single:
+        terms.insert(0, one_of(field, [*map(str, single)]))
+    return any_of(terms)
 
 
-def _peers(rule: Mapping[str, Any], key: str, end: str, names: Mapping[str, str], place: str) -> str:
+def _peers(rule: Mapping[str, Any], key: str, names: Mapping[str, str], place: str) -> str:
     """The part of the match about the other end of the connection, which may have addresses of both families."""
     wanted = _versions(rule, place)
+    end = "src" if key == "from" else "dst"
     if key not in rule:
         return f"ip{wanted[0]}" if "family" in rule else ""
     found: dict[int, list[str]] = {4: [], 6: []}
@@ -172,7 +196,7 @@ def _peers(rule: Mapping[str, Any], key: str, end: str, names: Mapping[str, str]
 
 def _versions(rule: Mapping[str, Any], place: str) -> list[int]:
     """The IP versions of a rule."""
-    expect(rule.get("family") in (None, "ipv4", "ipv6"), f"{place}: family", "must be ipv4 or ipv6")
+    expect(rule.get("family", "ipv4") in ("ipv4", "ipv6"), f"{place}: family", "must be ipv4 or ipv6")
     if "family" in rule:
         return [4 if rule["family"] == "ipv4" else 6]
     protocol = _protocol_name(rule)
@@ -185,7 +209,7 @@ def _peer(peer: Any, names: Mapping[str, str], wanted: list[int], place: str) ->
         expect(len(peer) == 1, place, f"{dict(peer)!r} must be {{group: NAME}} or {{address_set: NAME}}")
         ((kind, name),) = peer.items()
         if kind == "group":
-            expect(name in names, place, f"there is no security group {name!r}")
+            expect(isinstance(name, str) and name in names, place, f"there is no security group {name!r}")
             return [(version, f"${names[name]}_ip{version}") for version in wanted]
         expect(kind == "address_set", place, f"{kind!r} must be group or address_set")
         expect(isinstance(name, str) and bool(re.fullmatch(r"[A-Za-z_.][\w.]*", name, re.ASCII)), place, f"{name!r} is not the name of an address set")

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Values of manifests and workloads, as people write them in YAML."""
+"""One reader for each kind of value, as people write it in YAML: for the short form, security groups and manifests."""
 
 from __future__ import annotations
 
@@ -12,13 +12,16 @@ import reprlib
 from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
-from ._text import InvalidPolicy, expect, known
+from .._tables._forms import BOOLEANS
+from ._text import InvalidPolicy, expect, known, listed
 
 _LONGEST = 10000  # entries of a list; Kubernetes stores no longer ones
 PROTOCOLS = ("TCP", "UDP", "SCTP")
 _DIGITS = re.compile("[0-9]{1,9}")
+_PORT_RANGE = re.compile(r"\s*([0-9]{1,9})\s*(?:[-:]\s*([0-9]{1,9})\s*)?")
+MOST_PORTS = 1000  # where each port of a range needs its own flows or packets
 _parsed = lru_cache(maxsize=32768)(ipaddress.ip_address)  # a controller reads the same addresses again and again
 
 
@@ -66,6 +69,8 @@ def text(value: Any, place: str) -> str:
     """Return a text. YAML reads some unquoted ones as other types, and only a whole number still tells what was written."""
     if isinstance(value, str):
         return value
+    if isinstance(value, (list, tuple, Mapping)):
+        raise InvalidPolicy(f"{place}: must be a single value, but is {excerpt(value)}")
     if isinstance(value, bool) or not isinstance(value, int):
         raise InvalidPolicy(f"{place}: {excerpt(value)} is not text; put the value in quotes")
     return str(value)
@@ -81,6 +86,47 @@ def number(value: Any, least: int, most: int, place: str) -> int:
 def port(value: Any, place: str) -> int:
     """Return the number of a port."""
     return number(value, 1, 65535, place)
+
+
+class PortRange(NamedTuple):
+    """Consecutive ports, or a single one."""
+
+    first: int
+    last: int
+
+
+def port_ranges(given: Any, place: str, least: int = 1) -> list[PortRange]:
+    """Return ports and ranges, such as `[22, 8000-8010]`. A text can have several with commas, and a colon instead of the hyphen."""
+    ranges = []
+    for value in listed(given):
+        for part in str(value).split(","):
+            ends = _PORT_RANGE.fullmatch(part)
+            if ends is None:
+                raise InvalidPolicy(f"{place}: {excerpt(value)} must be a port such as 80, or a range such as 8000-8010")
+            first = number(int(ends[1]), least, 65535, place)
+            last = number(int(ends[2] or ends[1]), least, 65535, place)
+            expect(first <= last, place, f"{part.strip()} must be a range from a lower to a higher port")
+            ranges.append(PortRange(first, last))
+    return ranges
+
+
+def each_port(given: Any, place: str, remedy: str, least: int = 1) -> list[int]:
+    """Return all ports of some ports and ranges.
+
+    :param remedy: for more than `MOST_PORTS`.
+    """
+    ports: list[int] = []
+    for first, last in port_ranges(given, place, least):
+        ports += range(first, last + 1)
+        expect(len(ports) <= MOST_PORTS, place, f"must have at most {MOST_PORTS:,} ports; {remedy}")
+    return ports
+
+
+def flag(value: Any, place: str) -> bool:
+    """Return a truth value. Templates and INI inventories turn one into text."""
+    word = str(value).lower()
+    expect(word in BOOLEANS, place, f"{excerpt(value)} must be true or false")
+    return BOOLEANS[word]
 
 
 def protocol(given: Mapping[str, Any], place: str) -> str:

@@ -9,10 +9,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from ipaddress import ip_address
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from .._network._ports import Network, Row, is_address
 from .._ovsdb._errors import InvalidValue, NotFound, OvsdbError
+from .._policy._text import InvalidPolicy
+from .._policy._values import each_port
 from .._trace._addressing import Request, destination_of
 from .._trace._neighbors import STRANGER
 from .._trace._packet import PORTED
@@ -125,11 +127,20 @@ def expand(ends: Ends, expectations: list[Row]) -> list[list[Check]]:
 
 def _services(entry: Row, receiver: End, where: str) -> list[tuple[str, Optional[int]]]:
     """Return the protocols and ports to test. Those of a load balancer are the default for it."""
-    protocol, ports = entry["protocol"], entry.get("destination_ports")
+    protocol, ports = entry["protocol"], _ports(entry.get("destination_ports"), f"{where}.destination_ports")
     own: list[tuple[str, Optional[int]]] = [(protocol if protocol in PORTED else one.protocol or protocol, one.port) for one in receiver.service if one.port]
     if protocol in PORTED and not ports and not own:
         raise InvalidValue(f"{where}.destination_ports: missing; {protocol} needs at least one")
-    return [*dict.fromkeys(own)] if own and not ports else [(protocol, port) for port in ports or [None]]
+    if ports:
+        return [(protocol, port) for port in ports]
+    return [*dict.fromkeys(own)] or [(protocol, None)]
+
+
+def _ports(given: Any, place: str) -> list[int]:
+    try:
+        return each_port(given, place, "test some of them, or prove all with packets: any", least=0)
+    except InvalidPolicy as e:
+        raise InvalidValue(str(e)) from None
 
 
 def _in_words(ends: Ends, check: Check, sender: End, receiver: End) -> list[Check]:

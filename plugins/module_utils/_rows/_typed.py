@@ -10,10 +10,9 @@ from typing import Any
 
 from .._ovsdb._errors import InvalidValue
 from .._tables._declare import Column
-from .._tables._forms import whole_number
+from .._tables._forms import BOOLEANS, whole_number
 
 MOST_ELEMENTS = 250_000  # of one value
-_BOOLEANS = {**dict.fromkeys(("true", "yes", "on", "y", "t", "1", "1.0"), True), **dict.fromkeys(("false", "no", "off", "n", "f", "0", "0.0"), False)}
 
 
 class FromNumber(str):
@@ -76,8 +75,8 @@ def _scalar(type_: str, value: Any) -> Any:
             return FromNumber(value) if isinstance(value, int) else str(value)
         raise InvalidValue(f"must be a string, not {value!r}" + ("; write it in quotes" if isinstance(value, (bool, date)) else ""))
     if type_ == "bool":
-        if str(value).lower() in _BOOLEANS:
-            return _BOOLEANS[str(value).lower()]
+        if str(value).lower() in BOOLEANS:
+            return BOOLEANS[str(value).lower()]
         raise InvalidValue(f"must be true or false, not {value!r}")
     try:
         return whole_number(number(value))

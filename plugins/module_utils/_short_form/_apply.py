@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, Optional
 
 from .._addresses import text_of
@@ -25,14 +25,17 @@ from .._topology._options import ownership_of
 from ._chassis import Chassis, gateways_for, tunnel_mtu
 from ._choices import UPLINK, Choices, choose, choose_gateways
 from ._compile import Physical, Site, compile_network, mtu_of
+from ._exposure import read_exposure
 from ._libvirt import interface
+from ._losses import Comparison, Loss, prune_limit
 from ._model import DesiredNetwork
+from ._neighbors import routed_twice, shared_segments
 from ._others import Others
-from ._own import Own, read_own, refuse_names_of_others
+from ._own import Own, new_names, read_own, repairs
 from ._raw import Rows
+from ._routes import RouterRows
 
 INVENTED = ("gateway-1", "gateway-2")  # the gateways of a network that is tested without a site
-FEW_WORKLOADS = 10  # up to this number, a run may remove most workloads without `prune_limit`
 # What messages of `topology` say in the words of its own options.
 _WORDS = (
     (r"^1 error in the document: |(?<=errors) in the document", ""),
@@ -42,30 +45,31 @@ _WORDS = (
 )
 
 
+class Guards(NamedTuple):
+    """The options of a task that say what it may change: `prune_limit`, `managed_elsewhere`, `only_own`, and whether `state` is `absent`."""
+
+    limit: Optional[str] = None
+    elsewhere: Collection[str] = ()
+    only_own: bool = False
+    is_absent: bool = False
+
+
 class Applied(NamedTuple):
     """A network after the task, with the results for its user."""
 
     outcome: TopologyOutcome
     results: dict[str, Any]
     warnings: list[str]
+    losses: dict[Loss, list[str]]
 
 
-def apply_network(
-    client: Client,
-    network: DesiredNetwork,
-    chassis: Optional[Sequence[Chassis]],
-    *,
-    limit: Optional[str] = None,
-    elsewhere: Collection[str] = (),
-    **options: Any,
-) -> Applied:
+def apply_network(client: Client, network: DesiredNetwork, chassis: Optional[Sequence[Chassis]], guards: Guards, **options: Any) -> Applied:
     """Make the rows of the owner `network.name` exactly those of a network.
 
     :param chassis: those of the site; `None` if there is no site.
-    :param limit: the option `prune_limit`; `elsewhere` is the option `managed_elsewhere`.
     :param options: those of `apply_source`.
     """
-    attempt = _Attempt(client, network, chassis, limit, elsewhere)
+    attempt = _Attempt(client, network, chassis, guards)
     try:
         outcome = apply_source(client, attempt.source, **options)
     except OvsdbError as e:
@@ -76,7 +80,7 @@ def apply_network(
     found = [*(expected.warnings if expected else ()), *attempt.warnings, *outcome.warnings, *document_advice(attempt.nodes, client.schema)]
     if network.workloads and any(change.entity.table == "DNS" for change in outcome.changes):
         found += _resolver_warnings(client)
-    return Applied(outcome, attempt.results, [*map(attempt.reworded, found)])
+    return Applied(outcome, attempt.results, [*map(attempt.reworded, found)], attempt.losses)
 
 
 @dataclass
@@ -86,32 +90,51 @@ class _Attempt:
     client: Client
     network: DesiredNetwork
     chassis: Optional[Sequence[Chassis]]
-    limit: Optional[str]
-    elsewhere: Collection[str]
+    guards: Guards
     rows: Rows = field(default_factory=Rows)
     nodes: list[Node] = field(default_factory=list)
     results: dict[str, Any] = field(default_factory=dict)
     warnings: list[str] = field(default_factory=list)
+    losses: dict[Loss, list[str]] = field(default_factory=dict)
 
     def source(self) -> Source:
         client, network = self.client, self.network
         journal, own = Journal(client), read_own(client, network.name)
+        limit = prune_limit(network, own, self.guards.limit, self.guards.is_absent)
         others = Others(client, network, own)
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
         choices = choose(network, own.holdings, others.taken, physical is None or own.holdings.switch in (None, physical.switch))
         number = parse_version(release(client.schema.name, client.schema.version))
-        site = Site(physical, self._gateways(physical, own, others), tunnel_mtu(self.chassis or ()), number)
+        foreign = others.in_router() if network.uplink else RouterRows()
+        site = Site(physical, self._gateways(physical, own, others), tunnel_mtu(self.chassis or ()), number, foreign)
         self.rows = compile_network(network, choices, site)
         matches = Matches()
         problems = Problems(matches)
         self.nodes = nodes(self.rows.document, problems)
         problems.raise_if_any()
-        refuse_names_of_others(client, self.rows, own)
-        self.warnings = [*self._chassis_warnings(site), *self._failover_warnings(site), *_renumbering_warnings(network, own, choices)]
-        self.warnings += [*_name_warnings(network), *match_warnings(client, self.nodes, matches)]
+        exposure = read_exposure(client, network.name)
+        self.losses = Comparison(own, exposure, network, choices, site, self.rows).losses()
+        self.warnings = [
+            *network.warnings,
+            *self._chassis_warnings(site),
+            *self._failover_warnings(site),
+            *_renumbering_warnings(network, own, choices),
+            *_name_warnings(network),
+            *shared_segments(network, exposure, others),
+            *routed_twice(client, network, physical, own, exposure),
+            *match_warnings(client, self.nodes, matches),
+        ]
         self.results = _results(network, choices, site, self.rows, any(one.is_userspace for one in self.chassis or ()))
-        options = {"owner": network.name, "exact": True, "prune": True, "managed_elsewhere": self.elsewhere, "prune_limit": self.limit or _limit(network, own)}
-        return Source(self.nodes, ownership_of(options, self.rows.document, problems, derived=True), others.guards, journal)
+        options = {
+            "owner": network.name,
+            "exact": True,
+            "prune": True,
+            "managed_elsewhere": self.guards.elsewhere,
+            "only_own": self.guards.only_own,
+            "prune_limit": limit,
+        }
+        ownership = ownership_of(options, self.rows.document, problems, derived=True)
+        return Source(self.nodes, replace(ownership, new_names=new_names(self.rows, own), repairs=repairs(self.rows)), others.guards, journal)
 
     def reworded(self, text: str) -> str:
         """Return a message of `topology` with the keys of the network."""
@@ -192,12 +215,6 @@ def _resolver_warnings(client: Client) -> Iterator[str]:
                 f"workloads: OVN {version} does not answer DNS queries with EDNS, so systemd-resolved, dig and Go programs may not resolve the names of the"
                 " network; let such guests use the DNS server directly and without the option edns0, or upgrade to OVN 24.03 or newer"
             )
-
-
-def _limit(network: DesiredNetwork, own: Own) -> Optional[str]:
-    """Return the default of `prune_limit`. A small change of the options can remove most rows, so `topology` decides only if most workloads go."""
-    gone = len(own.holdings.ports) - len(network.workloads)
-    return "100%" if own.is_network and gone <= max(FEW_WORKLOADS, len(network.workloads)) else None
 
 
 def _results(network: DesiredNetwork, choices: Choices, site: Site, rows: Rows, userspace: bool) -> dict[str, Any]:

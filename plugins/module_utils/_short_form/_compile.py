@@ -21,8 +21,9 @@ from ._dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
 from ._dns import records
 from ._filters import add_filters
 from ._model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload
-from ._policies import policies
+from ._policies import add_anti_spoofing, policies
 from ._raw import Rows
+from ._routes import RouterRows
 
 _ROUTER_OPTIONS = {
     "mac_binding_age_threshold": "300",
@@ -50,12 +51,14 @@ class Site(NamedTuple):
     """What the rows of a network depend on beside its options.
 
     :param mtu: that of workloads behind tunnels.
+    :param foreign: what others have added to its router.
     """
 
     physical: Optional[Physical]
     gateways: list[str]
     mtu: int
     release: Version
+    foreign: RouterRows
 
 
 def compile_network(network: DesiredNetwork, choices: Choices, site: Site) -> Rows:
@@ -77,6 +80,8 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: Site) -> Ro
             dns["options"] = options
     add_filters(rows, network, choices, site.release)
     rows.merge(network.document)
+    if network.uplink:
+        add_anti_spoofing(router, network.router_port("uplink"), site.foreign)
     return rows
 
 

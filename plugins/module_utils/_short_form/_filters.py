@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -14,14 +13,14 @@ from .._addresses import subnet_of, text_of
 from .._ovsdb._errors import InvalidValue
 from .._policy._notices import Notices
 from .._policy._security_groups import port_groups, traffic_of
-from .._policy._text import ALLOW, DROP, InvalidPolicy, Row, any_of, listed, one_of
+from .._policy._text import ALLOW, DROP, InvalidPolicy, Row, any_of, one_of
 from .._tables._releases import Version
 from .._tables._safe_defaults import is_safe
-from . import _values as values
 from ._choices import Choices
 from ._model import DesiredNetwork, version_of
 from ._raw import Rows
 
+DROPPING_GROUPS = ("uplink", "sg", "names", "unsecured", "all")  # the port groups of this file that have rules that drop
 _ABOVE_RULES = ALLOW + 1
 _MONITOR = "$svc_monitor_mac"  # the MAC address of health checks
 
@@ -30,20 +29,15 @@ def add_filters(rows: Rows, network: DesiredNetwork, choices: Choices, release: 
     """Add the port groups."""
     _add_uplink_filter(rows, network)
     try:
-        rules = {group: [_with_subnets(rule, network, f"security_groups.{group}") for rule in some] for group, some in network.rules.items()}
-        _add_security_groups(rows, network, rules)
+        _add_security_groups(rows, network)
     except InvalidPolicy as e:
-        raise InvalidValue(re.sub(r"^security group (\S+): rules(\[\d+\])(: (?=\w+: ))?", _as_key, str(e))) from None
+        raise InvalidValue(str(e)) from None
     if any(workload.groups for workload in network.workloads.values()):
-        _add_name_lookups(rows, network, rules)
+        _add_name_lookups(rows, network)
         _add_hairpins(rows, network, choices)
         _add_impostor_filter(rows, network)
         if not is_safe("DNS records without a guard", release):
             _add_dns_guard(rows, network)
-
-
-def _as_key(place: re.Match[str]) -> str:
-    return f"security_groups.{place[1]}{place[2]}{'.' if place[3] else ''}"
 
 
 def _acl(direction: str, priority: int, action: str, *terms: str) -> Row:
@@ -72,24 +66,8 @@ def _add_uplink_filter(rows: Rows, network: DesiredNetwork) -> None:
         rows.add("port_groups", "uplink", {"name": name, "ports": [network.peer_port("uplink")], "acls": acls})
 
 
-def _with_subnets(rule: Any, network: DesiredNetwork, place: str) -> Any:
-    """Return a rule with the addresses of the subnets that it names."""
-    if not isinstance(rule, Mapping):
-        return rule
-    found = dict(rule)
-    for key in found.keys() & {"from", "to"}:
-        found[key] = []
-        for peer in listed(rule[key]):
-            if isinstance(peer, Mapping) and [*peer] == ["subnet"]:
-                subnet = network.subnets[values.reference(peer["subnet"], network.subnets, f"{place}: {key}", "subnets")]
-                found[key] += [cidr.text for cidr in subnet.cidrs.values()]
-            else:
-                found[key].append(peer)
-    return found
-
-
-def _add_security_groups(rows: Rows, network: DesiredNetwork, rules: Mapping[str, list[Any]]) -> None:
-    groups: dict[str, Row] = {group: {"ports": [], "rules": some} for group, some in rules.items()}
+def _add_security_groups(rows: Rows, network: DesiredNetwork) -> None:
+    groups: dict[str, Row] = {group: {"ports": [], "rules": rules} for group, rules in network.rules.items()}
     for workload in network.workloads.values():
         for group in workload.groups:
             groups[group]["ports"].append(workload.port)
@@ -109,13 +87,13 @@ def _needed(network: DesiredNetwork) -> str:
     return f"(nd || nd_rs || {dhcp} || (udp.src == 546 && udp.dst == 547 && ip6.dst == ff02::1:2) || eth.dst == {_MONITOR})"
 
 
-def _add_name_lookups(rows: Rows, network: DesiredNetwork, rules: Mapping[str, list[Any]]) -> None:
+def _add_name_lookups(rows: Rows, network: DesiredNetwork) -> None:
     """Let workloads whose rules allow no DNS server resolve the names of the network. OVN answers between the two ACLs, and other queries end at the second."""
     servers = sorted({server for subnet in network.subnets.values() for server in subnet.dns})
     subnets = network.subnets.values()
     gateways = {gateway for subnet in subnets for gateway in subnet.gateways.values()}
     inside = {server for server in servers for subnet in subnets for cidr in subnet.cidrs.values() if cidr.has(server)} - gateways
-    querying = {group for group, some in rules.items() if any(_may_query(rule, group, servers, inside) for rule in some)}
+    querying = {group for group, rules in network.rules.items() if any(_may_query(rule, group, servers, inside) for rule in rules)}
     ports = [workload.port for workload in network.workloads.values() if workload.groups and querying.isdisjoint(workload.groups)]
     if ports:
         name = network.group("names")

@@ -14,8 +14,8 @@ from ._options import read_network
 
 # The options that say how and where a network is applied.
 TASK_OPTIONS = (
-    *("wait", "backup", "backup_dir", "backup_keep", "digest", "site", "user", "comment", "managed_elsewhere", "prune_limit", "refuse"),
-    *("remotes", "sb_remotes", "leader_only", "private_key", "certificate", "ca_cert", "timeout"),
+    *("wait", "backup", "backup_dir", "backup_keep", "digest", "site", "user", "comment", "managed_elsewhere", "prune_limit", "refuse", "only_own"),
+    *("repository", "remotes", "sb_remotes", "leader_only", "private_key", "certificate", "ca_cert", "timeout"),
 )
 
 

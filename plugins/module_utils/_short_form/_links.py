@@ -6,15 +6,18 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
+from functools import partial
 from typing import Any, Optional
 
 from .._addresses import Subnet as Cidr
 from .._addresses import subnet_of, text_of
+from .._policy._mistakes import AlreadyReported
 from .._policy._text import InvalidPolicy, expect, listed
-from .._policy._values import excerpt, number, text
+from .._policy._values import flag, number, text
 from .._vswitch._mtu import ETHERNET
 from . import _values as values
-from ._model import IPV6_MTU, Link, Subnet, Uplink, version_of
+from ._entry import Entry, Findings, readable
+from ._model import IPV6_MTU, Link, Segment, Subnet, Uplink, version_of
 
 _UPLINK = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis", "mtu")
 _SUBNET = ("cidr", "gateway", "addresses", "dns", "domain", "mtu", "outside", "isolated", "physical", "vlan", "link_local")
@@ -23,96 +26,162 @@ _OUTSIDE = ("nat", "routed", "none")
 _SHORT = 0xFFFF  # the last IPv6 address that is chosen by default, so that addresses stay short
 
 
-def read_uplink(options: Any) -> Uplink:
+def read_uplink(options: Any, findings: Findings) -> Uplink:
     """Return the uplink."""
-    given = values.keys(options, _UPLINK, "uplink")
-    values.needed(given, "network", "uplink", "public, the name of a physical network in the bridge mappings")
-    ranges = values.ranges(values.needed(given, "addresses", "uplink", "192.0.2.10-192.0.2.99"), "uplink.addresses")
-    found = _uplink_gateways(listed(values.needed(given, "gateway", "uplink", "192.0.2.254/24")), ranges)
+    entry = Entry(options, _UPLINK, "uplink", findings)
+    physical = entry.require("network", values.name, "public, the name of a physical network in the bridge mappings")
+    vlan = entry.read("vlan", values.vlan)
+    entry.warn_without_value("vlan", "the uplink is in the untagged network", "set the VLAN, or omit the key")
+    ranges = entry.require("addresses", values.ranges, "192.0.2.10-192.0.2.99")
+    routers = entry.require("gateway", lambda given, _place: _uplink_gateways(listed(given), ranges), "192.0.2.254/24")
+    servers = entry.read("dns", _servers)
+    pinned = entry.read("address", values.addresses)
+    chassis = entry.read("chassis", _chassis)
+    mtu = entry.read("mtu", partial(_mtu, routers or ()))
+    if entry.has_mistakes or physical is None or ranges is None or routers is None:
+        raise AlreadyReported
     for one in ranges:
         version = version_of(one.first)
-        expect(version in found, "uplink.addresses", f"{one.text} needs an IPv{version} address in uplink.gateway")
-    chassis = [*dict.fromkeys(text(one, "uplink.chassis") for one in listed(given["chassis"]))] if "chassis" in given else None
-    expect(chassis is None or (bool(chassis) and all(one.split() == [one] for one in chassis)), "uplink.chassis", "must be names of chassis, or omitted")
+        expect(version in routers, "uplink.addresses", f"{one.text} needs an IPv{version} address in uplink.gateway")
     return Uplink(
-        "uplink",
-        {version: cidr for version, (_gateway, cidr) in found.items()},
-        {version: gateway for version, (gateway, _cidr) in found.items()},
-        ranges,
-        _servers(given, "uplink"),
-        values.segment(given, "network", "uplink"),
-        values.addresses(given.get("address"), "uplink.address"),
-        chassis,
-        _mtu(given.get("mtu", ETHERNET), found, "uplink.mtu"),
+        key="uplink",
+        cidrs={version: cidr for version, (_gateway, cidr) in routers.items()},
+        gateways={version: gateway for version, (gateway, _cidr) in routers.items()},
+        ranges=ranges,
+        dns=servers or [],
+        segment=Segment(physical, vlan),
+        pinned=pinned or [],
+        chassis=chassis,
+        mtu=mtu or ETHERNET,
     )
 
 
-def _uplink_gateways(given: list[Any], ranges: list[Cidr]) -> dict[int, tuple[int, Cidr]]:
+def _chassis(given: Any, place: str) -> list[str]:
+    names = [*dict.fromkeys(text(name, place) for name in listed(given))]
+    expect(bool(names) and all(name.split() == [name] for name in names), place, "must be names of chassis, or omitted")
+    return names
+
+
+def _uplink_gateways(given: list[Any], ranges: Optional[list[Cidr]]) -> dict[int, tuple[int, Cidr]]:
     """Return the physical router and the subnet for each IP version. A link-local IPv6 router is in the /64 of the first range."""
     local = [word for word in given if str(word).lower().startswith("fe80:")]
     found = values.interfaces([word for word in given if word not in local], "uplink.gateway", "192.0.2.254/24")
     for gateway, cidr in found.values():
         expect(values.hosts(cidr).has(gateway), "uplink.gateway", f"{text_of(gateway)} must be the address of the physical router in {cidr.text}")
     for word in local:
-        own = next((subnet_of(f"{text_of(one.first)}/64") for one in ranges if version_of(one.first) == 6), None)
+        own = next((subnet_of(f"{text_of(one.first)}/64") for one in readable(ranges) if version_of(one.first) == 6), None)
         if own is None or 6 in found:
             raise InvalidPolicy(f"uplink.gateway: {word} must be the only IPv6 gateway, and needs an IPv6 range in uplink.addresses")
         found[6] = values.address(word, "uplink.gateway"), own
     return found
 
 
-def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink]) -> Subnet:
+def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink], findings: Findings) -> Subnet:
     """Return one subnet."""
     place = f"subnets.{name}"
     expect(name != "uplink", place, "this name is reserved; use another one")
-    given = values.keys(options, _SUBNET, place)
-    cidrs = {}
-    for version, (address, cidr) in values.interfaces(values.needed(given, "cidr", place, "10.1.0.0/24"), f"{place}.cidr", "10.1.0.0/24").items():
-        expect(address == cidr.first, f"{place}.cidr", f"{text_of(address)} is a host of {cidr.text}; write {cidr.text}, and set gateway for the router")
-        expect(cidr.last - cidr.first > 2, f"{place}.cidr", f"{cidr.text} has no room for a router and a workload; use a shorter prefix")
-        cidrs[version] = cidr
-    segment, isolated = values.segment(given, "physical", place), values.flag(given.get("isolated", False), f"{place}.isolated")
-    beside = uplink.gateways if uplink and uplink.segment == segment else {}
-    gateways = {version: beside[version] if cidr.has(beside.get(version, 0)) else cidr.first + 1 for version, cidr in cidrs.items()}
-    named = {version_of(gateway): gateway for gateway in values.addresses(given.get("gateway"), f"{place}.gateway")}
-    for version, gateway in named.items():
-        _expect_inside(Cidr(gateway, gateway, text_of(gateway)), map(values.hosts, cidrs.values()), f"{place}.gateway")
-        if not isolated:
-            gateways[version] = gateway
-        elif gateways[version] == gateway:
-            gateways[version] = values.hosts(cidrs[version]).last
-    outside = _outside(given, cidrs, place)
-    # Without a path to the servers of the uplink, the gateway takes their place. OVN answers for the network's own names at any address.
-    inherited = [server for server in uplink.dns if outside.get(version_of(server), "none") != "none" or (segment and not isolated)] if uplink else []
-    servers = _servers(given, place) if "dns" in given else inherited
+    entry = Entry(options, _SUBNET, place, findings)
+    cidrs = entry.require("cidr", _cidrs, "10.1.0.0/24") or {}
+    physical = entry.read("physical", values.name)
+    vlan = entry.read("vlan", values.vlan)
+    isolated = entry.read("isolated", flag) or False
+    named_gateways = entry.read("gateway", partial(_gateways, cidrs)) or {}
+    ranges = entry.read("addresses", partial(_ranges, cidrs)) or []
+    modes = entry.read("outside", partial(_outside_modes, findings)) or {}
+    servers = entry.read("dns", _servers)
+    domain = entry.read("domain", _domain)
+    mtu = entry.read("mtu", partial(_mtu, cidrs))
+    link_local = entry.read("link_local", lambda given, key: values.choice(given, _LINK_LOCAL, key))
+    _warn_of_missing_values(entry)
+    if entry.has_mistakes:
+        raise AlreadyReported
+
+    expect(vlan is None or physical is not None, f"{place}.vlan", "needs physical, the name of the physical network")
+    segment = Segment(physical, vlan) if physical else None
+    if segment or isolated:
+        expect(not entry.has("outside"), f"{place}.outside", "has no effect in an isolated or physical subnet, which is not behind the router; remove it")
+        outside = dict.fromkeys(cidrs, "none")
+    else:
+        outside = {version: modes.get(version, "nat") for version in cidrs}
+    gateways = _router_addresses(cidrs, named_gateways, isolated, uplink.gateways if uplink and uplink.segment == segment else {})
+    if servers is None:
+        servers = _inherited_servers(uplink, outside, is_physical=bool(segment) and not isolated)
+    if link_local is None:  # in a physical network, a workload could take the address of a real router
+        link_local = "eui64" if segment else "any"
     return Subnet(
-        place,
-        cidrs,
-        gateways,
-        _ranges(given, cidrs, place),
-        [server for server in servers if version_of(server) in cidrs] or [*gateways.values()][:1],
-        segment,
-        name,
-        isolated,
-        outside,
-        named if isolated else gateways,
-        values.name(text(given.get("domain", f"{network}.internal"), f"{place}.domain").removesuffix("."), f"{place}.domain").lower(),
-        _mtu(given["mtu"], cidrs, f"{place}.mtu") if "mtu" in given else None,
-        _any_link_local(given, cidrs, place),
+        key=place,
+        cidrs=cidrs,
+        gateways=gateways,
+        ranges=_with_default_ranges(ranges, cidrs, segment, place),
+        # Without a server, the gateway takes its place. OVN answers for the network's own names at any address.
+        dns=[server for server in servers if version_of(server) in cidrs] or [*gateways.values()][:1],
+        segment=segment,
+        name=name,
+        isolated=isolated,
+        outside=outside,
+        next_hops=named_gateways if isolated else gateways,
+        domain=domain or _domain(f"{network}.internal", f"{place}.domain"),
+        mtu=mtu,
+        any_link_local=6 in cidrs and link_local == "any",
     )
 
 
-def _mtu(given: Any, versions: Collection[int], place: str) -> int:
+def _warn_of_missing_values(entry: Entry) -> None:
+    entry.warn_without_value("isolated", "the subnet is not isolated", "write true or false")
+    if entry.has("physical"):
+        entry.warn_without_value("vlan", "the subnet is in the untagged network", "set the VLAN, or omit the key")
+    else:
+        entry.warn_without_value("outside", "the subnet reaches the outside", "write nat, routed or none")
+        entry.warn_without_value("link_local", "port security permits all link-local addresses", "write any or eui64")
+
+
+def _cidrs(given: Any, place: str) -> dict[int, Cidr]:
+    cidrs = {}
+    for version, (address, cidr) in values.interfaces(given, place, "10.1.0.0/24").items():
+        expect(address == cidr.first, place, f"{text_of(address)} is a host of {cidr.text}; write {cidr.text}, and set gateway for the router")
+        expect(cidr.last - cidr.first > 2, place, f"{cidr.text} has no room for a router and a workload; use a shorter prefix")
+        cidrs[version] = cidr
+    return cidrs
+
+
+def _gateways(cidrs: Mapping[int, Cidr], given: Any, place: str) -> dict[int, int]:
+    gateways = values.addresses(given, place)
+    for gateway in gateways:
+        _expect_inside(Cidr(gateway, gateway, text_of(gateway)), map(values.hosts, cidrs.values()), place)
+    return {version_of(gateway): gateway for gateway in gateways}
+
+
+def _router_addresses(cidrs: Mapping[int, Cidr], named: Mapping[int, int], isolated: bool, physical_routers: Mapping[int, int]) -> dict[int, int]:
+    """Return the addresses of a subnet's router. In an isolated subnet, the key `gateway` names a workload instead.
+
+    :param physical_routers: the gateways of the uplink, if the subnet is in the same physical network.
+    """
+    addresses = {}
+    for version, cidr in cidrs.items():
+        default = physical_routers[version] if cidr.has(physical_routers.get(version, 0)) else cidr.first + 1
+        if not isolated:
+            addresses[version] = named.get(version, default)
+        elif named.get(version) == default:
+            addresses[version] = values.hosts(cidr).last
+        else:
+            addresses[version] = default
+    return addresses
+
+
+def _inherited_servers(uplink: Optional[Uplink], outside: Mapping[int, str], is_physical: bool) -> list[int]:
+    """Return the DNS servers of the uplink that a subnet can reach."""
+    if uplink is None:
+        return []
+    return [server for server in uplink.dns if is_physical or outside.get(version_of(server), "none") != "none"]
+
+
+def _domain(given: Any, place: str) -> str:
+    return values.name(text(given, place).removesuffix("."), place).lower()
+
+
+def _mtu(versions: Collection[int], given: Any, place: str) -> int:
     smallest = IPV6_MTU if 6 in versions else 576
     return number(given, smallest, 65000, place)
-
-
-def _any_link_local(given: Mapping[str, Any], versions: Collection[int], place: str) -> bool:
-    """Return whether workloads may choose their link-local address. By default not in a physical network, where they could take that of a real router."""
-    default = "eui64" if "physical" in given else "any"
-    choice = given.get("link_local", default)
-    expect(choice in _LINK_LOCAL, f"{place}.link_local", f"{excerpt(choice)} must be one of {', '.join(_LINK_LOCAL)}")
-    return 6 in versions and choice == "any"
 
 
 def check_overlaps(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> None:
@@ -127,34 +196,45 @@ def check_overlaps(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> None:
         earlier.append((cidr, link))
 
 
-def _servers(given: Mapping[str, Any], place: str) -> list[int]:
-    return [*dict.fromkeys(values.address(server, f"{place}.dns") for server in listed(given.get("dns")))]
+def _servers(given: Any, place: str) -> list[int]:
+    return [*dict.fromkeys(values.address(server, place) for server in listed(given))]
 
 
 def _expect_inside(part: Cidr, cidrs: Iterable[Cidr], place: str) -> None:
     known = [*cidrs]
+    if not known:
+        raise AlreadyReported
     is_inside = any(cidr.has(part.first) and cidr.has(part.last) for cidr in known)
     expect(is_inside, place, f"{part.text} must be among the hosts of {' or '.join(cidr.text for cidr in known)}")
 
 
-def _ranges(given: Mapping[str, Any], cidrs: Mapping[int, Cidr], place: str) -> list[Cidr]:
+def _ranges(cidrs: Mapping[int, Cidr], given: Any, place: str) -> list[Cidr]:
+    ranges = values.ranges(given, place)
+    for one in ranges:
+        _expect_inside(one, cidrs.values(), place)
+    return ranges
+
+
+def _with_default_ranges(ranges: list[Cidr], cidrs: Mapping[int, Cidr], segment: Optional[Segment], place: str) -> list[Cidr]:
     """Return where addresses are chosen: by default in the whole subnet."""
-    found = values.ranges(given.get("addresses"), f"{place}.addresses")
-    for one in found:
-        _expect_inside(one, cidrs.values(), f"{place}.addresses")
-    missing = [cidr for version, cidr in cidrs.items() if all(version_of(one.first) != version for one in found)]
-    if missing and "physical" in given and "vlan" not in given:
-        expect(False, f"{place}.addresses", f"needs the free range of {missing[0].text}, since OVN does not know the hosts of a physical network")
-    return sorted([*found, *(cidr._replace(last=min(cidr.last, cidr.first + _SHORT)) if version_of(cidr.first) == 6 else cidr for cidr in missing)])
+    covered = {version_of(one.first) for one in ranges}
+    defaults = []
+    for version, cidr in cidrs.items():
+        if version in covered:
+            continue
+        if segment and segment.vlan is None:
+            raise InvalidPolicy(f"{place}.addresses: needs the free range of {cidr.text}, since OVN does not know the hosts of a physical network")
+        defaults.append(cidr._replace(last=min(cidr.last, cidr.first + _SHORT)) if version == 6 else cidr)
+    return sorted([*ranges, *defaults])
 
 
-def _outside(given: Mapping[str, Any], versions: Iterable[int], place: str) -> dict[int, str]:
+def _outside_modes(findings: Findings, given: Any, place: str) -> dict[int, str]:
     """Return how a subnet reaches the uplink, by IP version."""
-    if "physical" in given or values.flag(given.get("isolated", False), place):
-        expect("outside" not in given, f"{place}.outside", "has no effect in an isolated or physical subnet, which is not behind the router; remove it")
-        return dict.fromkeys(versions, "none")
-    option = given.get("outside", "nat")
-    modes = values.keys(option, ("ipv4", "ipv6"), f"{place}.outside") if isinstance(option, Mapping) else {"ipv4": option, "ipv6": option}
-    for mode in modes.values():
-        expect(mode in _OUTSIDE, f"{place}.outside", f"{excerpt(mode)} must be one of {', '.join(_OUTSIDE)}")
-    return {version: modes.get(f"ipv{version}", "nat") for version in versions}
+    if not isinstance(given, Mapping):
+        return dict.fromkeys((4, 6), values.choice(given, _OUTSIDE, place))
+    entry = Entry(given, ("ipv4", "ipv6"), place, findings)
+    modes = {}
+    for version in (4, 6):
+        entry.warn_without_value(f"ipv{version}", "the subnet reaches the outside", "write nat, routed or none")
+        modes[version] = values.choice(entry.raw(f"ipv{version}", "nat"), _OUTSIDE, place)
+    return modes

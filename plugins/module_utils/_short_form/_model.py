@@ -128,8 +128,10 @@ class Balancer(NamedTuple):
 class DesiredNetwork:
     """A whole network. With nothing but a name, it has no rows.
 
-    :param rules: those of each security group, as the user has written them.
+    :param rules: those of each security group, as for the filter `security_groups`.
     :param saved: the option `addresses`.
+    :param keys: those that the options have.
+    :param warnings: about values that are probably a mistake.
     """
 
     name: str
@@ -140,6 +142,8 @@ class DesiredNetwork:
     rules: dict[str, list[Any]]
     document: dict[str, Any]
     saved: dict[tuple[str, str], list[str]]
+    keys: frozenset[str]
+    warnings: list[str]
 
     def row(self, name: str) -> str:
         """Return the name of the switch of a subnet, or that of a load balancer."""

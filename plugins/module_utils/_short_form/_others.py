@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read the switches of a physical network, and the addresses that others have beside a network. Each read gets a guard."""
+"""Read the switches of a physical network, and the addresses and routes that others have beside a network. Each read gets a guard."""
 
 from __future__ import annotations
 
@@ -13,18 +13,21 @@ from .._addresses import host, parse_numbers
 from .._ovsdb._client import Client, Select, guard
 from .._ovsdb._errors import Conflict
 from .._rows._operations import Operation
-from .._southbound._read import Row, native_of, native_rows, of_uuid
+from .._southbound._read import Row, native_of, native_rows, of_uuid, rows_of
 from .._tables._columns import OWNER_KEY
 from .._tables._priorities import Member
 from ._choices import Domain
 from ._compile import Physical
 from ._model import DesiredNetwork, Segment
-from ._own import PORTS, ROUTERS, SWITCHES, Own
+from ._own import PORTS, ROUTERS, SWITCHES, Own, marked_by
+from ._routes import RouterRows
 
 _LOCALNET = ("_uuid", "name", "options", "tag_request", "tag", "external_ids")
 _GATEWAY = ("_uuid", "chassis_name", "priority", "external_ids")
 _PORT = Select(PORTS, (), ("name", "type", "addresses", "dynamic_addresses", "port_security", "options", "external_ids"))
 _ROUTER = Select(ROUTERS, (), ("name", "nat", "load_balancer", "load_balancer_group", "external_ids"))
+_ROUTER_PORT = Select("Logical_Router_Port", (), ("name", "networks", "gateway_chassis", "ha_chassis_group", "external_ids"))
+_ROUTE = Select("Logical_Router_Static_Route", (), ("ip_prefix", "nexthop", "output_port", "policy", "external_ids"))
 
 
 class Others:
@@ -74,6 +77,22 @@ class Others:
         holders = native_rows(self._client, *(Select(SWITCHES, (("ports", "includes", ["uuid", port["_uuid"]]),), ("name", "external_ids")) for port in ports))
         return [(switch, port) for port, switches in zip(ports, holders) for switch in switches]
 
+    def in_router(self) -> RouterRows:
+        """Return the ports and routes that others have added to the network's router. A Kubernetes cluster has a filter for its own."""
+        name = self._network.name
+        routers = self._read(Select(ROUTERS, (("name", "==", name), *marked_by(name)), ("ports", "static_routes")))
+
+        def foreign(select: Select, column: str) -> list[Row]:
+            rows = rows_of(self._client, select, {uuid for router in routers for uuid in router[column]})
+            return [row for row in rows if row["external_ids"].get(OWNER_KEY) not in (name, marks.CLUSTER_OWNER)]
+
+        return RouterRows(sorted(foreign(_ROUTER_PORT, "ports"), key=lambda port: str(port["name"])), foreign(_ROUTE, "static_routes"))
+
+    def physical_subnets(self, segment: Segment) -> list[str]:
+        """Return the other networks that have a subnet in a physical network."""
+        switches = [switch for switch, _port in self._switches(segment) if marks.SUBNET in switch["external_ids"] and not self._is_own(switch)]
+        return sorted({switch["external_ids"].get(OWNER_KEY, switch["name"]) for switch in switches})
+
     def drained(self) -> set[str]:
         """Return the chassis that are drained."""
         rows = native_rows(self._client, Select("Gateway_Chassis", (("external_ids", "!=", ["map", []]),), _GATEWAY))[0]
@@ -87,7 +106,7 @@ class Others:
             physical = self._physical if self._network.uplink and self._network.uplink.segment == domain else None
             names = {switch["name"] for switch, _port in self._switches(physical.segment if physical else domain)} | {*(physical[:1] if physical else ())}
         switches = self._read(*(Select(SWITCHES, (("name", "==", str(name)),), ("ports",)) for name in sorted(names, key=str)))
-        ports = self._rows(_PORT, {uuid for switch in switches for uuid in switch["ports"]} - self._own.ports)
+        ports = self._rows(_PORT, {uuid for switch in switches for uuid in switch["ports"]} - self._own.ports.keys())
         texts = [(text, _holder("port", port)) for port in ports for text in _addresses(port)]
         texts += self._of_routers({port["options"].get("router-port") for port in ports if port["type"] == "router"})
         return {address: holder for text, holder in texts for address in parse_numbers(text)[1]}

@@ -1,24 +1,20 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read what a network has in the Northbound, and refuse names that others have."""
+"""Read the names and addresses that a network has in the Northbound."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from .. import _marks as marks
 from .._addresses import parse_numbers
 from .._ovsdb._client import Client, Select
-from .._ovsdb._errors import Conflict
 from .._policy._text import Row
-from .._rows._names import NameSearch
 from .._tables._columns import OWNER_KEY
-from .._tables._declare import Ref
-from .._tables._named import NAME_KEY, NAMED
+from .._tables._named import NAME_KEY
 from .._topology._kinds import ROOTS
-from .._topology._owners import describe
 from ._choices import UPLINK, Held, Holdings
 from ._raw import Rows
 
@@ -34,21 +30,30 @@ class Own(NamedTuple):
     """The rows of a network's owner.
 
     :param names: the names of rows by table.
-    :param ports: the uuids of its switch ports; `running` has the names of those that are up.
+    :param ports: the names of its switch ports by uuid.
+    :param running: the names of the ports that are up.
+    :param unsecured: the names of the ports that may use any address.
+    :param subnets: the address ranges of each subnet.
     :param is_network: the module `network` has made them, not `topology`.
     """
 
     holdings: Holdings
     names: dict[str, set[str]]
-    ports: set[str]
+    ports: dict[str, str]
     running: set[str]
+    unsecured: set[str]
+    subnets: dict[str, list[str]]
     is_network: bool
+
+
+def marked_by(owner: str) -> tuple[tuple[str, str, Any], ...]:
+    """Return the condition for the rows of an owner."""
+    return (("external_ids", "includes", ["map", [[OWNER_KEY, owner]]]),)
 
 
 def read_own(client: Client, owner: str) -> Own:
     """Read the rows of an owner in one consistent view."""
-    marked = (("external_ids", "includes", ["map", [[OWNER_KEY, owner]]]),)
-    results = dict(zip(_COLUMNS, client.select(*(Select(table, marked, ("_uuid", "external_ids", *columns)) for table, columns in _COLUMNS.items()))))
+    results = dict(zip(_COLUMNS, client.select(*(Select(table, marked_by(owner), ("_uuid", "external_ids", *columns)) for table, columns in _COLUMNS.items()))))
     holdings, names, is_network = Holdings(), {table: set[str]() for table in _COLUMNS}, False
     addresses = client.schema.column(PORTS, "addresses")
     for table, wires in results.items():
@@ -60,7 +65,10 @@ def read_own(client: Client, owner: str) -> Own:
                 ids = {marks.WORKLOAD: wire["name"], marks.ADDRESSES: next(iter(sorted(addresses.to_native(wire["addresses"]))), "")}
             _note(holdings, table, wire.get("name", ""), ids)
     running = {wire["name"] for wire in results[PORTS] if wire["up"] is True}
-    return Own(holdings, names, {wire["_uuid"][1] for wire in results[PORTS]}, running, is_network)
+    unsecured = {wire["name"] for wire in results[PORTS] if "unknown" in addresses.to_native(wire["addresses"])}
+    of_switches = [dict(wire["external_ids"][1]) for wire in results[SWITCHES]]
+    subnets = {ids[marks.SUBNET]: ids.get(marks.CIDR, "").split() for ids in of_switches if marks.SUBNET in ids}
+    return Own(holdings, names, {wire["_uuid"][1]: wire["name"] for wire in results[PORTS]}, running, unsecured, subnets, is_network)
 
 
 def _note(holdings: Holdings, table: str, name: str, ids: Mapping[str, str]) -> None:
@@ -81,26 +89,31 @@ def _note(holdings: Holdings, table: str, name: str, ids: Mapping[str, str]) -> 
         holdings.held["load_balancers", ids[marks.LOAD_BALANCER]] = held
 
 
-def refuse_names_of_others(client: Client, rows: Rows, own: Own) -> None:
-    """Fail if a row that the network would create exists. Names are global, and `topology` would change the row of the other owner."""
-    new = {(NAMED.get(table, Ref(table)), row["name"]): key for table, row, key in _generated(rows) if row["name"] not in own.names[table]}
-    search = NameSearch((ref, name, key) for (ref, name), key in new.items())
-    found = search.found(client.select(*search.selects))
-    for (ref, name), key in new.items():
-        for known in describe(client, ref.table, found.get((ref, name), ())).values():
-            whose = f"belongs to {known.owner}" if known.owner else "exists without an owner"
-            remedy = f"set {key}.port to another name" if ref.table == PORTS and key.startswith("workloads.") else "rename the entry or the network"
-            raise Conflict(f'{key}: the {ref.table} "{name}" {whose}, and names are global; {remedy}', table=ref.table, object=name)
+def new_names(rows: Rows, own: Own) -> dict[tuple[str, str], str]:
+    """Return table and name of the rows that a network would create from its keys, each with the remedy if others have the name."""
+    remedies = {}
+    for table, row, key in _generated(rows):
+        if row["name"] not in own.names[table]:
+            is_workload = table == PORTS and key.startswith("workloads.")
+            remedies[table, row["name"]] = f"set {key}.port to another name" if is_workload else "rename the entry or the network"
+    return remedies
 
 
 def _generated(rows: Rows) -> Iterator[tuple[str, Row, str]]:
     """Return the named rows that were made from the user's keys, except for the switch of the physical network."""
-    for option, some in rows.document.items():
-        kind = ROOTS.get(option)
-        for row in some if kind and isinstance(some, list) else ():
-            key = rows.key_of(row).partition(" with ")[0]
-            if kind and key and not key.startswith("document"):
-                yield from [] if key == "uplink.network" else [(kind.entity.table, row, key)]
-                for port in row["ports"] if kind.entity.table in (SWITCHES, ROUTERS) else ():
-                    inner = rows.key_of(port).partition(" with ")[0]
-                    yield from [(kind.branches["ports"].kind.entity.table, port, inner)] if inner and not inner.startswith("document") else []
+    for option, kind in ROOTS.items():
+        table = kind.entity.table
+        for row in rows.generated(rows.document.get(option)):
+            if rows.key_of(row) != "uplink.network":
+                yield table, row, rows.key_of(row)
+            if table in (SWITCHES, ROUTERS):
+                yield from ((kind.branches["ports"].kind.entity.table, port, rows.key_of(port)) for port in rows.generated(row["ports"]))
+
+
+def repairs(rows: Rows) -> frozenset[str]:
+    """Return the names of the shared rows of a network in which `document` sets no value."""
+    names: set[str] = set()
+    for switch in rows.generated(rows.document.get("logical_switches")):
+        if rows.key_of(switch) == "uplink.network":
+            names.update(row["name"] for row in (switch, *switch["ports"]) if "name" in row and not rows.has_raw_values(row))
+    return frozenset(names)

@@ -23,6 +23,8 @@ class Rows:
     def __init__(self) -> None:
         self.document: dict[str, Any] = {}
         self._keys: dict[int, str] = {}
+        self._extended: dict[int, list[str]] = {}  # the places in `document` that add to a row
+        self._with_raw_values: set[int] = set()
 
     def of(self, key: str, row: Row) -> Row:
         """Record the key of a row that is nested in another one, and return the row."""
@@ -37,6 +39,16 @@ class Rows:
     def key_of(self, row: Row) -> str:
         """Return the key of a row; it is empty for a row that is part of another one."""
         return self._keys.get(id(row), "")
+
+    def generated(self, rows: Any) -> list[Row]:
+        """Return those of some rows that were made from other keys than `document`."""
+        if not isinstance(rows, list):
+            return []
+        return [row for row in rows if self.key_of(row) and not self.key_of(row).startswith("document")]
+
+    def has_raw_values(self, row: Row) -> bool:
+        """Whether `document` gives a row more than its name and its ports."""
+        return id(row) in self._with_raw_values
 
     def merge(self, raw: Mapping[str, Any]) -> None:
         """Add raw rows. One with the name of a row of the network adds to this row."""
@@ -54,8 +66,10 @@ class Rows:
                     if same is None:
                         same = self.of(where, {})
                         rows.append(same)
-                    elif where not in self._keys[id(same)]:
-                        self._keys[id(same)] += f" with {where}"
+                    else:
+                        self._extended.setdefault(id(same), []).append(where)
+                    if row.keys() - {"name", "ports"}:
+                        self._with_raw_values.add(id(same))
                     self._merge(same, row, where)
             elif isinstance(old, dict) and isinstance(value, dict):
                 own[option] = {**old, **value}
@@ -76,7 +90,7 @@ class Rows:
             if not isinstance(rows, list) or int(index) >= len(rows):
                 break
             row = rows[int(index)]
-            found = self._keys.get(id(row), found)
+            found = " with ".join([self._keys.get(id(row), found), *self._extended.get(id(row), ())])
         return found
 
 

@@ -7,17 +7,15 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Collection, Iterator, Mapping
-from typing import Any, Optional
+from collections.abc import Collection
+from typing import Any
 
 from .._addresses import IPV6, number_of, parse_entry, subnet_of, text_of
 from .._addresses import Subnet as Cidr
 from .._policy._text import InvalidPolicy, expect, listed
-from .._policy._values import excerpt, mapping, number, port, text
-from ._model import Segment, version_of
+from .._policy._values import each_port, excerpt, number, text
+from ._model import version_of
 
-MOST_ENTRIES = 100_000  # workloads, or entries of another key
-MOST_PORTS = 1000  # of one entry; OVN needs flows for each port
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(\.[A-Za-z0-9_-]{1,63}){0,8}")
 _NEVER = [*filter(None, map(subnet_of, ("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3", "::/80", "fe80::/10", "ff00::/8")))]
 
@@ -28,38 +26,12 @@ def unknown(wrong: Any, known: Collection[str]) -> str:
     return f"did you mean {near[0]}?" if near else f"use one of {', '.join([*known][:20])}" if known else "add it"
 
 
-def keys(given: Any, known: Collection[str], place: str) -> dict[str, Any]:
-    """Return the keys of an entry that have a value."""
-    for key in mapping(given, place):
-        if key not in known:
-            raise InvalidPolicy(f"{place}.{key}: unknown key; {unknown(key, known)}".removeprefix("."))
-    return {key: value for key, value in given.items() if value is not None}
-
-
-def needed(given: Mapping[str, Any], key: str, place: str, example: str) -> Any:
-    """Return a value that an entry must have."""
-    expect(given.get(key) not in (None, [], ""), f"{place}.{key}", f"is required, such as {example}")
-    return given[key]
-
-
 def name(value: Any, place: str) -> str:
     """Return a name, which becomes part of the names of rows and of DNS names."""
     found = text(value, place)
     if not _NAME.fullmatch(found):
         raise InvalidPolicy(f"{place}: {excerpt(value)} is not a valid name; use letters, digits, hyphens, underscores and dots, as in a host name")
     return found
-
-
-def entries(given: Any, place: str) -> Iterator[tuple[str, Any]]:
-    """Return the entries of a key by their names, sorted, so that their order in the options decides nothing."""
-    expect(not isinstance(given, list), place, "must be a dictionary with the names as keys, not a list")
-    expect(len(mapping(given, place)) <= MOST_ENTRIES, place, f"must have at most {MOST_ENTRIES:,} entries; divide the network")
-    named = {name(key, place): value for key, value in given.items()}
-    lower: dict[str, str] = {}
-    for key in sorted(named):
-        if lower.setdefault(key.lower(), key) != key:
-            raise InvalidPolicy(f"{place}.{key}: differs from {lower[key.lower()]} only in case, which DNS ignores; rename one of them")
-        yield key, named[key]
 
 
 def reference(value: Any, known: Collection[str], place: str, section: str) -> str:
@@ -70,11 +42,20 @@ def reference(value: Any, known: Collection[str], place: str, section: str) -> s
     return found
 
 
-def flag(value: Any, place: str) -> bool:
-    """Return a truth value. Templates can turn one into text."""
-    word = str(value).lower()
-    expect(word in ("true", "yes", "false", "no"), place, f"{excerpt(value)} must be true or false")
-    return word in ("true", "yes")
+def references(given: Any, known: Collection[str], place: str, section: str) -> list[str]:
+    """Return the names of some entries of another key, sorted."""
+    return sorted({reference(value, known, place, section) for value in listed(given)})
+
+
+def choice(value: Any, choices: Collection[str], place: str) -> str:
+    """Return one of a few words."""
+    expect(isinstance(value, str) and value in choices, place, f"{excerpt(value)} must be one of {', '.join(choices)}")
+    return str(value)
+
+
+def vlan(value: Any, place: str) -> int:
+    """Return the number of a VLAN."""
+    return number(value, 1, 4094, place)
 
 
 def mac(value: Any, place: str) -> str:
@@ -130,21 +111,15 @@ def ranges(given: Any, place: str) -> list[Cidr]:
     return sorted(found)
 
 
-def ports(outer: Any, inner: Any, place: str, inner_place: str) -> list[tuple[int, int]]:
-    """Return pairs of an outside port and a port of the backends. Both sides can list ports and ranges, and the inner one can also be one port, or none."""
-    own, behind = _ports(outer, place), _ports(inner, inner_place)
-    expect(len(behind) in (0, 1, len(own)), inner_place, f"must be one port, or as many as the {len(own)} outside ports")
-    return [*zip(own, behind * len(own) or own)]
+def ports(given: Any, place: str) -> list[int]:
+    """Return the ports of a load balancer or forward."""
+    return each_port(given, place, "use a floating IP for more")
 
 
-def _ports(given: Any, place: str) -> list[int]:
-    found: list[int] = []
-    for value in listed(given):
-        ends = [port(end, place) for end in re.split("[-:]", value, maxsplit=1)] if isinstance(value, str) else [port(value, place)]
-        expect(ends == sorted(ends), place, f"{value} must be a range from a lower to a higher port")
-        found += range(ends[0], ends[-1] + 1)
-        expect(len(found) <= MOST_PORTS, place, f"must have at most {MOST_PORTS:,} ports; use a floating IP for more")
-    return found
+def port_pairs(outer: list[int], inner: list[int], inner_place: str) -> list[tuple[int, int]]:
+    """Return pairs of an outside port and a port of the backends. The backends can have one port for all, or none if theirs are the same."""
+    expect(len(inner) in (0, 1, len(outer)), inner_place, f"must be one port, or as many as the {len(outer)} outside ports")
+    return [*zip(outer, inner * len(outer) or outer)]
 
 
 def port_map(pairs: list[tuple[int, int]], place: str) -> dict[int, int]:
@@ -153,11 +128,3 @@ def port_map(pairs: list[tuple[int, int]], place: str) -> dict[int, int]:
     for outer, inner in pairs:
         expect(found.setdefault(outer, inner) == inner, place, f"the port {outer} leads to both {found[outer]} and {inner}; remove one of them")
     return found
-
-
-def segment(given: Mapping[str, Any], key: str, place: str) -> Optional[Segment]:
-    """Return the physical network of an entry."""
-    if key not in given:
-        expect("vlan" not in given, f"{place}.vlan", f"needs {key}, the name of the physical network")
-        return None
-    return Segment(name(given[key], f"{place}.{key}"), number(given["vlan"], 1, 4094, f"{place}.vlan") if "vlan" in given else None)

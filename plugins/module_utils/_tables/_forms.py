@@ -17,6 +17,8 @@ Check = Callable[[str], str]
 
 _WHOLE = re.compile(r"([+-]?[0-9]+)(?:\.0*)?")  # templates and YAML also write 1000.0
 _STORED = re.compile(r"\s*[+-]?[0-9]+")  # what strtol(3) reads
+# The words that Ansible accepts for a truth value, in lower case.
+BOOLEANS = {**dict.fromkeys(("true", "yes", "on", "y", "t", "1", "1.0"), True), **dict.fromkeys(("false", "no", "off", "n", "f", "0", "0.0"), False)}
 
 
 def _unchanged(text: str) -> str:

@@ -25,6 +25,7 @@ from ._diff import Change, Tree, diff
 from ._document import Node
 from ._journal import Journal
 from ._options import Ownership
+from ._outside import check_outside_addresses
 from ._plan import TreePlan
 from ._planning import plan_topology
 from ._record import Record
@@ -107,7 +108,7 @@ def apply_source(
         return plan
 
     parts, owned = [], None
-    with change.backup_kept(client):
+    with change.writing(client):
         if batch and not check:
             first = whole()  # every check applies to the whole document and the rows before the task, as without batches
             owned = first.owned
@@ -118,9 +119,10 @@ def apply_source(
         parts.append(commit(client, partial(whole, owned), request, "topology"))
     # A transaction that only stores claims changes nothing that a daemon could apply.
     newest = next((part for part in reversed(parts) if part.changed and (part.lost or part.last).changes), Done(parts[-1].last))
+    change.finish(newest.changed)
     plans = [part.lost or part.last for part in parts]
     effects = dict.fromkeys(text for plan in plans for text in plan.effects)
-    warnings = wait_for_effect(client, newest, wait, southbound, _written(parts), [*effects, *parts[-1].last.current.warnings])
+    warnings = wait_for_effect(client, newest, wait, southbound, _written(parts), [*effects, *parts[-1].last.current.warnings, *change.warnings])
     return TopologyOutcome(plans, warnings)
 
 
@@ -144,6 +146,7 @@ def _plan_reliably(client: Client, source: Callable[[], Source], expected: Optio
         try:
             nodes, ownership, guards, journal = source()
             plan = plan_topology(client, nodes, replace(ownership, owned=owned), expected)
+            check_outside_addresses(client, plan)
         except (InvalidValue, Conflict) as e:
             if e.message == wrong:
                 raise

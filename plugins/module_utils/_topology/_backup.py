@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from typing import Any, Optional
 
 from .._ovsdb._client import Client
+from .._rows._desired import declared
 from .._rows._parents import uuids_in
 from .._tables._columns import DRAIN_KEY, OWNER_KEY
 from .._tables._declare import Column
@@ -15,10 +17,10 @@ from ._claims import Claims, is_key_of_others, listed
 from ._diff import Change
 from ._document import BACKUP
 from ._export import Document, Export, Values
+from ._footprint import footprint_of
 from ._kinds import Branch, Kind
 from ._ownership import changed_nodes
 from ._plan import TreePlan
-from ._shared import is_shared
 
 
 def backup(client: Client, plan: TreePlan) -> Document:
@@ -26,8 +28,55 @@ def backup(client: Client, plan: TreePlan) -> Document:
     ownership, owner = plan.ownership, str(plan.ownership.owner)
     claims = plan.journal.claims(owner) | plan.claims
     export = _Backup(client, owner, plan, claims, ownership.adopt)
-    about = {"owner": owner, "claims": listed(claims), "managed_elsewhere": sorted(ownership.elsewhere), "borrowed": sorted(export.borrowed)}
+    about = {
+        "owner": owner,
+        "site": plan.journal.site._asdict(),
+        "claims": listed(claims),
+        "managed_elsewhere": sorted(ownership.elsewhere),
+        "borrowed": sorted(export.borrowed),
+        "unset": _unset_columns(plan, export.borrowed),
+        "footprint": footprint_of(plan.changes)._asdict(),
+    }
     return {BACKUP: about, **export.document()}
+
+
+def _unset_columns(plan: TreePlan, borrowed: Container[str]) -> dict[str, list[str]]:
+    """Return the optional columns that a plan gives a value in the rows of others, by uuid. A document cannot take away a number or truth value."""
+    unset = {}
+    for change in plan.changes:
+        if change.uuid in borrowed and change.before and change.after:
+            unset[change.uuid] = [column for column, value in change.after.items() if change.before[column] is None and isinstance(value, int)]
+    return unset
+
+
+def deserves_backup(plan: TreePlan) -> bool:
+    """Whether a change gets a backup that the task has not asked for. A partial document gets none, since a backup reads all rows of the owner."""
+    if plan.ownership.restored or plan.crosses_border:
+        return True
+    return plan.ownership.prune and _takes_something_away(plan)
+
+
+def _takes_something_away(plan: TreePlan) -> bool:
+    """Whether a plan removes a row, or replaces or removes a value. Other plans only add."""
+    for change in plan.changes:
+        if change.before is None:
+            continue
+        if change.after is None or not all(_is_kept(plan, change, column) for column in change.before):
+            return True
+    return False
+
+
+def _is_kept(plan: TreePlan, change: Change, column: str) -> bool:
+    """Whether a column still has all of its old value after a change."""
+    old, new = (change.before or {})[column], (change.after or {}).get(column)
+    if isinstance(old, dict):
+        return old.items() <= (new or {}).items()
+    if not isinstance(old, list):
+        return old in (None, "", new)
+    ref = declared(change.entity, column).ref
+    if ref:  # the old value has uuids, and the new one names
+        new = [plan.current.uuids.get((ref.table, name), name) for name in new or ()]
+    return set(old) <= set(new or ())
 
 
 class _Backup(Export):
@@ -36,7 +85,7 @@ class _Backup(Export):
     def __init__(self, client: Client, owner: str, plan: TreePlan, claims: Claims, adopt: bool) -> None:
         # A rollback keeps adopted rows. Without them in the backup, it would remove them. It creates shared ones again.
         self._adopted = {node.row.uuid for root in plan.nodes if adopt for node in root.walk() if node.own and node.row} | plan.shared
-        self.borrowed = {node.row.uuid: node.written for node in changed_nodes(plan) if node.row and node.written and not (node.own or is_shared(node))}
+        self.borrowed = {node.row.uuid: node.written for node in changed_nodes(plan) if node.row and node.written and not node.own}
         super().__init__(client, owner, None, {*self._adopted, *self.borrowed})
         self._claims = claims
         self._changes = {change.uuid: change for change in plan.changes if change.uuid}
@@ -60,7 +109,8 @@ class _Backup(Export):
             return {**(shown or {}), **self._earlier(kind, uuid, values)} if uuid in self.borrowed else shown
         shown = super()._row(kind, uuid, self._own_values(kind, uuid, values), branch, alike)
         holders = {option: names for option, one in kind.attachments.items() if (names := self._other_holders(one.table, one.column).get(uuid))}
-        return shown and {**shown, **holders}
+        earlier = self._earlier(kind, uuid, values) if uuid in self.borrowed else {}  # of a shared row, which `exact` does not reset
+        return shown and {**shown, **holders, **earlier}
 
     def _own_values(self, kind: Kind, uuid: str, values: Values) -> Values:
         """Return a row without the keys of others that the change keeps."""

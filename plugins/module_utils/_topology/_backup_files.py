@@ -5,23 +5,28 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import stat
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, Optional
 from urllib.parse import quote
 
 from .._disk import create_private, sync_directory
 from .._ovsdb._errors import InvalidValue
 from .._untrusted_files import trusted_users
-from ._journal import CHANGE_ID
+from ._journal import CHANGE_ID, SiteId
+
+
+class BackupFailed(InvalidValue):
+    """The directory of the backups cannot be used."""
 
 
 class Backups:
-    """One directory for each owner, with one file for each change.
+    """One directory for each owner, with one file for each change. Its name has the id of the change, and a hash of the site.
 
     :param keep: the number of files to keep; 0 keeps all.
     """
@@ -29,18 +34,23 @@ class Backups:
     def __init__(self, directory: str, owner: str, keep: int) -> None:
         if keep < 0:
             raise InvalidValue(f"backup_keep: {keep} must not be negative; 0 keeps all backups")
-        self.directory = Path(os.path.realpath(directory)) / quote(owner, safe="").replace(".", "%2E")
+        self.owner = owner
+        self.top = Path(os.path.realpath(directory))
+        self.directory = self.top / quote(owner, safe="").replace(".", "%2E")
         self._keep = keep
+
+    def check(self) -> None:
+        """Fail unless the directory can be trusted."""
         with self._explained():
             self._refuse_shared()
 
-    def path(self, change: str) -> Path:
-        """Return the file with the rows before a change."""
-        return self.directory / f"{change}.json"
+    def find(self, change: str) -> Optional[Path]:
+        """Return the file with the rows before a change, if this host has it. Its name need not have a site."""
+        return next(self.directory.glob(f"{change}*.json"), None)
 
-    def write(self, change: str, document: dict[str, Any]) -> None:
-        """Store a backup. It is on the disk, whole, before the change is written."""
-        new = self.directory / f"{change}.new"
+    def write(self, change: str, site: SiteId, document: dict[str, Any]) -> Path:
+        """Store a backup, and return its file. It is on the disk, whole, before the change is written."""
+        new, path = self.directory / f"{change}.new", self.directory / f"{change}.{_hash_of(site)}.json"
         with self._explained():
             for directory in (*reversed(self.directory.parents), self.directory):
                 directory.mkdir(mode=0o700, exist_ok=True)
@@ -50,21 +60,21 @@ class Backups:
                     file.write(json.dumps(document).encode() + b"\n")
                     file.flush()
                     os.fsync(file.fileno())
-                new.replace(self.path(change))
+                new.replace(path)
             finally:
                 new.unlink(missing_ok=True)
             sync_directory(str(self.directory))
+        return path
 
-    def discard(self, change: str) -> None:
-        """Remove the backup of a change that was not made."""
-        with suppress(OSError):
-            self.path(change).unlink()
-
-    def remove_old(self, change: str) -> None:
-        """Remove the oldest files, but never that of this change."""
-        others = sorted(path.stem for path in self.directory.glob("*.json") if CHANGE_ID.fullmatch(path.stem) and path.stem != change)
-        for old in others[: max(0, len(others) + 1 - self._keep)] if self._keep else ():
-            self.discard(old)
+    def remove_old(self, newest: Path) -> None:
+        """Remove the oldest files of the site to which the newest one belongs."""
+        if not self._keep:
+            return
+        ending = "".join(newest.suffixes[-2:])
+        others = sorted(path for path in self.directory.glob(f"*{ending}") if CHANGE_ID.fullmatch(path.name.removesuffix(ending)) and path != newest)
+        surplus = max(0, len(others) + 1 - self._keep)
+        for path in others[:surplus]:
+            discard(path)
 
     def _refuse_shared(self) -> None:
         """Refuse a directory in which another user could replace a backup, which a rollback would apply."""
@@ -75,11 +85,21 @@ class Backups:
                 is_sticky = found.st_mode & stat.S_ISVTX and directory != self.directory
                 has_group = found.st_mode & stat.S_IWGRP and found.st_gid != os.getegid()
                 if found.st_uid not in trusted or ((found.st_mode & stat.S_IWOTH or has_group) and not is_sticky):
-                    raise InvalidValue(f"backup_dir: other users can write to {directory}; choose another directory, or change its owner and mode")
+                    raise BackupFailed(f"backup_dir: other users can write to {directory}; choose another directory, or change its owner and mode")
 
     @contextmanager
     def _explained(self) -> Iterator[None]:
         try:
             yield
         except OSError as e:
-            raise InvalidValue(f"backup_dir: cannot write to {self.directory}: {e.strerror}; nothing was changed") from e
+            raise BackupFailed(f"backup_dir: cannot write to {self.directory}: {e.strerror}") from e
+
+
+def discard(path: Path) -> None:
+    """Remove a backup, if possible."""
+    with suppress(OSError):
+        path.unlink()
+
+
+def _hash_of(site: SiteId) -> str:
+    return hashlib.sha256(json.dumps(site).encode()).hexdigest()[:8]

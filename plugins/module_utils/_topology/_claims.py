@@ -63,8 +63,9 @@ def is_key_of_others(claims: Claims, table: str, row: str, column: str, key: str
     """
     if column == "external_ids":
         return key != NAME_KEY and key not in KEYS and (table, "", column, key) not in claims
-    with_routing = any(name.startswith("dynamic-routing") for name in keys)
-    return with_routing and _is_of_playbooks(table, column, key) and (table, row, column, key) not in claims
+    if not _is_of_playbooks(table, column, key) or (table, row, column, key) in claims:
+        return False
+    return any(name.startswith("dynamic-routing") for name in keys)
 
 
 def column_claim(node: Node, column: str) -> Claim:

@@ -24,6 +24,8 @@ Tree = dict[str, Any]
 Values = dict[str, Any]  # columns with their native values
 SHOWN = 200  # maximum number of changes that a diff shows individually
 FIRST = 3  # above that number, examples for each table and action
+# The rows that decide where packets go. A diff shows all of their changes, since its digest approves them.
+RULES = frozenset({"ACL", "NAT", "Logical_Router_Static_Route", "Logical_Router_Policy"})
 
 
 @dataclass(frozen=True)
@@ -92,7 +94,10 @@ def _examples(changes: list[Change]) -> list[Change]:
     """Return the changes that a diff shows individually."""
     if len(changes) <= SHOWN:
         return changes
-    return [change for _kind, some in _by_kind(changes) for change in some[:FIRST]]
+    shown = []
+    for (_action, table), some in _by_kind(changes):
+        shown += some if table in RULES else some[:FIRST]
+    return shown
 
 
 def _by_kind(changes: list[Change]) -> list[tuple[tuple[str, str], list[Change]]]:
@@ -103,7 +108,7 @@ def _by_kind(changes: list[Change]) -> list[tuple[tuple[str, str], list[Change]]
 
 
 def diff(changes: list[Change], names: Mapping[str, str]) -> tuple[Tree, Tree]:
-    """Return the changes as trees before and after; for many changes, the number of rows by table, with examples.
+    """Return the changes as trees before and after; for many changes, the number of rows by table, all rules, and examples of other rows.
 
     :param names: the names of rows by uuid.
     """

@@ -1,14 +1,14 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The journal in NB_Global.external_ids: the last changes by documents, and for each owner its latest change and its claims."""
+"""The journal in NB_Global.external_ids: the last changes by documents, and for each owner its latest change, its claims and its repository."""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Iterable, Mapping
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from .._ovsdb._client import Client, Select, guard, map_mutations
 from .._ovsdb._errors import Conflict
@@ -19,8 +19,15 @@ from ._claims import Claims, claims_from, listed
 Entry = dict[str, Any]
 CHANGE_ID = re.compile(r"\d{8}T\d{6}\.\d{6}Z-[0-9a-f]{8}")
 MOST, MOST_OF_OWNER = 200, 20  # entries
-_CHANGE, _LATEST, _CLAIMS = (f"{JOURNAL_KEY}:{kind}:" for kind in ("change", "latest", "claims"))
+_CHANGE, _LATEST, _CLAIMS, _REPOSITORY = (f"{JOURNAL_KEY}:{kind}:" for kind in ("change", "latest", "claims", "repository"))
 _GLOBAL = Select("NB_Global", (), ("_uuid", "name", "external_ids"))
+
+
+class SiteId(NamedTuple):
+    """What tells the Northbounds of two sites apart. A copy of a database has the uuid of the original, and a new database has no name."""
+
+    name: str = ""
+    uuid: str = ""
 
 
 class Journal:
@@ -29,7 +36,7 @@ class Journal:
     def __init__(self, client: Client) -> None:
         rows = client.select(_GLOBAL)[0]
         self.exists = bool(rows)
-        self.site: tuple[str, str] = (rows[0]["name"], rows[0]["_uuid"][1]) if rows else ("", "")  # name and uuid
+        self.site = SiteId(rows[0]["name"], rows[0]["_uuid"][1]) if rows else SiteId()
         self.keys: dict[str, str] = dict(rows[0]["external_ids"][1]) if rows else {}
 
     def entries(self) -> dict[str, Entry]:
@@ -62,6 +69,14 @@ class Journal:
         """Return the operations that store an owner's claims."""
         return self.swap(_CLAIMS + owner, json.dumps(listed(claims)) if claims else None)
 
+    def repositories(self) -> dict[str, str]:
+        """Return the repository of each owner that has one."""
+        return {key.removeprefix(_REPOSITORY): name for key, name in self.keys.items() if key.startswith(_REPOSITORY)}
+
+    def set_repository(self, owner: str, repository: Optional[str]) -> list[Operation]:
+        """Return the operations that store or forget an owner's repository."""
+        return self.swap(_REPOSITORY + owner, repository)
+
     def set_latest(self, owner: str, change: str, alone: bool) -> list[Operation]:
         """Return the operations that make a change the owner's last one.
 
@@ -79,8 +94,8 @@ class Journal:
         own = [name for name, old in entries.items() if old.get("owner") == entry["owner"]][: 1 - MOST_OF_OWNER]
         forgotten = own + [name for name in entries if name not in own][: 1 - MOST]
         changes = {_CHANGE + change: json.dumps({**entry, "number": number}), **{_CHANGE + name: None for name in forgotten}}
-        # An owner without rows leaves nothing behind. The server removes a pair only if it still has this value.
-        gone = {f"{_LATEST}{entries[name].get('owner')}": name for name in forgotten if entries[name].get("emptied")}
+        # The server removes a pair only if it still has this value.
+        gone = {f"{_LATEST}{entries[name].get('owner')}": name for name in forgotten if _leaves_nothing(entries[name])}
         return [_mutate([*map_mutations("external_ids", self.keys, changes), ["external_ids", "delete", _map(gone)]])]
 
     def swap(self, key: str, value: Optional[str]) -> list[Operation]:
@@ -103,6 +118,11 @@ class Journal:
             return json.loads(self.keys[key])
         except (ValueError, RecursionError):
             raise _invalid(key) from None
+
+
+def _leaves_nothing(entry: Entry) -> bool:
+    """Whether a change has removed all rows of its owner, and cannot be rolled back."""
+    return bool(entry.get("emptied")) and not entry.get("backup_file")
 
 
 def time_of(change: str) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import Optional
+from typing import Any, Optional
 
 from .._ovsdb._client import MANY_UUIDS, Client, Select
 from .._ovsdb._errors import InvalidValue, few
@@ -16,13 +16,10 @@ from .._rows._current import StoredRow
 from ._diff import Change
 from ._kinds import Kind
 
+Conditions = tuple[tuple[str, str, Any], ...]
 LISTED = 10  # maximum number of rows in a message
-# What the removal of a row causes: its table, the values of a column that show this, and the warning.
-_HARMS = (
-    ("Logical_Switch_Port", "up", (True,), "ports that are up, so their traffic stops"),
-    ("ACL", "action", ("drop", "reject"), "ACLs that drop or reject, so their traffic may pass"),
-    ("Logical_Router_Policy", "action", ("drop",), "router policies that drop, so their traffic may pass"),
-)
+# The rules whose removal lets traffic pass: their table, their actions, and their name in a warning.
+_PROTECTIONS = (("ACL", ("drop", "reject"), "ACLs that drop or reject"), ("Logical_Router_Policy", ("drop",), "router policies that drop"))
 
 
 @dataclass
@@ -70,24 +67,33 @@ def _named(rows: list[PrunedRow]) -> str:
     return ", ".join(f"{pruned.kind.entity.table} {pruned.label}" for pruned in rows[:LISTED]) + more
 
 
-def harms(client: Client, removed: Mapping[str, PrunedRow], changes: list[Change], is_derived: bool) -> Iterator[str]:
-    """Return warnings that name the removed ports that are up, and the removed rules that drop.
+def running_ports(client: Client, removed: Mapping[str, PrunedRow], only_workloads: bool) -> list[str]:
+    """Return the names of the removed switch ports that are up."""
+    is_up: Conditions = (("up", "==", True), ("type", "==", "")) if only_workloads else (("up", "==", True),)
+    return sorted(removed[uuid].label for uuid in _matching(client, removed, "Logical_Switch_Port", is_up))
+
+
+def lost_protections(client: Client, removed: Mapping[str, PrunedRow], changes: list[Change]) -> Iterator[str]:
+    """Return warnings that name the removed rules that drop.
 
     A rule that goes with its parent, and is created again in another one, is not lost: this is how a switch gets a new name.
-
-    :param is_derived: a program replaces rules and links as it needs, so only workloads count.
     """
     roots = {change.where for change in changes if change.after is None and len(change.where) == 2}
     orphans = {change.uuid for change in changes if change.after is None and change.where[:2] in roots}
-    for table, column, values, text in _HARMS[:1] if is_derived else _HARMS:
-        rows = [(("_uuid", "==", ["uuid", uuid]),) for uuid, pruned in removed.items() if pruned.kind.entity.table == table]
-        workloads = (("type", "==", ""),) if is_derived else ()
-        selects = [
-            Select(table, (*row, *workloads, (column, "==", value)), ("_uuid",)) for row in ([()] if len(rows) > MANY_UUIDS else rows) for value in values
-        ]
-        uuids = [wire["_uuid"][1] for wires in client.select(*selects) for wire in wires]
+    for table, actions, rules in _PROTECTIONS:
+        uuids = [uuid for action in actions for uuid in _matching(client, removed, table, (("action", "==", action),))]
         created = (change for change in changes if uuids and change.before is None and change.entity.table == table)
-        again = {change.where[-1] for change in created if (change.after or {}).get(column) in values}
-        names = sorted(removed[uuid].label for uuid in uuids if uuid in removed and not (uuid in orphans and removed[uuid].label in again))
+        again = {change.where[-1] for change in created if (change.after or {}).get("action") in actions}
+        names = sorted(removed[uuid].label for uuid in uuids if not (uuid in orphans and removed[uuid].label in again))
         if names:
-            yield f"prune removes {text}: {few(names)}"
+            yield f"prune removes {rules}, so their traffic may pass: {few(names)}"
+
+
+def _matching(client: Client, removed: Mapping[str, PrunedRow], table: str, conditions: Conditions) -> list[str]:
+    """Return the uuids of the removed rows of a table that meet some conditions."""
+    uuids = [uuid for uuid, pruned in removed.items() if pruned.kind.entity.table == table]
+    if len(uuids) > MANY_UUIDS:
+        selects = [Select(table, conditions, ("_uuid",))]
+    else:
+        selects = [Select(table, (("_uuid", "==", ["uuid", uuid]), *conditions), ("_uuid",)) for uuid in uuids]
+    return [wire["_uuid"][1] for wires in client.select(*selects) for wire in wires if wire["_uuid"][1] in removed]

@@ -9,10 +9,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
+from .. import _marks as marks
 from .._ovsdb._errors import InvalidValue
 from ._claims import Claims, claims_from
 from ._document import BACKUP, Problems
 from ._elsewhere import ColumnKey, places
+from ._footprint import Footprint
+from ._journal import SiteId
 from ._losses import check_limit_text
 
 
@@ -21,12 +24,19 @@ class Restored(NamedTuple):
 
     :param claims: those at its time. A backup has values of others, which it must not claim.
     :param borrowed: the uuids of the rows of others in which its change has set values.
+    :param unset: the columns of these rows that had no value, by uuid.
+    :param is_network: the module `network` has made its rows.
+    :param site: where it was made. This and `footprint` can be missing in the file.
     """
 
     owner: str
     claims: Claims
     elsewhere: frozenset[ColumnKey]
     borrowed: frozenset[str]
+    unset: Mapping[str, list[str]]
+    is_network: bool
+    site: Optional[SiteId]
+    footprint: Optional[Footprint]
 
 
 @dataclass(frozen=True)
@@ -36,7 +46,7 @@ class Ownership:
     :param owner: the name that marks the rows which the document creates; `None` marks none.
     :param prune: remove the owner's rows that the document no longer contains, at most `limit` of them.
     :param adopt: also mark existing rows.
-    :param only: refuse to change existing rows of others.
+    :param only: refuse to change existing rows of others, or to add rules to those of other owners.
     :param sets: the address sets and port groups in the matches of the document, with a path for each. They must not be pruned.
     :param owned: the number of rows to which a percentage in `limit` refers; by default, those that the owner has now.
     :param exact: reset what the document does not name in the owner's rows, except in the places of `elsewhere`.
@@ -44,6 +54,9 @@ class Ownership:
     :param restored: set if the document is a backup.
     :param derived: a program has made the document, and replaces its rules whenever an address changes.
     :param among: the uuids of the only rows that `prune` may remove, if the document is a part of the owner's.
+    :param checks_borders: compare the change with the rows, names and outside addresses of other owners.
+    :param new_names: table and name of the rows that the owner must create itself, each with the remedy if another one has the name.
+    :param repairs: the names of the shared rows that a program has made, without a value of the user.
     """
 
     owner: Optional[str] = None
@@ -59,6 +72,9 @@ class Ownership:
     restored: Optional[Restored] = None
     derived: bool = False
     among: Optional[frozenset[str]] = None
+    checks_borders: bool = False
+    new_names: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    repairs: frozenset[str] = frozenset()
 
 
 def ownership_of(options: Mapping[str, Any], document: Mapping[str, Any], problems: Problems, derived: bool = False) -> Ownership:
@@ -73,7 +89,7 @@ def ownership_of(options: Mapping[str, Any], document: Mapping[str, Any], proble
         raise InvalidValue(f"owner: needed for {'exact' if exact else 'prune'}, which applies to the rows of one owner")
     if options["managed_elsewhere"] and not exact:
         raise InvalidValue("managed_elsewhere: has no effect without exact; set exact: true, or remove it")
-    restored = _restored(document[BACKUP]) if BACKUP in document else None
+    restored = _restored(document) if BACKUP in document else None
     if restored and owner not in (None, restored.owner):
         raise InvalidValue(f'owner: the document is a backup of "{restored.owner}", not of "{owner}"; correct owner, or choose another file')
     return Ownership(
@@ -88,12 +104,22 @@ def ownership_of(options: Mapping[str, Any], document: Mapping[str, Any], proble
         valueless=problems.valueless,
         restored=restored,
         derived=derived,
+        checks_borders=True,
     )
 
 
-def _restored(backup: Any) -> Restored:
+def _restored(document: Mapping[str, Any]) -> Restored:
+    backup = document[BACKUP]
     try:
-        elsewhere = frozenset(ColumnKey(*map(str, place)) for place in backup["managed_elsewhere"])
-        return Restored(backup["owner"], claims_from(backup["claims"]), elsewhere, frozenset(backup["borrowed"]))
+        return Restored(
+            owner=backup["owner"],
+            claims=claims_from(backup["claims"]),
+            elsewhere=frozenset(ColumnKey(*map(str, place)) for place in backup["managed_elsewhere"]),
+            borrowed=frozenset(backup["borrowed"]),
+            unset=dict(backup.get("unset", {})),
+            is_network=any(marks.SUBNET in (switch.get("external_ids") or ()) for switch in document.get("logical_switches") or ()),
+            site=SiteId(**backup["site"]) if "site" in backup else None,
+            footprint=Footprint(**backup["footprint"]) if "footprint" in backup else None,
+        )
     except (KeyError, TypeError, ValueError):
         raise InvalidValue(f"{BACKUP}: this key of a document is only for the files that the option backup writes; remove it") from None

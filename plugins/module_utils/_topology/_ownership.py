@@ -20,7 +20,7 @@ from .._rows._other_owners import owner as foreign_owner
 from .._tables._columns import OWNER_KEY
 from .._tables._nb_global import NB_GLOBAL
 from ._diff import Change
-from ._document import Kinds, Node, Problems
+from ._document import Kinds, Node
 from ._plan import TreePlan
 from ._shared import is_shared
 
@@ -94,6 +94,18 @@ def leave_to_others(kinds: Kinds, borrowed: Container[str]) -> list[str]:
     return [f"the rollback leaves rows unchanged that belong to other owners now: {few(left)}"] if left else []
 
 
+def unset_again(kinds: Kinds, unset: Mapping[str, list[str]]) -> None:
+    """Add to a backup that some columns in the rows of others had no value.
+
+    :param unset: the columns by uuid.
+    """
+    for nodes in kinds.values() if unset else ():
+        for node in nodes:
+            if node.row and unset.get(node.row.uuid):
+                columns = dict.fromkeys(column for column in unset[node.row.uuid] if column in node.row.values)
+                node.desired, node.settled = replace(node.desired, columns={**node.desired.columns, **columns}), False
+
+
 def has_values(written: Desired) -> bool:
     """Whether a document has more of a row than its identity and the rows with modules of their own below it."""
     return bool(written.children or written.columns.keys() - {written.entity.column(option).name for option in written.entity.identity})
@@ -124,13 +136,6 @@ def changed_nodes(plan: TreePlan) -> Iterator[Node]:
         inline = (branch.option for branch in node.branches if branch.child)
         if node.row and node.written and not node.child and (node.row.uuid in changed or any((*node.where, option) in concerned for option in inline)):
             yield node
-
-
-def refuse_others(owner: str, plan: TreePlan, problems: Problems) -> None:
-    """Report the existing rows that the plan would change, and that do not belong to the owner."""
-    for node in changed_nodes(plan):
-        if not node.own and not (node.row and node.row.values.get("external_ids", {}).get(OWNER_KEY) == owner):  # NB_Global can have a mark
-            problems.add(node.path, f"does not belong to {owner}, so only_own does not change it; remove its new values from the document")
 
 
 def _pairs(names: Names) -> set[tuple[str, str]]:

@@ -44,6 +44,8 @@ class TreePlan:
     :param notes: the operations on the owner's keys in NB_Global.
     :param claims: those of the owner after the change.
     :param unowned: with exact, the rows without an owner in those of the owner.
+    :param stopped_ports: the names of the switch ports that are removed while they are up.
+    :param crosses_border: it changes what the rows of another owner do.
     """
 
     current: Current
@@ -56,6 +58,8 @@ class TreePlan:
     moved: dict[str, str] = field(default_factory=dict)  # the name of the old parent of each port that moves, by uuid
     shared: set[str] = field(default_factory=set)  # the uuids of the shared switches with ports of the owner, and of their shared ports
     unowned: list[str] = field(default_factory=list)
+    stopped_ports: list[str] = field(default_factory=list)
+    crosses_border: bool = False
     effects: list[str] = field(default_factory=list)
     guards: list[Operation] = field(default_factory=list)
     operations: list[Operation] = field(default_factory=list)
@@ -64,6 +68,11 @@ class TreePlan:
     dropped: set[tuple[str, str, str]] = field(default_factory=set)  # removed inline rows: uuid of the parent, column, uuid of the row
     taken: set[str] = field(default_factory=set)  # inline rows that a parent holds
     owned: int = 0  # with prune, the number of rows that the owner had before the task
+
+    @property
+    def empties_owner(self) -> bool:
+        """Whether the owner has no rows afterwards."""
+        return self.ownership.prune and not self.document
 
 
 class TreePlanner:

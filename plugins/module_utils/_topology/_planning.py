@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from typing import Optional
 
 from .._ovsdb._client import Client, guard_existence
-from .._ovsdb._errors import SchemaMismatch
+from .._ovsdb._errors import SchemaMismatch, few
 from .._ovsdb._schema import Schema
 from .._rows._current import Current
 from .._rows._expected import ExpectedRows
@@ -21,6 +21,7 @@ from .._rows._validate import check_release
 from .._tables._declare import Ref
 from ._assigned import keep_assigned
 from ._attachments import attached
+from ._borders import check_borders
 from ._claims import Claims, claims_of
 from ._diff import read_names
 from ._document import Kinds, Node, Problems, by_kind
@@ -28,15 +29,16 @@ from ._duplicates import refuse_clashes, refuse_duplicates
 from ._exact import Exact
 from ._journal import Journal
 from ._kinds import Kind
-from ._losses import check_losses, harms
+from ._losses import check_losses, lost_protections, running_ports
 from ._noncanonical import ignored, unstored
 from ._options import Ownership
-from ._ownership import find_own, leave_to_others, refuse_others, update_owner_list
+from ._ownership import find_own, leave_to_others, unset_again, update_owner_list
 from ._plan import TreePlan, TreePlanner
 from ._pool_ports import keep_pool_ports
 from ._prune import Pruner
 from ._references import find, references, refuse_without_vital_rows, texts
 from ._snapshot import Snapshot
+from ._taken_names import refuse_taken_names, reused_port_names
 from ._unowned import added_by_hand, left_alone
 
 PRUNED = '{} "{}" is not in the document, so prune would remove it; add it to the document'
@@ -52,7 +54,7 @@ def plan_topology(client: Client, nodes: list[Node], ownership: Ownership, expec
     for node in nodes:
         node.reset()
     plan = TreePlan(current, journal, ownership, nodes)
-    nodes, attachment_guards = attached(client, nodes, ownership, claims)
+    nodes, read_guards = attached(client, nodes, ownership, claims)
     plan.nodes = nodes
     kinds = by_kind(nodes)
     for kind, rows in kinds.items():
@@ -74,7 +76,10 @@ def plan_topology(client: Client, nodes: list[Node], ownership: Ownership, expec
     keep_pool_ports(client, kinds, current, removed)
     if owner:
         find_own(owner, kinds, plan, ownership.adopt)
-        current.warnings += leave_to_others(kinds, ownership.restored.borrowed) if ownership.restored else []
+        read_guards += refuse_taken_names(client, kinds, ownership)
+        if ownership.restored:
+            current.warnings += leave_to_others(kinds, ownership.restored.borrowed)
+            unset_again(kinds, ownership.restored.unset)
         plan.claims = _claims(kinds, wanted, ownership, claims)
         if ownership.exact:
             Exact(client, current, owner, claims, ownership.elsewhere, problems).complete(nodes)
@@ -91,12 +96,14 @@ def plan_topology(client: Client, nodes: list[Node], ownership: Ownership, expec
     name_guards = refuse_clashes(client, kinds, removed, problems)
     planner.rows(kinds)
     known = _check_suspects(kinds, problems, ownership.restored is not None)  # only now is the existing row of each inline row known
-    plan.guards += [*attachment_guards, *name_guards] if plan.operations else []
+    plan.guards += [*read_guards, *name_guards] if plan.operations else []
     if pruner:
         _prune(client, pruner, plan, ownership, problems)
     if owner:
-        if ownership.only:
-            refuse_others(owner, plan, problems)
+        if ownership.checks_borders:
+            crossings = check_borders(client, owner, kinds, plan, problems)
+            plan.crosses_border = bool(crossings)
+            current.warnings += [*crossings, *reused_port_names(owner, plan)]
         update_owner_list(owner, kinds, plan, ownership.prune, ownership.adopt)
     problems.raise_if_any()
     found, plan.effects = judge(client, plan.operations, {kind.entity.table for kind in kinds})
@@ -137,7 +144,12 @@ def _prune(client: Client, pruner: Pruner, plan: TreePlan, ownership: Ownership,
     gone = {uuid: Removed(row.kind.entity.table, row.label) for uuid, row in removed.items()}
     for dependent in dependents(client, gone):
         problems.add("prune", f"{dependent.names} still has a {dependent.table}, with which ovn-northd would stop; remove the {dependent.table} first")
-    found += [*warnings(client, gone), *harms(client, removed, plan.changes, ownership.derived)]
+    found += warnings(client, gone)
+    plan.stopped_ports = running_ports(client, removed, only_workloads=ownership.derived)
+    if plan.stopped_ports:
+        found.append(f"prune removes ports that are up, so their traffic stops: {few(plan.stopped_ports)}")
+    if not ownership.derived:
+        found += lost_protections(client, removed, plan.changes)
     if ownership.exact:
         plan.unowned = added_by_hand(client, pruner.kinds, pruner.known, ownership.elsewhere)
         found += left_alone(pruner.kinds if ownership.restored is None else {}, plan.unowned, plan.journal)  # a backup has rows of others on purpose

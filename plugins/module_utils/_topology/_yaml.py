@@ -1,11 +1,12 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read YAML, and remember how numbers are written: 12:30:45, 0x1F or 1.10 without quotes may be meant as a text."""
+"""Read YAML, and keep what was typed: 12:30:45, 0x1F or 1.10 without quotes may be meant as a text, `no` as a name, and 0100 as one hundred."""
 
 from __future__ import annotations
 
 import contextlib
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -18,7 +19,9 @@ from ._repeated_keys import RepeatedKey, same
 _MOST = 1_000_000  # values of a document with aliases
 _RATIO = 100  # or values for each list and dictionary that is written
 _TEXT, _MERGE, _LIST = (f"tag:yaml.org,2002:{name}" for name in ("str", "merge", "seq"))
-_CONVERTED = {f"tag:yaml.org,2002:{name}" for name in ("int", "float", "bool", "null")}
+_WORDS = {f"tag:yaml.org,2002:{name}" for name in ("bool", "null")}
+_NUMBERS = {f"tag:yaml.org,2002:{name}" for name in ("int", "float")}
+_LEADING_ZERO = re.compile(r"[-+]?0[0-9]+")
 
 
 def yaml_load(text: str) -> Any:
@@ -30,7 +33,7 @@ def yaml_load(text: str) -> Any:
     class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
         """A safe loader."""
 
-    Loader.add_constructor("tag:yaml.org,2002:int", lambda loader, node: _written(WrittenInt(loader.construct_yaml_int(node)), node.value))
+    Loader.add_constructor("tag:yaml.org,2002:int", _integer)
     Loader.add_constructor("tag:yaml.org,2002:float", lambda loader, node: _written(WrittenFloat(loader.construct_yaml_float(node)), node.value))
     Loader.add_constructor("tag:yaml.org,2002:timestamp", Loader.construct_yaml_str)
     loader = Loader(text)
@@ -48,7 +51,10 @@ def yaml_load(text: str) -> Any:
 
 
 def _repeated(loader: Any, document: Any) -> Iterator[tuple[Any, Any]]:
-    """Yield the pairs of entries of a dictionary whose keys are the same text (80 and "80") or the same value (yes and true)."""
+    """Yield the pairs of entries of a dictionary whose keys are the same text (80 and "80") or the same number (16 and 0x10).
+
+    Keys such as `no` become text.
+    """
     pending, visited = [document], set()
     while pending:
         node = pending.pop()
@@ -65,8 +71,10 @@ def _repeated(loader: Any, document: Any) -> Iterator[tuple[Any, Any]]:
         entries: dict[Any, Any] = {}
         for entry in node.value:
             key = entry[0]
+            if key.tag in _WORDS:
+                key.tag = _TEXT
             if key.id == "scalar":
-                for name in (key.value, loader.construct_object(key)) if key.tag in _CONVERTED else (key.value,):
+                for name in (key.value, loader.construct_object(key)) if key.tag in _NUMBERS else (key.value,):
                     if entries.setdefault(name, entry) is not entry:
                         yield entries[name], entry
 
@@ -94,6 +102,12 @@ def _refuse_expansion(document: Any) -> None:
 
     if document is not None and size(document) > max(_MOST - 1, _RATIO * len(sizes)):
         raise ValueError("its aliases expand to too many values; write the values, or use fewer aliases")
+
+
+def _integer(loader: Any, node: Any) -> Any:
+    """Return a whole number. YAML 1.1 would read one with a leading zero as octal."""
+    value = int(node.value, 10) if _LEADING_ZERO.fullmatch(node.value) else loader.construct_yaml_int(node)
+    return _written(WrittenInt(value), node.value)
 
 
 def _written(value: WrittenInt | WrittenFloat, text: str) -> Any:

@@ -77,8 +77,8 @@ def router(nodes: Mapping[str, Node], site: Site, settings: Settings) -> Row:
     routes: list[Row] = [{"ip_prefix": str(network), "nexthop": "discard", "external_ids": {"kubernetes": mark}} for network, mark in unused]
     for node in nodes.values():
         ports.append({"name": f"{node.switch}_gateway", "mac": mac(node.host(1)), "networks": [f"{node.host(1)}/{node.network.prefixlen}"]})
-    if nodes and site.ports:  # no host of the site may use the addresses that pass the policies
-        terms = one_of("inport", [*map(json.dumps, site.ports)]), one_of("ip4.src", [node.host(2) for node in nodes.values()])
+    if site.ports:  # no host of the site may use the addresses that policies admit
+        terms = one_of("inport", [*map(json.dumps, site.ports)]), f"ip4.src == {settings.pods}"
         policies.append({"priority": _FIRST + 1, "match": " && ".join(terms), "action": "drop"})
     for address, node in {node.address: node for node in reversed([*nodes.values()]) if node.address}.items():
         # A policy, so that the other workloads of the site keep their path to the host. It only applies to packets that have a route.

@@ -10,7 +10,9 @@ from collections.abc import Mapping, Sequence
 from ipaddress import IPv4Network
 from typing import Any, NamedTuple
 
-OWNER = "ovn-kubernetes"  # of all rows
+from ansible_collections.northbound.ovn.plugins.module_utils._marks import CLUSTER_OWNER
+
+OWNER = CLUSTER_OWNER  # of all rows
 PREFIX = "ovnk8s"  # of the names of rows, which is reserved for the cluster
 
 

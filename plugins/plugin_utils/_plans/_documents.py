@@ -10,16 +10,20 @@ import getpass
 import json
 import os
 import shlex
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._marks import CLUSTER_OWNER
 from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._short_form._in_file import TASK_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._short_form._options import is_network
 
 Result = Mapping[str, Any]
 _CHOICES = {"wait": ("none", "sb", "hv"), "answer_by": ("auto", "packets", "simulation")}
+_GUARDS = ("digest", "site", "prune_limit", "only_own")
+_UNSET = False  # how the playbooks pass a guard that is not defined
 
 
 def _names(value: Any) -> list[str]:
@@ -50,6 +54,8 @@ def _wrong_settings(settings: Mapping[str, Any]) -> Iterator[str]:
         for ending, choices in _CHOICES.items():
             if name.endswith(ending) and value not in choices:
                 yield f"{name}: must be one of {', '.join(choices)}, not {value}"
+        if name.endswith(_GUARDS) and value is not _UNSET and (value is None or not _names(value)):
+            yield f"{name}: is defined but empty, so it would guard nothing; set it, or leave it undefined"
         if name.endswith("timeout") and not (str(value).isdecimal() and int(value) > 0):
             yield f"{name}: must be a positive number of seconds, not {value}"
         if name.endswith("expectations") and not (isinstance(value, (list, tuple)) and all(isinstance(entry, Mapping) for entry in value)):
@@ -82,7 +88,34 @@ def document_settings(directory: Any, order: Any, selected: Any, user: str, sett
     refusals += [f"{variable}: {top} has no directory {owner}; create it, or check the spelling" for owner in owners if owner not in existing]
     if not owners:
         refusals.append(f"ovn_documents: {top} has no subdirectory; put the files of each owner into a directory with the name of the owner")
-    return {"refusals": refusals, "owners": owners, "directories": [str(top / owner) for owner in owners], "user": _user(user)}
+    directories = [str(top / owner) for owner in owners]
+    return {"refusals": refusals, "owners": owners, "directories": directories, "existing": existing, "is_partial": bool(chosen), "user": _user(user)}
+
+
+def document_repository(run: Result, repositories: Mapping[str, str], chosen: Any = "") -> dict[str, Any]:
+    """Return the name of this repository, the owners of the run that do not have it yet, and messages about those that have lost their directory.
+
+    :param run: the result of `document_settings`.
+    :param repositories: that of each owner in the Northbound.
+    :param chosen: the user's name. The path of a checkout changes, so the default is the name that most of its owners have, or at first that of the first one.
+    """
+    existing = run["existing"]
+    votes = Counter(repositories[owner] for owner in existing if owner in repositories)
+    name = str(chosen or max(votes, key=lambda known: (votes[known], known in existing, known), default=existing[0]))
+    absent = [] if run["is_partial"] else sorted(repositories.keys() - set(existing))
+    abandoned = [
+        f"{owner}: apply has written this owner, and its rows remain, but its directory is gone. Restore the directory, and to remove the rows, apply it with"
+        " state: absent or an empty document. If it has moved to another repository, set ovn_documents_repository there, and apply it."
+        for owner in absent
+        if repositories[owner] == name
+    ]
+    others = [owner for owner in absent if repositories[owner] != name]
+    return {
+        "repository": name,
+        "unmarked": [owner for owner in run["owners"] if repositories.get(owner) != name],
+        "abandoned": abandoned,
+        "notes": [f"Owners from other repositories, which this run ignores: {few(others)}"] if others else [],
+    }
 
 
 def document_networks(documents: Mapping[str, Any]) -> dict[str, Any]:
@@ -97,9 +130,10 @@ def document_networks(documents: Mapping[str, Any]) -> dict[str, Any]:
     return {"refusals": refusals, "owners": [*networks]}
 
 
-def document_changes(planned: Sequence[Result], reviewed: Any) -> dict[str, Any]:
+def document_changes(planned: Sequence[Result], reviewed: Any, abandoned: Sequence[str] = ()) -> dict[str, Any]:
     """Compare the change of each owner with the reviewed digests.
 
+    :param abandoned: the messages of `document_repository`.
     :return: also `guards`, the digests for the module. The change of an owner can depend on that of an earlier one, so they end with the first change.
     """
     refusals = [f"{result['item']}: {result['msg']}" for result in planned if result.get("failed")]
@@ -119,6 +153,7 @@ def document_changes(planned: Sequence[Result], reviewed: Any) -> dict[str, Any]
     guarded = planned[: planned.index(changing[0]) + 1] if changing else planned
     return {
         "refusals": refusals,
+        "warnings": [*abandoned],
         "changing": [result["item"] for result in changing],
         "digest": digest,
         "guards": {result["item"]: result["digest"] for result in guarded},
@@ -126,18 +161,33 @@ def document_changes(planned: Sequence[Result], reviewed: Any) -> dict[str, Any]
     }
 
 
-def document_drift(planned: Sequence[Result]) -> dict[str, Any]:
-    """Name the owners whose rows differ from their documents, and the rows without an owner inside their rows."""
+def document_drift(planned: Sequence[Result], foreign_rules: Sequence[Result] = (), trusted: Any = (), abandoned: Sequence[str] = ()) -> dict[str, Any]:
+    """Name the owners whose rows differ from their documents or have none, and the rows of others that affect them.
+
+    :param trusted: the owners and port groups whose rules may apply to the ports of others. The user has connected a Kubernetes cluster on purpose.
+    :param abandoned: the messages of `document_repository`.
+    """
+    ignored = {*_names(trusted), CLUSTER_OWNER}
+    untrusted = [rule for rule in foreign_rules if rule["author"] not in ignored and not (rule["parent_table"] == "Port_Group" and rule["parent"] in ignored)]
     refusals = []
     for result in planned:
-        owner = result["item"]
+        owner, unowned = result["item"], result.get("unowned") or []
         if result.get("failed"):
             refusals.append(f"{owner}: the comparison failed: {result['msg']}")
         elif _changes(result):
             refusals.append(f"{owner}: northbound.ovn.apply would make this change: {_counts(result['counts'])}")
-        if result.get("unowned"):
-            refusals.append(f"{owner}: its rows contain rows without an owner; remove them, or adopt them into a document: {few(result['unowned'])}")
-    return {"refusals": refusals}
+        if unowned:
+            refusals.append(f"{owner}: its rows contain rows without an owner; remove them, or adopt them into a document: {few(unowned)}")
+        rules = [_rule_text(rule) for rule in untrusted if rule["owner"] == owner]
+        rules = [text for text in rules if text not in unowned]
+        if rules:
+            refusals.append(f"{owner}: rules of others apply to its ports; remove them, or add their owner or port group to ovn_drift_trusted: {few(rules)}")
+    return {"refusals": [*refusals, *abandoned]}
+
+
+def _rule_text(rule: Result) -> str:
+    text = f"{rule['table']} {rule['rule']} in {rule['parent_table']} {rule['parent']}"
+    return f"{text}, by {rule['author']}" if rule["author"] else text
 
 
 def lost_bindings(ports: Sequence[Result]) -> dict[str, Any]:
@@ -183,22 +233,25 @@ def undo_settings(owner: Any, user: str, settings: Mapping[str, Any]) -> dict[st
 def undo_host(owner: str, changes: Sequence[Result], backups: Mapping[str, Result]) -> dict[str, Any]:
     """Select the host that has the backup of an owner's last change.
 
+    :param changes: the owner's last one, unless those of other owners have pushed it out of the history.
     :param backups: by reachable host, the result of the rollback in check mode.
     """
-    if not changes:
-        return {"refusals": [f"ovn_owner: the Northbound has no recorded change of {owner}; check the spelling"]}
-    last = changes[0]
-    comment = f" ({last['comment']})" if last.get("comment") else ""
-    notes = [f"Last change of {owner}: {last['time']} by {last['user']}{comment}: {_counts(last['counts'])}"]
+    notes = []
+    for last in changes[:1]:
+        comment = f" ({last['comment']})" if last.get("comment") else ""
+        notes.append(f"Last change of {owner}: {last['time']} by {last['user']}{comment}: {_counts(last['counts'])}")
     hosts = [host for host, result in backups.items() if "digest" in result]
     # If the rollback fails for another reason than a missing file, it does so again there, and says why.
     hosts += [host for host, result in backups.items() if "msg" in result and (result.get("failure") or {}).get("code") != "not_found"]
     if hosts:
         return {"refusals": [], "notes": notes, "host": hosts[0]}
+    if not changes:
+        return {"refusals": [*dict.fromkeys(f"ovn_owner: {result['msg']}" for result in backups.values() if "msg" in result)]}
+    last = changes[0]
     remedy = "Apply the earlier version of the task or document instead."
     if last.get("backup_file"):
         problem = f"its backup {last['backup_file']} was written on {last['host']}, and is on no reachable central host of this run"
     else:
         problem = "it was made without a backup"
-        remedy += " To roll back future changes, add `backup: true` to the task."
+        remedy += " To roll back all future changes, add `backup: true` to the task."
     return {"refusals": [f"{owner}: the last change cannot be rolled back: {problem}. {remedy}"], "notes": notes}

@@ -9,6 +9,9 @@ ovn_owners: [provider, shop]
 # A run fails if it would remove more of an owner's rows than this. To allow more once, add -e ovn_apply_prune_limit=50%.
 ovn_apply_prune_limit: 20%
 
+# A run fails if a document would change the rows of another owner, or add a rule to them.
+ovn_apply_only_own: true
+
 # Each change is tested in a copy of the network first, and then on the site.
 ovn_expectations:
   - {name: the website answers, from: {ports: [web-1]}, to: {port_groups: [shop_web]}, protocol: tcp, destination_ports: [443], expect: allow}

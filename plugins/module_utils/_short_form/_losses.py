@@ -1,0 +1,201 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a network loses by its new options, by name: workloads, subnets, outside addresses and protections. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from enum import Enum
+from typing import Optional
+
+from .._addresses import text_of
+from .._ovsdb._errors import InvalidValue, few
+from .._policy._text import Row, listed
+from ._choices import Choices
+from ._compile import Site
+from ._exposure import Exposure, Reach, reach_of
+from ._filters import DROPPING_GROUPS
+from ._model import DesiredNetwork, Workload
+from ._own import Own
+from ._policies import is_generated
+from ._raw import Rows
+
+FEW_WORKLOADS = 10  # up to this number, a run may remove most workloads without `prune_limit`
+ALL_ROWS = "100%"
+# How the match of a security group's rule shows that it has each of these keys.
+_LIMITS = {
+    "protocol": re.compile(r"(?<= )\(?(tcp|udp|sctp|icmp|ip\.proto)"),
+    "ports": re.compile(r"(?<![\w@$.])((tcp|udp|sctp)\.dst|icmp[46]\.type)"),
+    "addresses": re.compile(r"(?<![\w@$.])ip[46]\.(src|dst)"),
+    "family": re.compile(r"&& ip[46]$"),
+}
+
+
+class Loss(Enum):
+    """What a task takes from a network. The value continues the words "the task"."""
+
+    WORKLOADS = "removes workloads"
+    SUBNETS = "removes subnets"
+    UPLINK = "disconnects the uplink from the switch"
+    FLOATING_IPS = "releases floating IPs"
+    BALANCERS = "removes load balancers or forwards"
+    GROUPS = "removes all rules of security groups"
+    PORTS = "renames the ports of workloads, which then need a new attachment"
+    FILTERING = "takes the last security group from workloads, so that nothing filters them"
+    PORT_SECURITY = "turns off the port security of workloads"
+    RULE_LIMITS = "widens rules of security groups"
+    DROP_RULES = "removes rules of document that drop"
+    SEPARATION = "opens subnets"
+    SEGMENTS = "moves subnets to another physical network or VLAN"
+
+
+def removed_workloads(network: DesiredNetwork, own: Own) -> list[str]:
+    """Return the workloads that go. A renamed one stays, by `was` or by its port."""
+    staying = {*network.workloads, *(workload.was for workload in network.workloads.values())}
+    ports = {workload.port for workload in network.workloads.values()}
+    return sorted(name for port, name in own.holdings.ports.items() if name not in staying and port not in ports)
+
+
+def prune_limit(network: DesiredNetwork, own: Own, given: Optional[str], is_absent: bool) -> Optional[str]:
+    """Return the limit for a task; `None` leaves it to `topology`, which refuses to remove most rows.
+
+    :raises InvalidValue: the task would empty the network, and does not say so.
+    """
+    if own.is_network and not is_absent and given != ALL_ROWS and "subnets" not in network.keys and (own.subnets or network.keys == {"name"}):
+        raise InvalidValue(
+            f"subnets: missing, but the task describes the whole network {network.name}, and would remove {few(sorted(own.subnets)) or 'all of it'};"
+            " add the subnets, set state to absent to remove the network, or use northbound.ovn.network_info to look at it"
+        )
+    if given or not own.is_network:
+        return given
+    if is_absent:
+        return ALL_ROWS
+    # A small change of the options can replace most rows, so only the workloads decide.
+    removed = len(removed_workloads(network, own))
+    staying = len(own.holdings.ports) - removed
+    return None if removed > max(FEW_WORKLOADS, staying) else ALL_ROWS
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """A network before a task (`own`, `exposure`), and after it."""
+
+    own: Own
+    exposure: Exposure
+    network: DesiredNetwork
+    choices: Choices
+    site: Site
+    rows: Rows
+
+    def losses(self) -> dict[Loss, list[str]]:
+        """Return the names of all that the network loses."""
+        names: dict[Loss, Iterable[str]] = {
+            Loss.WORKLOADS: removed_workloads(self.network, self.own),
+            Loss.SUBNETS: self.own.subnets.keys() - self.network.subnets.keys(),
+            Loss.UPLINK: self._left_switch(),
+            Loss.FLOATING_IPS: self._released_floating_ips(),
+            Loss.BALANCERS: self._removed_balancers(),
+            Loss.GROUPS: self._emptied_groups(),
+            Loss.PORTS: self._renamed_ports(),
+            Loss.FILTERING: self._unfiltered_workloads(),
+            Loss.PORT_SECURITY: self._unsecured_workloads(),
+            Loss.RULE_LIMITS: self._widened_rules(),
+            Loss.DROP_RULES: self._removed_drop_rules(),
+            Loss.SEPARATION: self._opened_subnets(),
+            Loss.SEGMENTS: self._moved_subnets(),
+        }
+        losses = {loss: sorted(set(lost)) for loss, lost in names.items()}
+        return {loss: lost for loss, lost in losses.items() if lost}
+
+    def _left_switch(self) -> Iterator[str]:
+        old, physical = self.own.holdings.switch, self.site.physical
+        if old and (physical is None or physical.switch != old):
+            yield old
+
+    def _released_floating_ips(self) -> Iterator[str]:
+        kept = {address for (kind, _name), addresses in self.choices.addresses.items() if kind == "floating_ips" for address in addresses}
+        for (kind, name), held in self.own.holdings.held.items():
+            if kind == "floating_ips":
+                yield from (f"{address} of {name}" for address in map(text_of, held.addresses) if address not in kept)
+
+    def _removed_balancers(self) -> Iterator[str]:
+        network = self.network
+        kept = {str(row.get("name")) for row in self._new_rows("load_balancers")}
+        kept.update(network.row(balancer.was) for balancer in network.balancers if balancer.was)
+        return (name.removeprefix(network.row("")) for name in self.own.names["Load_Balancer"] - kept)
+
+    def _emptied_groups(self) -> Iterator[str]:
+        for group, port_group in self.exposure.security_groups().items():
+            if not self.network.rules.get(group) and self.exposure.rules_of(port_group) and not self._new_acls(port_group):
+                yield group
+
+    def _renamed_ports(self) -> Iterator[str]:
+        for port, name in self.own.holdings.ports.items():
+            if name in self.network.workloads and self.network.workloads[name].port != port:
+                yield name
+
+    def _old_ports(self) -> Iterator[tuple[Workload, str]]:
+        """Return each workload that exists already, with the name of its port until now."""
+        port_of = {name: port for port, name in self.own.holdings.ports.items()}
+        for name, workload in self.network.workloads.items():
+            port = port_of.get(name) or port_of.get(workload.was or "") or workload.port
+            if port in self.own.holdings.ports:
+                yield workload, port
+
+    def _unfiltered_workloads(self) -> Iterator[str]:
+        default_deny = self.exposure.groups.get(self.network.group("sg"), {})
+        filtered = {self.own.ports.get(uuid) for uuid in default_deny.get("ports", ())}
+        return (workload.name for workload, port in self._old_ports() if not workload.groups and port in filtered)
+
+    def _unsecured_workloads(self) -> Iterator[str]:
+        return (workload.name for workload, port in self._old_ports() if workload.permitted is None and port not in self.own.unsecured)
+
+    def _widened_rules(self) -> Iterator[str]:
+        """Find a rule that takes the place of one with more keys, as if `ports` or `from` was left out."""
+        for group, port_group in self.exposure.security_groups().items():
+            old = {(acl["direction"], acl["match"]) for acl in self.exposure.rules_of(port_group)}
+            new = {(acl.get("direction"), str(acl.get("match"))) for acl in self._new_acls(port_group)}
+            removed = {(direction, _limits(match)) for direction, match in old - new}
+            for direction, limits in {(direction, _limits(match)) for direction, match in new - old}:
+                for old_direction, old_limits in removed:
+                    if direction == old_direction and limits < old_limits:
+                        yield f"{group} (no limit on {' and '.join(sorted(old_limits - limits))})"
+
+    def _removed_drop_rules(self) -> Iterator[str]:
+        generated = {acl["_uuid"] for purpose in DROPPING_GROUPS for acl in self.exposure.rules_of(self.network.group(purpose))}
+        old = [acl for uuid, acl in self.exposure.acls.items() if acl["action"] in ("drop", "reject") and uuid not in generated]
+        old += [policy for policy in self.exposure.dropping if not is_generated(self.network, policy["match"])]
+        parents = [row for table in ("port_groups", "logical_switches", "logical_routers") for row in self._new_rows(table)] if old else []
+        rules = [rule for parent in parents for option in ("acls", "policies") for rule in listed(parent.get(option))]
+        kept = {" ".join(str(rule.get("match")).split()) for rule in rules if rule.get("action") in ("drop", "reject")}
+        return (rule["match"] for rule in old if " ".join(rule["match"].split()) not in kept)
+
+    def _opened_subnets(self) -> Iterator[str]:
+        had_uplink = self.own.holdings.switch is not None
+        for name, subnet in self.network.subnets.items():
+            if subnet.segment or self.network.localnet(name) in self.exposure.segments:
+                continue
+            for version, cidr in subnet.cidrs.items():
+                if cidr.text not in self.own.subnets.get(name, ()):
+                    continue
+                old, new = self.exposure.reach(name, cidr.text), reach_of(subnet, version)
+                if new > old and (old is Reach.ISOLATED or (had_uplink and self.network.uplink)):
+                    yield f"{name} (from {old.name.lower()} to {new.name.lower()})"
+
+    def _moved_subnets(self) -> Iterator[str]:
+        for name, subnet in self.network.subnets.items():
+            if name in self.own.subnets and self.exposure.segments.get(self.network.localnet(name)) != subnet.segment:
+                yield name
+
+    def _new_rows(self, table: str) -> list[Row]:
+        return listed(self.rows.document.get(table))
+
+    def _new_acls(self, port_group: str) -> list[Row]:
+        return [acl for row in self._new_rows("port_groups") if row.get("name") == port_group for acl in listed(row.get("acls"))]
+
+
+def _limits(match: str) -> frozenset[str]:
+    return frozenset(key for key, pattern in _LIMITS.items() if pattern.search(match))

@@ -1,0 +1,165 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Refuse a plan that gives an owner an address that another owner has in the same physical network. This holds for every document and backup."""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Collection, Iterator
+from itertools import combinations
+from typing import NamedTuple, Optional
+
+from .._addresses import Subnet, is_link_local, parse_numbers, text_of
+from .._contradictions._model import Site, Switch, option, permitted
+from .._contradictions._rows import BALANCER, NAT, PORT, ROUTER, ROUTER_PORT, SWITCH, Row, Rows, Table
+from .._contradictions._scope import concerns_addresses
+from .._ovsdb._client import Client
+from .._ovsdb._errors import Conflict, few
+from .._rows._operations import Operation
+from .._tables._columns import OWNER_KEY
+from ._diff import Change
+from ._plan import TreePlan
+
+Segment = tuple[str, int]  # a physical network, and its VLAN or 0
+
+
+class Holder(NamedTuple):
+    """A row that uses an address in a physical network.
+
+    :param port: the uuid of the switch port behind which it is.
+    :param is_exclusive: nobody else can use the address. Workloads can share one on purpose, as for VRRP.
+    """
+
+    owner: Optional[str]
+    port: str
+    name: str
+    is_exclusive: bool
+
+
+class Clash(NamedTuple):
+    """An address that the owner has in common with another one."""
+
+    network: str
+    address: str
+    own: str
+    other: str
+    other_owner: str
+    is_certain: bool
+
+
+class _Holdings:
+    """The addresses in one segment, each with its holders."""
+
+    def __init__(self) -> None:
+        self.addresses: dict[int, list[Holder]] = {}
+        self.macs: dict[str, list[Holder]] = {}
+        self.subnets: list[tuple[Subnet, Holder]] = []  # of port security
+
+    def add_switch(self, site: Site, switch: Switch) -> None:
+        """Add the ports and routers of a switch."""
+        for uuid, port in switch.ports.items():
+            if port.get("type") != "virtual" and switch.is_enabled(uuid):  # a virtual port only reserves an address
+                self._add_port(switch, uuid, port)
+        ports = {link.uuid: uuid for uuid, link in switch.links.items()}
+        for router, link in site.attached(switch):
+            for use in router.claims.get(link.uuid, ()):
+                holder = Holder(_owner_of(use.row), ports[link.uuid], f'the {use.what} on router "{router.name}"', is_exclusive=True)
+                self.addresses.setdefault(use.address, []).append(holder)
+
+    def _add_port(self, switch: Switch, uuid: str, port: Row) -> None:
+        holder = Holder(_owner_of(port), uuid, f"the {switch.label(uuid)}", is_exclusive="unknown" not in (port.get("addresses") or ()))
+        own = set()
+        for mac, addresses in map(parse_numbers, switch.entries(uuid)):
+            own.update(addresses)
+            if mac:
+                self.macs.setdefault(mac, []).append(holder._replace(is_exclusive=uuid in switch.links))
+        for address in own:
+            if not is_link_local(address):
+                self.addresses.setdefault(address, []).append(holder)
+        for entry in port.get("port_security") or ():
+            further = (subnet for subnet in permitted(entry) if subnet.first not in own and not is_link_local(subnet.first))
+            self.subnets += [(subnet, holder._replace(name=f"the port security of {holder.name}", is_exclusive=False)) for subnet in further]
+
+    def pairs(self) -> Iterator[tuple[str, Holder, Holder, bool]]:
+        """Return each address with two of its holders, and whether that cannot work."""
+        for address, holders in self.addresses.items():
+            for one, other in combinations(holders, 2):
+                yield text_of(address), one, other, one.is_exclusive and other.is_exclusive
+        for mac, holders in self.macs.items():
+            for one, other in combinations(holders, 2):
+                yield mac, one, other, one.is_exclusive or other.is_exclusive
+        addresses = sorted(self.addresses) if self.subnets else []
+        for subnet, one in self.subnets:
+            for address in addresses[bisect_left(addresses, subnet.first) : bisect_right(addresses, subnet.last)]:
+                yield from ((text_of(address), one, other, False) for other in self.addresses[address])
+
+
+def check_outside_addresses(client: Client, plan: TreePlan) -> None:
+    """Fail if a plan causes a clash, and add the guards against a concurrent one. A clash that may be intended is a warning, unless `only_own` is set."""
+    owner = plan.ownership.owner
+    if not owner or not plan.ownership.checks_borders or not any(map(_can_add_address, plan.changes)):
+        return
+    guards: list[Operation] = []
+    after = Site(Rows(client, guards))
+    after.rows.apply([operation for operation in plan.operations if concerns_addresses(operation)])
+    localnets = after.rows.find(PORT, "type", ["localnet"])
+    segments = _concerned_segments(after, localnets, plan) if localnets else set()
+    if not segments:
+        return
+    clashes = set(_clashes(after, localnets, segments, owner))
+    plan.guards += guards
+    if clashes:
+        before = Site(Rows(client))
+        known = {(clash.address, clash.other_owner) for clash in _clashes(before, before.rows.find(PORT, "type", ["localnet"]), segments, owner)}
+        clashes = {clash for clash in clashes if (clash.address, clash.other_owner) not in known}
+    refused = sorted(clash for clash in clashes if clash.is_certain or plan.ownership.only)
+    if refused:
+        remedy = "apply the earlier version of the network instead, which chooses another address" if plan.ownership.restored else "use another address"
+        raise Conflict(f"{few(map(_text, refused))}; {remedy}", object=refused[0].address)
+    if clashes:
+        plan.current.warnings.append(f"{few(map(_text, sorted(clashes)))}; unless they share it on purpose, use another address")
+
+
+def _text(clash: Clash) -> str:
+    return f'{clash.address} of {clash.own} belongs to {clash.other} of {clash.other_owner} in the physical network "{clash.network}"'
+
+
+def _owner_of(row: Row) -> Optional[str]:
+    return (row.get("external_ids") or {}).get(OWNER_KEY)
+
+
+def _can_add_address(change: Change) -> bool:
+    if change.after is None:
+        return False
+    if change.entity.table == BALANCER:  # its backends change more often
+        return bool(change.after.get("vips", {}).keys() - (change.before or {}).get("vips", {}).keys())
+    return change.entity.table in (PORT, ROUTER, ROUTER_PORT, NAT)
+
+
+def _concerned_segments(site: Site, localnets: Table, plan: TreePlan) -> set[Segment]:
+    """Return the segments of the switches whose ports change, and of the routers whose addresses change."""
+    rows = site.rows
+    changes = [change for change in plan.changes if _can_add_address(change)]
+    switches = rows.find(SWITCH, "name", {change.where[1] for change in changes if change.entity.table == PORT})
+    if any(change.entity.table != PORT for change in changes):
+        routers = rows.find(ROUTER, "name", {node.label for node in plan.nodes if node.kind.entity.table == ROUTER})
+        routers.update(rows.find(ROUTER, "load_balancer", [change.uuid for change in changes if change.entity.table == BALANCER and change.uuid]))
+        switches.update(site.switches_at([link.name for router in site.routers(routers) for link in router.links.values()]))
+    return {_segment_of(localnets[uuid]) for switch in switches.values() for uuid in localnets.keys() & (switch.get("ports") or ())}
+
+
+def _segment_of(localnet: Row) -> Segment:
+    return option(localnet, "network_name"), localnet.get("tag_request") or localnet.get("tag") or 0
+
+
+def _clashes(site: Site, localnets: Table, segments: Collection[Segment], owner: str) -> Iterator[Clash]:
+    for segment in segments:
+        holdings = _Holdings()
+        ports = [uuid for uuid, localnet in localnets.items() if _segment_of(localnet) == segment]
+        for switch in site.switches(site.rows.find(SWITCH, "ports", ports)):
+            holdings.add_switch(site, switch)
+        for address, one, other, is_certain in holdings.pairs():
+            own, foreign = (one, other) if one.owner == owner else (other, one)
+            if own.owner == owner and foreign.owner and foreign.owner != owner and own.port != foreign.port:
+                yield Clash(segment[0], address, own.name, foreign.name, foreign.owner, is_certain)
