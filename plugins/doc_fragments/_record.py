@@ -15,10 +15,11 @@ options:
     description:
       - Before a change, save the rows of the owner to RV(backup_file), with the values that the task changes in other rows. A rollback with
         O(northbound.ovn.topology#module:undo) needs this file.
-      - V(true) backs up every change, and changes nothing if that fails. V(false) writes no backup.
-      - Without this option, a task that describes all rows of its owner backs up a change that removes a row or replaces a value. Any task backs up a
-        change to the rows of another owner. If that fails, the task warns and continues.
+      - V(true) backs up every change, and changes nothing if that fails.
+      - If the task does not have this option, it still backs up a change to the rows of another owner, and, if it describes all rows of its owner, a change that
+        removes a row or replaces a value. If that fails, it warns and continues. To write no backup at all, set V(false) explicitly.
     type: bool
+    default: false
   backup_dir:
     description:
       - Directory for the backups, on the host that runs the module. Each owner has a directory in it. Other users must not be able to write there.

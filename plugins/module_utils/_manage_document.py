@@ -58,7 +58,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         user=params["user"] or "",
         comment=params["comment"] or "",
         reviewed=params["digest"],
-        backups=_backups(params, owner) if owner else None,
+        backups=_backups(module, owner) if owner else None,
         requires_backup=bool(params["backup"]) and not params.get("undo"),
         repository=params["repository"],
     )
@@ -80,10 +80,11 @@ def _refuse_empty_guards(module: AnsibleModule) -> None:
             raise InvalidValue(f"{option}: has no value, as after an empty variable, so it would guard nothing; set it, or omit it")
 
 
-def _backups(params: dict[str, Any], owner: str) -> Optional[Backups]:
+def _backups(module: AnsibleModule, owner: str) -> Optional[Backups]:
     """Return the backups of an owner; `None` if the task wants none."""
+    params = module.params
     is_undo = params.get("undo")
-    if params["backup"] is False and not is_undo:
+    if "backup" in module.written and not params["backup"] and not is_undo:
         return None
     backups = Backups(params["backup_dir"], owner, params["backup_keep"])
     if params["backup"] or is_undo:

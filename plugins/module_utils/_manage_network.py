@@ -15,9 +15,10 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ._manage_document import apply_options, how_to_undo, journal_of_site, recorded, result_of
 from ._module import northbound, southbound, warn
-from ._ovsdb._errors import ConnectFailed, few
+from ._ovsdb._errors import ConnectFailed
 from ._short_form._apply import Guards, apply_network
 from ._short_form._chassis import Chassis, read_chassis
+from ._short_form._losses import loss_warning
 from ._short_form._model import DesiredNetwork
 from ._short_form._options import KEYS, read_network
 
@@ -32,8 +33,7 @@ def manage_network(module: AnsibleModule) -> dict[str, Any]:
         applied = apply_network(client, network, chassis_of_site(params, network), guards, **apply_options(module, record))
     warn(module, applied.warnings)
     if applied.losses and applied.outcome.changes:
-        losses = "; it ".join(f"{loss.value}: {few(names)}" for loss, names in applied.losses.items())
-        warn(module, [f"network {network.name}: the task {losses}. {how_to_undo(record)}".strip()])
+        warn(module, [f"{loss_warning(network.name, applied.losses)} {how_to_undo(record)}".strip()])
     return {**result_of(module, applied.outcome, record, f"network {network.name}"), **applied.results}
 
 

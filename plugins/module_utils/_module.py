@@ -77,7 +77,7 @@ BACKUP_DIR = "~/.local/state/northbound.ovn/topology"
 RECORD_SPEC: dict[str, Any] = {
     "prune_limit": {"type": "str"},
     "only_own": {"type": "bool", "default": False},
-    "backup": {"type": "bool"},
+    "backup": {"type": "bool", "default": False},
     "backup_dir": {"type": "path", "default": BACKUP_DIR},
     "backup_keep": {"type": "int", "default": 20},
     **{option: {"type": "str"} for option in ("digest", "site", "user", "comment", "repository")},

@@ -257,6 +257,7 @@ def main() -> None:
         },
         mutually_exclusive=[("document", "src"), ("adopt", "only_own")],
         required_if=[(option, True, ("owner",)) for option in ("prune", "exact", "adopt", "only_own", "backup", "undo")],
+        required_by={"repository": ("owner",)},
     )
     try:
         guarded(module, lambda: manage_document(module))

@@ -29,6 +29,7 @@ CROSSINGS = [
     ({"dns": [{"name": "mine", "records": {"pay-1": "10.1.0.9"}, "switches": ["pay-main"]}]}, 'adds to dns_records of the Logical_Switch "pay-main" of pay'),
     ({"logical_switches": [{"name": "public", "acls": [OPEN]}]}, 'Logical_Switch "public" that networks share'),
     ({"logical_switches": [{"name": "public", "ports": [{"name": "public-localnet", "enabled": False}]}]}, '"public-localnet" that networks share'),
+    ({"port_groups": [{"name": "web_uplink", "acls": [OPEN]}]}, 'applies the ACL to-lport 2000 ip to all ports of the Logical_Switch "public"'),
     ({"nb_global": {"options": {"default_acl_drop": "true"}}}, "NB_Global of the whole site"),
 ]
 

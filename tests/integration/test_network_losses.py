@@ -233,6 +233,7 @@ def test_failure_after_the_change(site: Networks, monkeypatch: pytest.MonkeyPatc
     result = run_module("network", {**site.remotes, **shop(workloads={"db-1": None})}, fails=True, warnings=True)
     assert (result["changed"], result["msg"]) == (True, "the change was written, but then the task failed: the connection broke")
     assert Path(result["backup_file"]).exists()
+    assert "removes workloads: db-1" in losses(result)
 
 
 def test_large_diff_has_every_rule(site: Networks) -> None:

@@ -19,7 +19,7 @@ from ._mistakes import Mistakes
 from ._notices import Notices
 from ._text import InvalidPolicy, Row, any_of, expect, known, listed, one_of, port_group_name
 from ._tracking import Traffic, check_tracking
-from ._values import flag, port_ranges
+from ._values import flag, port_ranges, text
 
 _RULE = frozenset({"direction", "protocol", "ports", "type", "code", "from", "to", "family", "stateful", "log", "severity", "meter", "name", "comment"})
 _PROTOCOLS = ("tcp", "udp", "sctp")
@@ -186,8 +186,8 @@ def _peers(rule: Mapping[str, Any], key: str, names: Mapping[str, str], place: s
     given = listed(rule[key])
     expect(bool(given), f"{place}: {key}", "must not be empty; omit it to allow all addresses")
     for peer in given:
-        for version, text in _peer(peer, names, wanted, f"{place}: {key}"):
-            found[version].append(text)
+        for version, addresses in _peer(peer, names, wanted, f"{place}: {key}"):
+            found[version].append(addresses)
     # A whole family needs no list of addresses.
     terms = [f"ip{version}" if "" in texts else one_of(f"ip{version}.{end}", texts) for version, texts in found.items() if texts and version in wanted]
     expect(bool(terms), f"{place}: {key}", f"has no address of IPv{wanted[0]}, which the rule is about")
@@ -209,8 +209,9 @@ def _peer(peer: Any, names: Mapping[str, str], wanted: list[int], place: str) ->
         expect(len(peer) == 1, place, f"{dict(peer)!r} must be {{group: NAME}} or {{address_set: NAME}}")
         ((kind, name),) = peer.items()
         if kind == "group":
-            expect(isinstance(name, str) and name in names, place, f"there is no security group {name!r}")
-            return [(version, f"${names[name]}_ip{version}") for version in wanted]
+            group = text(name, place)
+            expect(group in names, place, f"there is no security group {name!r}")
+            return [(version, f"${names[group]}_ip{version}") for version in wanted]
         expect(kind == "address_set", place, f"{kind!r} must be group or address_set")
         expect(isinstance(name, str) and bool(re.fullmatch(r"[A-Za-z_.][\w.]*", name, re.ASCII)), place, f"{name!r} is not the name of an address set")
         return [(wanted[0], f"${name}")]  # an address set has addresses of one family

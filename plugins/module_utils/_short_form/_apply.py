@@ -27,7 +27,7 @@ from ._choices import UPLINK, Choices, choose, choose_gateways
 from ._compile import Physical, Site, compile_network, mtu_of
 from ._exposure import read_exposure
 from ._libvirt import interface
-from ._losses import Comparison, Loss, prune_limit
+from ._losses import Comparison, Loss, loss_warning, prune_limit
 from ._model import DesiredNetwork
 from ._neighbors import routed_twice, shared_segments
 from ._others import Others
@@ -75,6 +75,8 @@ def apply_network(client: Client, network: DesiredNetwork, chassis: Optional[Seq
     except OvsdbError as e:
         e.message, e.details = attempt.reworded(e.message), e.details and attempt.reworded(e.details)
         e.warnings = [*map(attempt.reworded, e.warnings)]
+        if e.written and attempt.losses:
+            e.warnings.append(loss_warning(network.name, attempt.losses))
         raise
     expected = options.get("expected")
     found = [*(expected.warnings if expected else ()), *attempt.warnings, *outcome.warnings, *document_advice(attempt.nodes, client.schema)]

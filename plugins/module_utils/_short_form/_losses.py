@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
 from typing import Optional
@@ -199,3 +199,9 @@ class Comparison:
 
 def _limits(match: str) -> frozenset[str]:
     return frozenset(key for key, pattern in _LIMITS.items() if pattern.search(match))
+
+
+def loss_warning(network: str, losses: Mapping[Loss, list[str]]) -> str:
+    """Return the sentence about what a network loses; empty if there is nothing."""
+    clauses = [f"{loss.value}: {few(names)}" for loss, names in losses.items()]
+    return f"network {network}: the task {'; it '.join(clauses)}." if clauses else ""

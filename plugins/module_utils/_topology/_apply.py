@@ -15,7 +15,7 @@ from .._effects._ineffective import wait_for_effect
 from .._match._acl_safety import check_acls
 from .._ovsdb._client import Client, logged
 from .._ovsdb._commit import Done, commit
-from .._ovsdb._errors import Conflict, GuardFailed, InvalidValue
+from .._ovsdb._errors import Conflict, GuardFailed, InvalidValue, OvsdbError
 from .._rows._expected import ExpectedRows
 from .._rows._operations import Operation
 from .._southbound._wait import increment
@@ -122,7 +122,11 @@ def apply_source(
     change.finish(newest.changed)
     plans = [part.lost or part.last for part in parts]
     effects = dict.fromkeys(text for plan in plans for text in plan.effects)
-    warnings = wait_for_effect(client, newest, wait, southbound, _written(parts), [*effects, *parts[-1].last.current.warnings, *change.warnings])
+    try:
+        warnings = wait_for_effect(client, newest, wait, southbound, _written(parts), [*effects, *parts[-1].last.current.warnings, *change.warnings])
+    except OvsdbError as e:
+        e.written = newest.changed
+        raise
     return TopologyOutcome(plans, warnings)
 
 

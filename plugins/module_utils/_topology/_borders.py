@@ -14,7 +14,7 @@ from .._ovsdb._errors import few
 from .._ovsdb._schema import is_uuid
 from .._rows._parents import uuids_in
 from .._tables._columns import OWNER_KEY
-from ._acl_scope import scope_of
+from ._acl_scope import Scope, scope_of
 from ._diff import Change
 from ._document import Kinds, Node, Problems
 from ._owners import describe
@@ -22,6 +22,7 @@ from ._ownership import changed_nodes
 from ._plan import TreePlan
 
 _PORTS, _GROUPS = "Logical_Switch_Port", "Port_Group"
+_OF_HEALTH_CHECKS = "eth.src == $svc_monitor_mac && "  # the uplink of each network has such a rule, against forged ones
 
 
 class Crossing(NamedTuple):
@@ -45,10 +46,10 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
             problems.add(node.path, f"does not belong to {owner}, so only_own does not change {_named(node)}; remove its new values from the document")
     if ownership.restored:  # it takes back what an earlier change has written there
         return []
-    crossings = [*_additions(owner, kinds, plan), *_groups_of_foreign_ports(client, owner, kinds, plan)]
+    crossings = [*_additions(owner, kinds, plan), *_groups_of_foreign_ports(client, owner, kinds, plan), *_groups_in_foreign_switches(owner, kinds, plan)]
     if ownership.only:
         for path, effect in crossings:
-            problems.add(path, f"only_own refuses that {owner} {effect}; move it to the document of that owner")
+            problems.add(path, f"only_own refuses that {owner} {effect}; remove it, or leave it to that owner")
         return []
     for node in edited:
         is_global = node.kind.entity.permanent and ownership.derived  # a network has no reason to write it
@@ -113,12 +114,16 @@ def _stays_at_own_ports(added: Node, parent: Node, own_ports: Container[str], ow
         return False
     if added.kind.entity.table != "ACL":
         return added.kind.entity.table == _PORTS
-    scope = scope_of(str(added.desired.identity.get("direction")), str(added.desired.identity.get("match")))
+    scope = _scope(added)
     if scope is None:
         return False
     if scope.group is None:
         return scope.port in own_ports
     return scope.group in own_groups and all(port in own_ports for port in own_groups[scope.group].desired.columns.get("ports", ()))
+
+
+def _scope(acl: Node) -> Optional[Scope]:
+    return scope_of(str(acl.desired.identity.get("direction")), str(acl.desired.identity.get("match")))
 
 
 def _longer_lists(node: Node, change: Change) -> list[str]:
@@ -152,3 +157,17 @@ def _groups_of_foreign_ports(client: Client, owner: str, kinds: Kinds, plan: Tre
         for port in describe(client, _PORTS, [uuid for uuid in uuids if is_uuid(uuid)]).values():
             if port.owner not in (None, owner):
                 yield Crossing(group.path, f'applies the rules of the Port_Group "{group.label}" to the port {port.with_owner}')
+
+
+def _groups_in_foreign_switches(owner: str, kinds: Kinds, plan: TreePlan) -> Iterator[Crossing]:
+    """Return new ACLs for any port, in port groups with a port in a switch of others. OVN applies the ACLs of a group to the whole switches of its ports."""
+    switches = [node for kind, nodes in kinds.items() if kind.entity.table == "Logical_Switch" for node in nodes if _is_of_another_owner(node, owner)]
+    switch_of = {port.label: switch for switch in switches for port in switch.walk() if port.kind.entity.table == _PORTS}
+    changed = {change.uuid for change in plan.changes}
+    for group in _own_nodes(kinds, _GROUPS).values() if switch_of else ():
+        switch = next((switch_of[port] for port in group.desired.columns.get("ports", ()) if port in switch_of), None)
+        if switch is None:
+            continue
+        for acl in _written_below(group, changed):
+            if _scope(acl) is None and not str(acl.desired.identity.get("match")).startswith(_OF_HEALTH_CHECKS):
+                yield Crossing(acl.path, f"applies the ACL {acl.label} to all ports of {_named(switch)}")

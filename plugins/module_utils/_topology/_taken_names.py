@@ -10,6 +10,7 @@ from typing import Optional
 
 from .._ovsdb._client import Client, Select, guard
 from .._ovsdb._errors import Conflict, few
+from .._policy._text import listed
 from .._rows._names import NameSearch
 from .._rows._operations import Operation
 from .._tables._declare import Ref
@@ -73,7 +74,7 @@ def reused_port_names(owner: str, plan: TreePlan) -> Iterator[str]:
     if not created:
         return
     for change, entry in plan.journal.entries().items():
-        names = sorted(created.intersection(entry.get("stopped_ports", ())))
+        names = sorted(created.intersection(map(str, listed(entry.get("stopped_ports")))))
         if names and entry.get("owner") != owner:
             yield (
                 f"{entry.get('owner')} removed ports with the same names while they were up, at {time_of(change)}: {few(names)};"
