@@ -311,6 +311,9 @@ releases:
       - description: Export a network as one document
         name: topology_info
         namespace: ''
+      - description: Show foreign rules and repositories
+        name: topology_owner_info
+        namespace: ''
       - description: Preview the connectivity changes of a document
         name: topology_preview
         namespace: ''

@@ -13,9 +13,10 @@
       ovn_apply_wait: "{{ ovn_apply_wait | default('hv', true) }}"
       ovn_apply_answer_by: "{{ ovn_apply_answer_by | default('auto', true) }}"
       ovn_apply_timeout: "{{ ovn_apply_timeout | default(120) }}"
-      ovn_apply_digest: "{{ ovn_apply_digest | default(false) }}"
-      ovn_apply_prune_limit: "{{ ovn_apply_prune_limit | default(false) }}"
       ovn_apply_only_own: "{{ ovn_apply_only_own | default(false) }}"
+      # AWX passes a question of a survey that has no answer as an empty variable.
+      ovn_apply_digest: "{{ ovn_apply_digest | default(false, awx_job_id is defined) }}"
+      ovn_apply_prune_limit: "{{ ovn_apply_prune_limit | default(false, awx_job_id is defined) }}"
 
 - name: Apply the documents
   hosts: ovn_central
@@ -25,7 +26,7 @@
   vars:
     __ovn_expectations: "{{ ovn_expectations | default([]) }}"
     __ovn_wait: "{{ ovn_apply_wait | default('hv', true) }}"
-    __ovn_prune_limit: "{{ ovn_apply_prune_limit | default('') }}"
+    __ovn_prune_limit: "{{ '' if ovn_apply_prune_limit | default('') is none else ovn_apply_prune_limit | default('') }}"
     __ovn_only_own: "{{ ovn_apply_only_own | default(false) }}"
     __ovn_comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
     __ovn_timeout: {timeout: "{{ ovn_apply_timeout | default(120) }}"}
@@ -73,7 +74,7 @@
     - name: Check the reviewed changes again
       ansible.builtin.include_tasks: tasks/plan_documents.yml
       when:
-        - not ansible_check_mode and ovn_apply_digest | default('') | string | length > 0
+        - not ansible_check_mode and ovn_apply_digest | default('', true) | string | length > 0
         - __ovn_expectations | length > 0 and __ovn_changes.changing | length > 0 and __ovn_run.owners | length > 1
 
     - name: Publish the digest for the next job of an AWX workflow

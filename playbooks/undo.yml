@@ -32,7 +32,7 @@
         __ovn_settings:
           ovn_undo_wait: "{{ __ovn_wait }}"
           ovn_undo_timeout: "{{ __ovn_timeout }}"
-          ovn_undo_digest: "{{ ovn_undo_digest | default(false) }}"
+          ovn_undo_digest: "{{ ovn_undo_digest | default(false, awx_job_id is defined) }}" # a survey passes no answer as an empty variable
       register: __ovn_run
       run_once: true
 

@@ -10,15 +10,16 @@ minor_changes:
   - topology - ``undo`` warns about later changes that it reverts too, and works on a full disk.
   - drift - fail for rules of others that apply to an owner's ports, and for an owner whose directory was deleted. ``ovn_drift_trusted`` lists intended rules.
 breaking_changes:
-  - network - the uplink drops packets whose source has no route behind the router, and incoming ones whose source has one. Add a route for the addresses behind a
-    workload that routes. The next run of each network adds the policies.
+  - network - the uplink drops packets whose source has no route behind the router, and incoming ones whose source has one. Add a route for the addresses
+    behind a workload that routes. The next run of each network adds the policies.
   - network - a task without ``subnets`` fails if the network has some. Use ``state=absent`` to remove it.
-  - network, topology, apply, drift, undo - a digest, site or prune limit that is given but empty is an error. In AWX, run the setup of the job templates again,
-    so that surveys omit an empty digest.
-  - topology - ``only_own`` also refuses a rule in another owner's row. A task with an owner refuses an address that another owner has in the same physical network.
+  - network, topology, apply, drift, undo - a digest, site or prune limit that is given but empty is an error, except in a survey of AWX.
+  - topology - ``only_own`` also refuses a rule in another owner's row. A task with an owner refuses an address that another owner has in the same
+    physical network.
   - workloads inventory - with ``jump``, the entry of a workload in ``known_hosts`` is ``ADDRESS.NETWORK``. Accept the host keys again.
 bugfixes:
-  - network - the default of ``prune_limit`` counts the workloads that go, also if the task adds as many, and ``state=absent`` applies it to rows of ``topology``.
+  - network - the default of ``prune_limit`` counts the workloads that go, also if the task adds as many, and ``state=absent`` applies it to rows of
+    ``topology``.
   - network - two concurrent runs no longer share port groups if the names of their networks differ only in ``-`` and ``_``.
   - network - on a host without a Northbound, the error names the group ``ovn_central``.
   - network, security_groups filter - ``stateful`` reads ``"false"`` in quotes. ``stateful`` and ``family`` without a value are errors.

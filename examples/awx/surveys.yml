@@ -6,7 +6,7 @@ surveys:
     - {variable: ovn_host, question_name: Central hosts whose members to add, type: text, required: true, min: 1}
   apply:
     - {variable: ovn_owner, question_name: "Owners, separated by commas, if not all", type: text, required: false}
-    - {variable: ovn_apply_digest, question_name: Digest of the reviewed change, type: text, required: false, min: 1}
+    - {variable: ovn_apply_digest, question_name: Digest of the reviewed change, type: text, required: false}
     - {variable: ovn_apply_comment, question_name: Comment for the history, type: text, required: false}
     - {variable: ovn_apply_prune_limit, question_name: Maximum number or percentage of rows to remove, type: text, required: false, min: 1}
   backup:
@@ -89,7 +89,7 @@ surveys:
     - {variable: ovn_test_failures_timeout, question_name: Seconds for the whole test, type: integer, required: false, default: 600}
   undo:
     - {variable: ovn_owner, question_name: Owner whose last change to roll back, type: text, required: true, min: 1}
-    - {variable: ovn_undo_digest, question_name: Digest of the reviewed rollback, type: text, required: false, min: 1}
+    - {variable: ovn_undo_digest, question_name: Digest of the reviewed rollback, type: text, required: false}
     - {variable: ovn_undo_comment, question_name: Comment for the history, type: text, required: false}
   undrain_chassis:
     - {variable: ovn_host, question_name: Chassis to return to service, type: text, required: true, min: 1}

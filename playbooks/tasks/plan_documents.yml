@@ -32,6 +32,6 @@
     name: document_changes
     given:
       planned: "{{ __ovn_compared }}"
-      reviewed: "{{ ovn_apply_digest | default('') }}"
+      reviewed: "{{ ovn_apply_digest | default('', true) }}"
       abandoned: "{{ __ovn_repository.abandoned }}"
   register: __ovn_changes

@@ -16,8 +16,8 @@ options:
       - Before a change, save the rows of the owner to RV(backup_file), with the values that the task changes in other rows. A rollback with
         O(northbound.ovn.topology#module:undo) needs this file.
       - V(true) backs up every change, and changes nothing if that fails.
-      - If the task does not have this option, it still backs up a change to the rows of another owner, and, if it describes all rows of its owner, a change that
-        removes a row or replaces a value. If that fails, it warns and continues. To write no backup at all, set V(false) explicitly.
+      - If the task does not have this option, it still backs up a change to the rows of another owner, and, if it describes all rows of its owner, a change
+        that removes a row or replaces a value. If that fails, it warns and continues. To write no backup at all, set V(false) explicitly.
     type: bool
     default: false
   backup_dir:
@@ -42,7 +42,7 @@ options:
   only_own:
     description:
       - Fail if the task would change an existing row that its owner does not have, such as one of another team or of Neutron.
-      - Also fail if it would add a rule, route or reference to a row of another owner, a port to another owner's router or to a subnet of
+      - Also fail if it would add a rule, route, load balancer or DNS row to a row of another owner, a port to another owner's router or to a subnet of
         M(northbound.ovn.network), or a rule for another owner's port. Without this option, these get a warning.
       - The task can still add ports and their ACLs to other switches, and any rows to those without an owner.
     type: bool

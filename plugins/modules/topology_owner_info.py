@@ -53,8 +53,8 @@ EXAMPLES = r"""
 RETURN = r"""
 foreign_rules:
   description:
-    - The rules of others in the switches, routers and port groups of O(owners), and the ACLs of other port groups that can match their ports.
-    - The ACLs of a switch are not listed for those who only have ports in it.
+    - The rules of others in the switches, routers and port groups of O(owners), and the ACLs of other switches and port groups that can match their ports.
+    - Whoever has a port in the switch of another owner or program accepts the ACLs of that one, so they are not listed.
   returned: success
   type: list
   elements: dict

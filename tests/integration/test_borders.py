@@ -127,8 +127,10 @@ def test_physical_subnet_beside_an_uplink(site: Networks) -> None:
         return {"name": "lab", "subnets": {"lan": LAN}, "workloads": {"lab-1": workload}}
 
     site.refused(lab(mac=site.nb.row("Logical_Router_Port", ["name", "==", "pay-to-uplink"])["mac"]), 'belongs to the router port "pay-to-uplink" of pay')
-    site.refused({**lab(port_security=TAKEN), "only_own": True}, f'{TAKEN} of the port security of the port "lab-1" belongs to')
+    site.refused({**lab(port_security=TAKEN), "only_own": True}, f'the port "lab-1" may use, by its port security, {TAKEN}, which belongs to')
+    site.refused({**lab(port_security=False), "only_own": True}, f"{TAKEN}, which belongs to")
     site.apply(lab(port_security="192.0.2.48/30"), warns="unless they share it on purpose")
+    site.apply(team("crm", only_own=True, workloads={"crm-1": {"floating_ip": "192.0.2.49"}}))  # the port security of others refuses nothing
     second = {"name": "web", "subnets": {"lan": LAN}}
     site.apply(second, warns="subnets.lan: shares its physical network with lab, and security groups do not stop IPv6 router advertisements")
     site.apply(second)
@@ -184,9 +186,10 @@ def test_foreign_rules(bench: Bench, site: Networks) -> None:
     )
     assert rules() == [], "rules for the ports of others"
     ctl(site.nb, ["pg-add debug pay-1", "acl-add debug to-lport 2000 'outport == @debug' allow", "lr-nat-add pay dnat 192.0.2.7 10.1.0.7"])
+    ctl(site.nb, ["acl-add public to-lport 3003 ip4 drop"])
     site.topology(owner="web", document={"port_groups": [{"name": "pay_sg_db", "acls": [OPEN]}, {**guest, "acls": [OPEN]}]})
-    assert rules() == [("debug", "ACL", None), ("guest", "ACL", "web"), ("pay", "NAT", None), ("pay_sg_db", "ACL", "web")]
-    assert rules(managed_elsewhere=["Logical_Router.nat", "Port_Group.acls"]) == [("debug", "ACL", None), ("guest", "ACL", "web")]
+    assert rules() == [("debug", "ACL", None), ("guest", "ACL", "web"), ("pay", "NAT", None), ("pay_sg_db", "ACL", "web"), ("public", "ACL", None)]
+    assert rules(managed_elsewhere=["Logical_Router.nat", "Port_Group.acls"]) == [("debug", "ACL", None), ("guest", "ACL", "web"), ("public", "ACL", None)]
 
 
 def test_repository_of_an_owner(bench: Bench, site: Networks) -> None:

@@ -216,7 +216,7 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     crm.mkdir()
     repository.add("crm", {"name": "crm", "subnets": {"data": {"cidr": "10.7.0.0/24"}}})
     assert "ovn_apply_digest: is defined but empty" in repository.play("apply", "-e", "ovn_apply_digest=", fails=True)
-    repository.play("apply")
+    repository.play("apply", awx_job_id=7, ovn_apply_digest="", ovn_apply_prune_limit=None)  # a survey without answers
     repository.add("shop", {"logical_switches": [{"name": "crm-data", "acls": [{"direction": "to-lport", "priority": 7, "match": "ip", "action": "allow"}]}]})
     assert "only_own refuses that shop adds the ACL" in repository.play("apply", fails=True)
     repository.add("shop", {})

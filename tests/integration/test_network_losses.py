@@ -30,11 +30,17 @@ BANK = shop(
     uplink={"vlan": 100},
     subnets={
         "db": {"cidr": "10.2.0.0/24", "outside": "none"},
+        "open": {"cidr": "203.0.113.0/24", "outside": "routed"},
         "heartbeat": {"cidr": "10.3.0.0/24", "isolated": True},
         "printers": {"cidr": "198.51.100.0/24", "physical": "public", "vlan": 7, "addresses": "198.51.100.16/28"},
     },
-    workloads={"ssh": {"subnet": "web", "port": "vm-7", "forward": {2222: 22}}},
-    document={"logical_switches": [{"name": "shop-db", "acls": [DROP]}]},
+    workloads={"ssh": {"subnet": "web", "port": "vm-7", "forward": {2222: 22, 8443: 443}, "chassis": "gw1"}},
+    load_balancers={"cache": {"port": 6379, "subnet": "web", "to": {"group": "web"}}},
+    security_groups={"admin": [{"direction": "ingress", "protocol": "tcp", "ports": [22], "from": "10.9.0.0/24"}]},
+    document={
+        "logical_switches": [{"name": "shop-db", "acls": [DROP]}],
+        "logical_routers": [{"name": "shop", "static_routes": [{"ip_prefix": "172.16.0.0/16", "nexthop": "192.0.2.1"}]}],
+    },
 )
 DROPPED = object()
 
@@ -69,20 +75,27 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         (("subnets", "heartbeat"), DROPPED, "removes subnets: heartbeat"),
         (("uplink", "vlan"), DROPPED, "disconnects the uplink from the switch: public-100"),
         (("workloads", "web-1", "floating_ip"), DROPPED, "releases floating IPs: 192.0.2."),
-        (("load_balancers",), {}, "removes load balancers or forwards: website"),
-        (("workloads", "ssh", "forward"), DROPPED, "removes load balancers or forwards: ssh-tcp"),
+        (("load_balancers",), {}, ":80/tcp of website"),
+        (("workloads", "ssh", "forward", 2222), DROPPED, ":2222/tcp of ssh."),
+        (("load_balancers", "cache", "subnet"), DROPPED, "moves internal load balancers to the uplink, where outside hosts reach them: cache"),
+        (("subnets", "open", "outside"), DROPPED, "takes the outside addresses from routed subnets: open"),
+        (("workloads", "ssh", "chassis"), DROPPED, "lets any chassis run workloads: ssh"),
+        (("document", "logical_routers"), DROPPED, "removes routes: 172.16.0.0/16"),
         (("security_groups", "db"), None, "removes all rules of security groups: db"),
         (("workloads", "ssh", "port"), DROPPED, "need a new attachment: ssh"),
         (("workloads", "db-1", "groups"), [], "so that nothing filters them: db-1"),
         (("workloads", "db-1", "port_security"), False, "turns off the port security of workloads: db-1"),
-        (("security_groups", "db", 0, "from"), DROPPED, "widens rules of security groups: db (no limit on addresses)"),
-        (("security_groups", "db", 0, "ports"), DROPPED, "widens rules of security groups: db (no limit on ports)"),
+        (("security_groups", "db", 0, "from"), DROPPED, "widens rules of security groups: db (now all addresses)"),
+        (("security_groups", "db", 0, "from"), "0.0.0.0/0", "db (now all addresses)"),
+        (("security_groups", "admin", 0, "from"), "10.9.0.0/2", "admin (now 0.0.0.0/2 instead of 10.9.0.0/24)"),
+        (("security_groups", "web", 1, "direction"), "ingress", "web (now ingress)"),
+        (("security_groups", "db", 0, "ports"), DROPPED, "widens rules of security groups: db (now all ports)"),
         (("document",), DROPPED, "removes rules of document that drop: tcp.dst == 23"),
         (("subnets", "db", "outside"), DROPPED, "opens subnets: db (from none to nat)"),
         (("subnets", "web", "outside"), "routed", "opens subnets: web (from nat to routed)"),
         (("subnets", "heartbeat", "isolated"), False, "opens subnets: heartbeat (from isolated to nat)"),
         (("subnets", "printers", "vlan"), DROPPED, "to another physical network or VLAN: printers"),
-        (("state",), "absent", "removes workloads: db-1, ssh, web-1; it removes subnets: db, heartbeat, printers, web"),
+        (("state",), "absent", "removes workloads: db-1, ssh, web-1; it removes subnets: db, heartbeat, open, printers, web"),
     ):
         options = changed(BANK, path, value)
         assert words in losses(site.apply(options, check=True)), path
@@ -101,12 +114,18 @@ def test_changes_that_lose_nothing(site: Networks) -> None:
     assert "backup_file" not in added
     renamed = changed(changed(BANK, ("workloads", "web-1"), DROPPED), ("workloads", "www"), {**BANK["workloads"]["web-1"], "was": "web-1"})
     site.apply(BANK)
+    with_one_more = {**BANK["load_balancers"], "more": {"port": 81, "to": {"group": "web"}}}
     for options in (
         changed(BANK, ("security_groups", "db", 0, "ports"), [5433]),
         changed(BANK, ("subnets", "web", "outside"), "none"),
         changed(BANK, ("subnets", "apps"), {"cidr": "10.4.0.0/24"}),
         changed(BANK, ("workloads", "ssh", "groups"), ["web"]),
+        changed(BANK, ("security_groups", "admin", 0, "from"), ["10.9.0.0/24", "10.8.0.0/24"]),
+        changed(BANK, ("security_groups", "admin", 0), {"direction": "ingress", "protocol": "icmp"}),
+        {**changed(BANK, ("workloads", "ssh", "chassis"), DROPPED), "managed_elsewhere": ["options:requested-chassis"], "load_balancers": with_one_more},
         renamed,
+        changed(changed(BANK, ("workloads", "ssh"), DROPPED), ("workloads", "bastion"), {**BANK["workloads"]["ssh"], "was": "ssh"}),
+        json.loads(json.dumps(BANK).replace('["db"]', '["pg"]').replace('"db": [', '"pg": [')),
     ):
         result = site.apply(options, check=True)
         assert (result["changed"], warning_texts(result)) == (True, [])

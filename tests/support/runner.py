@@ -14,6 +14,7 @@ import re
 import sys
 import tempfile
 from collections.abc import Iterator, Mapping
+from functools import cache
 from types import ModuleType
 from typing import Any
 
@@ -26,7 +27,6 @@ Result = dict[str, Any]
 INCOMPLETE = ("does not exist, so OVN ignores this value", "there is no port", "missing, so")
 REMOVED = "prune removes "  # many tests remove ACLs that drop
 LOSSES = re.compile(r"network \S+: the task ")  # and parts of networks
-_BACKUPS = tempfile.TemporaryDirectory(prefix="backups")  # instead of the home directory
 
 
 class ModuleFailed(AssertionError):
@@ -49,6 +49,12 @@ def _as_on_a_managed_node() -> Iterator[None]:
     finally:
         if was:
             internal.is_controller = True
+
+
+@cache
+def _backups() -> tempfile.TemporaryDirectory[str]:
+    """Return the directory for the backups of this process, which must not go to the home directory."""
+    return tempfile.TemporaryDirectory(prefix="backups")
 
 
 def load(name: str) -> ModuleType:
@@ -78,7 +84,7 @@ def run_module(
     module = load(name)
     internal = {"_ansible_check_mode": check, "_ansible_diff": diff, "_ansible_remote_tmp": "/tmp"}
     if name in ("network", "topology"):
-        args = {"backup_dir": _BACKUPS.name, **args}
+        args = {"backup_dir": _backups().name, **args}
     # Ansible's own wrapper sets these; ansible-core 2.19 added the profile.
     basic._ANSIBLE_ARGS = json.dumps({"ANSIBLE_MODULE_ARGS": {**args, **internal}}).encode()
     basic._ANSIBLE_PROFILE = "legacy"

@@ -85,12 +85,13 @@ class _Playbook:
         return found
 
     def accepts_blank(self, variable: str) -> bool:
-        """Return whether the empty text has the same meaning as no value."""
+        """Return whether the empty text has the same meaning as no value, at least in AWX."""
         for expression in _expressions([self.parts, self.defined]):
             for node in expression.find_all((jinja2.nodes.Filter, jinja2.nodes.Test)):
                 if node.name in ("default", "defined") and isinstance(node.node, jinja2.nodes.Name) and node.node.name == variable:
                     blank = [argument.as_const() if isinstance(argument, jinja2.nodes.Const) else None for argument in node.args]
-                    if blank != [""] and blank[1:] != [True]:
+                    in_awx = any(name.name == "awx_job_id" for name in node.find_all(jinja2.nodes.Name))
+                    if blank != [""] and blank[1:] != [True] and not in_awx:
                         return False
         return True
 
@@ -123,6 +124,9 @@ NOT_ASKED = {
 NOT_ASKED |= {
     "ovn_documents",
     "ovn_documents_site",
+    "ovn_documents_repository",
+    "ovn_apply_only_own",
+    "ovn_drift_trusted",
     "ovn_owners",
     "ovn_expectations",
     "ovn_managed_elsewhere",

@@ -20,6 +20,7 @@ from .._tables._releases import northd_version, older, parse_version, release
 from .._topology._advice import document_advice, match_warnings
 from .._topology._apply import Source, TopologyOutcome, apply_source
 from .._topology._document import Node, Problems, nodes
+from .._topology._elsewhere import places
 from .._topology._journal import Journal
 from .._topology._options import ownership_of
 from ._chassis import Chassis, gateways_for, tunnel_mtu
@@ -31,7 +32,7 @@ from ._losses import Comparison, Loss, loss_warning, prune_limit
 from ._model import DesiredNetwork
 from ._neighbors import routed_twice, shared_segments
 from ._others import Others
-from ._own import Own, new_names, read_own, repairs
+from ._own import PORTS, Own, new_names, read_own, repairs
 from ._raw import Rows
 from ._routes import RouterRows
 
@@ -115,7 +116,8 @@ class _Attempt:
         self.nodes = nodes(self.rows.document, problems)
         problems.raise_if_any()
         exposure = read_exposure(client, network.name)
-        self.losses = Comparison(own, exposure, network, choices, site, self.rows).losses()
+        keeps_chassis = not places(self.guards.elsewhere).isdisjoint([(PORTS, "options", ""), (PORTS, "options", "requested-chassis")])
+        self.losses = Comparison(own, exposure, network, choices, site, self.rows, keeps_chassis).losses()
         self.warnings = [
             *network.warnings,
             *self._chassis_warnings(site),

@@ -38,6 +38,9 @@ class Exposure(NamedTuple):
     :param segments: the physical network of each localnet port.
     :param dropping: the router policies that drop.
     :param acls: all of its ACLs by uuid, also those of switches.
+    :param balancers: its load balancers and forwards.
+    :param routes: the prefixes of its static routes.
+    :param pinned: the names of the ports that only some chassis may have.
     """
 
     network: str
@@ -47,6 +50,9 @@ class Exposure(NamedTuple):
     segments: dict[str, Segment]
     dropping: list[Row]
     acls: dict[str, Row]
+    balancers: list[Row]
+    routes: set[str]
+    pinned: set[str]
 
     def reach(self, subnet: str, cidr: str) -> Reach:
         """Return how far one address range of a subnet is connected, in a network with an uplink."""
@@ -70,15 +76,18 @@ class Exposure(NamedTuple):
 def read_exposure(client: Client, network: str) -> Exposure:
     """Read the rows of a network in one consistent view."""
     own = marked_by(network)
-    groups, acls, routers, snat, localnets, dropping = native_rows(
+    groups, acls, routers, snat, with_options, dropping, balancers, routes = native_rows(
         client,
         Select("Port_Group", own, ("name", "ports", "acls", "external_ids")),
         Select("ACL", own, ("_uuid", "direction", "priority", "match", "action")),
         Select(ROUTERS, own, ("name",)),
         Select("NAT", (*own, ("type", "==", "snat")), ("logical_ip", "allowed_ext_ips")),
-        Select(PORTS, (("type", "==", "localnet"), *own), ("name", "options", "tag_request")),
+        Select(PORTS, (("options", "!=", ["map", []]), *own), ("name", "type", "options", "tag_request")),
         Select("Logical_Router_Policy", (*own, ("action", "==", "drop")), ("priority", "match")),
+        Select("Load_Balancer", own, ("name", "protocol", "vips", "external_ids")),
+        Select("Logical_Router_Static_Route", own, ("ip_prefix",)),
     )
+    localnets = [port for port in with_options if port["type"] == "localnet"]
     return Exposure(
         network=network,
         groups={row["name"]: row for row in groups},
@@ -87,4 +96,7 @@ def read_exposure(client: Client, network: str) -> Exposure:
         segments={row["name"]: Segment(row["options"].get("network_name", ""), row["tag_request"]) for row in localnets},
         dropping=dropping,
         acls={row["_uuid"]: row for row in acls},
+        balancers=balancers,
+        routes={row["ip_prefix"] for row in routes},
+        pinned={port["name"] for port in with_options if "requested-chassis" in port["options"]},
     )

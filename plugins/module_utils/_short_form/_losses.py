@@ -5,33 +5,27 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
 from typing import Optional
 
-from .._addresses import text_of
+from .. import _marks as marks
+from .._addresses import subnet_of, text_of
 from .._ovsdb._errors import InvalidValue, few
 from .._policy._text import Row, listed
 from ._choices import Choices
 from ._compile import Site
 from ._exposure import Exposure, Reach, reach_of
 from ._filters import DROPPING_GROUPS
-from ._model import DesiredNetwork, Workload
+from ._model import DesiredNetwork, Subnet, Workload
 from ._own import Own
 from ._policies import is_generated
 from ._raw import Rows
+from ._rule_changes import widenings
 
 FEW_WORKLOADS = 10  # up to this number, a run may remove most workloads without `prune_limit`
 ALL_ROWS = "100%"
-# How the match of a security group's rule shows that it has each of these keys.
-_LIMITS = {
-    "protocol": re.compile(r"(?<= )\(?(tcp|udp|sctp|icmp|ip\.proto)"),
-    "ports": re.compile(r"(?<![\w@$.])((tcp|udp|sctp)\.dst|icmp[46]\.type)"),
-    "addresses": re.compile(r"(?<![\w@$.])ip[46]\.(src|dst)"),
-    "family": re.compile(r"&& ip[46]$"),
-}
 
 
 class Loss(Enum):
@@ -41,13 +35,17 @@ class Loss(Enum):
     SUBNETS = "removes subnets"
     UPLINK = "disconnects the uplink from the switch"
     FLOATING_IPS = "releases floating IPs"
-    BALANCERS = "removes load balancers or forwards"
+    LISTENERS = "closes ports of load balancers or forwards"
+    ROUTED = "takes the outside addresses from routed subnets"
+    ROUTES = "removes routes"
     GROUPS = "removes all rules of security groups"
     PORTS = "renames the ports of workloads, which then need a new attachment"
     FILTERING = "takes the last security group from workloads, so that nothing filters them"
     PORT_SECURITY = "turns off the port security of workloads"
+    PLACEMENT = "lets any chassis run workloads"
     RULE_LIMITS = "widens rules of security groups"
     DROP_RULES = "removes rules of document that drop"
+    INSIDE_ADDRESSES = "moves internal load balancers to the uplink, where outside hosts reach them"
     SEPARATION = "opens subnets"
     SEGMENTS = "moves subnets to another physical network or VLAN"
 
@@ -81,7 +79,10 @@ def prune_limit(network: DesiredNetwork, own: Own, given: Optional[str], is_abse
 
 @dataclass(frozen=True)
 class Comparison:
-    """A network before a task (`own`, `exposure`), and after it."""
+    """A network before a task (`own`, `exposure`), and after it.
+
+    :param keeps_chassis: the task leaves the chassis of existing ports as they are.
+    """
 
     own: Own
     exposure: Exposure
@@ -89,22 +90,28 @@ class Comparison:
     choices: Choices
     site: Site
     rows: Rows
+    keeps_chassis: bool
 
     def losses(self) -> dict[Loss, list[str]]:
         """Return the names of all that the network loses."""
+        reach = [*self._changed_reach()]
         names: dict[Loss, Iterable[str]] = {
             Loss.WORKLOADS: removed_workloads(self.network, self.own),
             Loss.SUBNETS: self.own.subnets.keys() - self.network.subnets.keys(),
             Loss.UPLINK: self._left_switch(),
             Loss.FLOATING_IPS: self._released_floating_ips(),
-            Loss.BALANCERS: self._removed_balancers(),
+            Loss.LISTENERS: self._closed_listeners(),
+            Loss.ROUTED: [name for name, old, _new in reach if old is Reach.ROUTED],
+            Loss.ROUTES: self._removed_routes(),
             Loss.GROUPS: self._emptied_groups(),
             Loss.PORTS: self._renamed_ports(),
             Loss.FILTERING: self._unfiltered_workloads(),
             Loss.PORT_SECURITY: self._unsecured_workloads(),
+            Loss.PLACEMENT: self._unpinned_workloads(),
             Loss.RULE_LIMITS: self._widened_rules(),
             Loss.DROP_RULES: self._removed_drop_rules(),
-            Loss.SEPARATION: self._opened_subnets(),
+            Loss.INSIDE_ADDRESSES: self._published_balancers(),
+            Loss.SEPARATION: [f"{name} (from {old.name.lower()} to {new.name.lower()})" for name, old, new in reach if new > old],
             Loss.SEGMENTS: self._moved_subnets(),
         }
         losses = {loss: sorted(set(lost)) for loss, lost in names.items()}
@@ -121,15 +128,45 @@ class Comparison:
             if kind == "floating_ips":
                 yield from (f"{address} of {name}" for address in map(text_of, held.addresses) if address not in kept)
 
-    def _removed_balancers(self) -> Iterator[str]:
-        network = self.network
-        kept = {str(row.get("name")) for row in self._new_rows("load_balancers")}
-        kept.update(network.row(balancer.was) for balancer in network.balancers if balancer.was)
-        return (name.removeprefix(network.row("")) for name in self.own.names["Load_Balancer"] - kept)
+    def _closed_listeners(self) -> Iterator[str]:
+        """Find the addresses and ports that no load balancer or forward serves any more, whatever their names are."""
+        kept = {(vip, row.get("protocol") or "tcp") for row in self._new_rows("load_balancers") for vip in row.get("vips") or ()}
+        for row in self.exposure.balancers:
+            protocol, ids = row["protocol"] or "tcp", row["external_ids"]
+            name = ids.get(marks.LOAD_BALANCER) or ids.get(marks.WORKLOAD) or row["name"]
+            yield from (f"{vip}/{protocol} of {name}" for vip in row["vips"] if (vip, protocol) not in kept)
+
+    def _published_balancers(self) -> Iterator[str]:
+        inside = {row["external_ids"].get(marks.LOAD_BALANCER) for row in self.exposure.balancers if marks.SUBNET in row["external_ids"]}
+        for balancer in self.network.balancers:
+            if not balancer.is_forward and not isinstance(balancer.link, Subnet) and not inside.isdisjoint((balancer.name, balancer.was)):
+                yield balancer.name
+
+    def _removed_routes(self) -> Iterator[str]:
+        routes = [route for router in self._new_rows("logical_routers") for route in listed(router.get("static_routes"))]
+        kept = {subnet_of(str(route.get("ip_prefix"))) for route in routes}
+        return (prefix for prefix in self.exposure.routes if subnet_of(prefix) not in kept and not prefix.endswith("/0"))
+
+    def _successors(self) -> dict[str, str]:
+        """Return the new port group of each security group that has one. A new group with the same workloads is the old one with another name."""
+        old = self.exposure.security_groups()
+        new = {
+            row["external_ids"][marks.SECURITY_GROUP]: row for row in self._new_rows("port_groups") if marks.SECURITY_GROUP in (row.get("external_ids") or ())
+        }
+        by_members = {frozenset(map(str, listed(row.get("ports")))): row["name"] for group, row in new.items() if group not in old}
+        successors = {}
+        for group, port_group in old.items():
+            members = frozenset(self.own.ports.get(uuid, "") for uuid in self.exposure.groups[port_group]["ports"])
+            if group in new:
+                successors[group] = port_group
+            elif members in by_members:
+                successors[group] = by_members[members]
+        return successors
 
     def _emptied_groups(self) -> Iterator[str]:
+        successors = self._successors()
         for group, port_group in self.exposure.security_groups().items():
-            if not self.network.rules.get(group) and self.exposure.rules_of(port_group) and not self._new_acls(port_group):
+            if self.exposure.rules_of(port_group) and not self._new_acls(successors.get(group, port_group)):
                 yield group
 
     def _renamed_ports(self) -> Iterator[str]:
@@ -153,16 +190,18 @@ class Comparison:
     def _unsecured_workloads(self) -> Iterator[str]:
         return (workload.name for workload, port in self._old_ports() if workload.permitted is None and port not in self.own.unsecured)
 
+    def _unpinned_workloads(self) -> Iterator[str]:
+        if self.keeps_chassis:
+            return
+        options = {port.get("name"): port.get("options") or {} for switch in self._new_rows("logical_switches") for port in listed(switch.get("ports"))}
+        for workload, port in self._old_ports() if self.exposure.pinned else ():
+            if port in self.exposure.pinned and "requested-chassis" not in options[workload.port]:
+                yield workload.name
+
     def _widened_rules(self) -> Iterator[str]:
-        """Find a rule that takes the place of one with more keys, as if `ports` or `from` was left out."""
-        for group, port_group in self.exposure.security_groups().items():
-            old = {(acl["direction"], acl["match"]) for acl in self.exposure.rules_of(port_group)}
-            new = {(acl.get("direction"), str(acl.get("match"))) for acl in self._new_acls(port_group)}
-            removed = {(direction, _limits(match)) for direction, match in old - new}
-            for direction, limits in {(direction, _limits(match)) for direction, match in new - old}:
-                for old_direction, old_limits in removed:
-                    if direction == old_direction and limits < old_limits:
-                        yield f"{group} (no limit on {' and '.join(sorted(old_limits - limits))})"
+        old = self.exposure.security_groups()
+        for group, port_group in self._successors().items():
+            yield from (f"{group} ({how})" for how in widenings(self.exposure.rules_of(old[group]), self._new_acls(port_group)))
 
     def _removed_drop_rules(self) -> Iterator[str]:
         generated = {acl["_uuid"] for purpose in DROPPING_GROUPS for acl in self.exposure.rules_of(self.network.group(purpose))}
@@ -173,17 +212,17 @@ class Comparison:
         kept = {" ".join(str(rule.get("match")).split()) for rule in rules if rule.get("action") in ("drop", "reject")}
         return (rule["match"] for rule in old if " ".join(rule["match"].split()) not in kept)
 
-    def _opened_subnets(self) -> Iterator[str]:
-        had_uplink = self.own.holdings.switch is not None
+    def _changed_reach(self) -> Iterator[tuple[str, Reach, Reach]]:
+        """Return each subnet whose connection changes, with the old and the new one. Without an uplink before and after, only isolation counts."""
+        keeps_uplink = self.own.holdings.switch is not None and self.network.uplink is not None
         for name, subnet in self.network.subnets.items():
             if subnet.segment or self.network.localnet(name) in self.exposure.segments:
                 continue
             for version, cidr in subnet.cidrs.items():
-                if cidr.text not in self.own.subnets.get(name, ()):
-                    continue
-                old, new = self.exposure.reach(name, cidr.text), reach_of(subnet, version)
-                if new > old and (old is Reach.ISOLATED or (had_uplink and self.network.uplink)):
-                    yield f"{name} (from {old.name.lower()} to {new.name.lower()})"
+                if cidr.text in self.own.subnets.get(name, ()):
+                    old, new = self.exposure.reach(name, cidr.text), reach_of(subnet, version)
+                    if old is not new and (keeps_uplink or old is Reach.ISOLATED):
+                        yield name, old, new
 
     def _moved_subnets(self) -> Iterator[str]:
         for name, subnet in self.network.subnets.items():
@@ -195,10 +234,6 @@ class Comparison:
 
     def _new_acls(self, port_group: str) -> list[Row]:
         return [acl for row in self._new_rows("port_groups") if row.get("name") == port_group for acl in listed(row.get("acls"))]
-
-
-def _limits(match: str) -> frozenset[str]:
-    return frozenset(key for key, pattern in _LIMITS.items() if pattern.search(match))
 
 
 def loss_warning(network: str, losses: Mapping[Loss, list[str]]) -> str:

@@ -26,3 +26,8 @@ def scope_of(direction: str, match: str) -> Optional[Scope]:
     if beginning is None or beginning["field"] != _PORT_FIELD.get(direction):
         return None
     return Scope(beginning["port"], beginning["group"])
+
+
+def is_guard_of_an_uplink(match: str) -> bool:
+    """Whether an ACL is the one with which each network drops forged health checks in the switch of its uplink. It can name no port, and harms no neighbor."""
+    return match.startswith("eth.src == $svc_monitor_mac && ")

@@ -14,7 +14,7 @@ from .._ovsdb._errors import few
 from .._ovsdb._schema import is_uuid
 from .._rows._parents import uuids_in
 from .._tables._columns import OWNER_KEY
-from ._acl_scope import Scope, scope_of
+from ._acl_scope import Scope, is_guard_of_an_uplink, scope_of
 from ._diff import Change
 from ._document import Kinds, Node, Problems
 from ._owners import describe
@@ -22,7 +22,6 @@ from ._ownership import changed_nodes
 from ._plan import TreePlan
 
 _PORTS, _GROUPS = "Logical_Switch_Port", "Port_Group"
-_OF_HEALTH_CHECKS = "eth.src == $svc_monitor_mac && "  # the uplink of each network has such a rule, against forged ones
 
 
 class Crossing(NamedTuple):
@@ -169,5 +168,5 @@ def _groups_in_foreign_switches(owner: str, kinds: Kinds, plan: TreePlan) -> Ite
         if switch is None:
             continue
         for acl in _written_below(group, changed):
-            if _scope(acl) is None and not str(acl.desired.identity.get("match")).startswith(_OF_HEALTH_CHECKS):
+            if _scope(acl) is None and not is_guard_of_an_uplink(str(acl.desired.identity.get("match"))):
                 yield Crossing(acl.path, f"applies the ACL {acl.label} to all ports of {_named(switch)}")

@@ -8,10 +8,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from typing import NamedTuple, Optional
 
+from .. import _marks as marks
 from .._ovsdb._client import Client, Select
 from .._southbound._read import Row, native_rows, rows_of, with_external_id
 from .._tables._columns import OWNER_KEY
-from ._acl_scope import scope_of
+from ._acl_scope import is_guard_of_an_uplink, scope_of
 from ._elsewhere import ColumnKey
 from ._owners import describe
 
@@ -22,7 +23,7 @@ _RULES = {
     ("Logical_Router", "policies"): "Logical_Router_Policy",
     ("Logical_Router", "nat"): "NAT",
 }
-_ACL = Select("ACL", (), ("direction", "match", "action"))
+_ACL = Select("ACL", (), ("direction", "match"))
 
 
 class ForeignRule(NamedTuple):
@@ -41,12 +42,16 @@ class ForeignRule(NamedTuple):
 
 
 class _Held(NamedTuple):
-    """Some rules, and the row that has them."""
+    """Some rules, and the row that has them.
+
+    :param hosts: the owners of the switches in which the rules apply. Whoever puts a port there accepts their rules.
+    """
 
     table: str
     uuids: Collection[str]
     parent_table: str
     parent: str
+    hosts: Collection[str] = ()
 
 
 def foreign_rules(client: Client, owners: Collection[str], elsewhere: frozenset[ColumnKey]) -> list[ForeignRule]:
@@ -54,26 +59,36 @@ def foreign_rules(client: Client, owners: Collection[str], elsewhere: frozenset[
 
     :param elsewhere: columns of the owners' rows into which others may add rules.
     """
-    (groups,) = native_rows(client, Select("Port_Group", (), ("name", "ports", "acls", "external_ids"))) if owners else ([],)
+    if not owners:
+        return []
+    switches, groups = native_rows(client, *(Select(table, (), ("name", "ports", "acls", "external_ids")) for table in ("Logical_Switch", "Port_Group")))
     rules = []
     for owner in owners:
-        view = _View(client, owner, groups)
-        for held in (*view.in_own_rows(elsewhere), *view.in_other_groups()):
+        view = _View(client, owner, switches, groups)
+        for held in (*view.in_own_rows(elsewhere), *view.in_other_switches(), *view.in_other_groups()):
             for rule in describe(client, held.table, held.uuids).values():
-                if rule.owner != owner:
+                if rule.owner != owner and rule.owner not in held.hosts:
                     rules.append(ForeignRule(owner, held.table, rule.label, held.parent_table, held.parent, rule.owner))
     return sorted(rules, key=str)
 
 
-class _View:
-    """The ports and rules of one owner, and all port groups."""
+def _owner_of(row: Row) -> Optional[str]:
+    owner: Optional[str] = row["external_ids"].get(OWNER_KEY)
+    return owner
 
-    def __init__(self, client: Client, owner: str, groups: list[Row]) -> None:
+
+class _View:
+    """The ports and rules of one owner, among all switches and port groups."""
+
+    def __init__(self, client: Client, owner: str, switches: list[Row], groups: list[Row]) -> None:
         self._client, self._owner = client, owner
         self._groups = {group["name"]: group for group in groups}
         ports = self._own("Logical_Switch_Port", "_uuid", "name")
         self._ports = {port["_uuid"] for port in ports}
         self._port_names = {port["name"] for port in ports}
+        # A switch that neither an owner nor the networks have is another program's, and its rules cannot be told from foreign ones.
+        known = (switch for switch in switches if _owner_of(switch) or marks.SHARED in switch["external_ids"])
+        self._switches = [switch for switch in known if not self._ports.isdisjoint(switch["ports"])]
 
     def _own(self, table: str, *columns: str) -> list[Row]:
         return native_rows(self._client, with_external_id(Select(table, (), columns), OWNER_KEY, self._owner))[0]
@@ -86,25 +101,31 @@ class _View:
             own = {rule["_uuid"] for rule in self._own(table, "_uuid")}
             for parent in self._own(parent_table, "name", column):
                 uuids = set(parent[column]) - own
-                if table == "ACL":
-                    uuids = {acl["_uuid"] for acl in rows_of(self._client, _ACL, uuids) if self._can_match_own_ports(acl)}
-                yield _Held(table, uuids, parent_table, parent["name"])
+                yield _Held(table, self._matching_own_ports(uuids) if table == "ACL" else uuids, parent_table, parent["name"])
+
+    def in_other_switches(self) -> Iterator[_Held]:
+        """Return the ACLs of the switches of others in which the owner has ports, such as that of its uplink."""
+        for switch in self._switches:
+            host = _owner_of(switch)
+            if host != self._owner:
+                yield _Held("ACL", self._matching_own_ports(switch["acls"]), "Logical_Switch", switch["name"], [host] if host else [])
 
     def in_other_groups(self) -> Iterator[_Held]:
         """Return the ACLs of the port groups of others. OVN applies them to each switch in which the group has a port, not only to its ports."""
-        in_own_switches = {uuid for switch in self._own("Logical_Switch", "ports") for uuid in switch["ports"]}
+        owner_of_switch = {uuid: _owner_of(switch) for switch in self._switches for uuid in switch["ports"]}
         for name, group in self._groups.items():
-            is_member = not self._ports.isdisjoint(group["ports"])
-            if group["external_ids"].get(OWNER_KEY) == self._owner or (not is_member and in_own_switches.isdisjoint(group["ports"])):
-                continue
-            acls = [acl for acl in rows_of(self._client, _ACL, set(group["acls"])) if self._can_match_own_ports(acl)]
-            # A neighbor in the owner's switch, such as the uplink of a network, drops packets for its own protection.
-            yield _Held("ACL", [acl["_uuid"] for acl in acls if is_member or acl["action"] != "drop"], "Port_Group", name)
+            in_common = owner_of_switch.keys() & group["ports"]
+            if _owner_of(group) != self._owner and (in_common or not self._ports.isdisjoint(group["ports"])):
+                hosts = {host for uuid in in_common if (host := owner_of_switch[uuid])}
+                yield _Held("ACL", self._matching_own_ports(group["acls"]), "Port_Group", name, hosts)
+
+    def _matching_own_ports(self, uuids: Collection[str]) -> list[str]:
+        return [acl["_uuid"] for acl in rows_of(self._client, _ACL, set(uuids)) if self._can_match_own_ports(acl)]
 
     def _can_match_own_ports(self, acl: Row) -> bool:
         scope = scope_of(acl["direction"], acl["match"])
         if scope is None:
-            return True
+            return not is_guard_of_an_uplink(acl["match"])
         if scope.group is None:
             return scope.port in self._port_names
         return not self._ports.isdisjoint(self._groups.get(scope.group, {}).get("ports", ()))

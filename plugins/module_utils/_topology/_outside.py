@@ -7,10 +7,11 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Iterator
-from itertools import combinations
+from itertools import permutations
 from typing import NamedTuple, Optional
 
-from .._addresses import Subnet, is_link_local, parse_numbers, text_of
+from .. import _marks as marks
+from .._addresses import IPV6, Subnet, is_link_local, parse_numbers, text_of
 from .._contradictions._model import Site, Switch, option, permitted
 from .._contradictions._rows import BALANCER, NAT, PORT, ROUTER, ROUTER_PORT, SWITCH, Row, Rows, Table
 from .._contradictions._scope import concerns_addresses
@@ -22,6 +23,7 @@ from ._diff import Change
 from ._plan import TreePlan
 
 Segment = tuple[str, int]  # a physical network, and its VLAN or 0
+_ALL_ADDRESSES = Subnet(0, 2 * IPV6 - 1, "")
 
 
 class Holder(NamedTuple):
@@ -37,14 +39,24 @@ class Holder(NamedTuple):
     is_exclusive: bool
 
 
-class Clash(NamedTuple):
-    """An address that the owner has in common with another one."""
+class Overlap(NamedTuple):
+    """An address that `user` has or may use, and that `holder` has.
 
-    network: str
+    :param is_certain: that cannot work.
+    """
+
     address: str
-    own: str
-    other: str
+    user: Holder
+    holder: Holder
+    is_certain: bool
+
+
+class Clash(NamedTuple):
+    """An overlap of the owner with another one, in a physical network."""
+
+    address: str
     other_owner: str
+    text: str
     is_certain: bool
 
 
@@ -77,22 +89,24 @@ class _Holdings:
         for address in own:
             if not is_link_local(address):
                 self.addresses.setdefault(address, []).append(holder)
-        for entry in port.get("port_security") or ():
-            further = (subnet for subnet in permitted(entry) if subnet.first not in own and not is_link_local(subnet.first))
-            self.subnets += [(subnet, holder._replace(name=f"the port security of {holder.name}", is_exclusive=False)) for subnet in further]
+        further = [subnet for entry in port.get("port_security") or () for subnet in permitted(entry)]
+        if marks.WORKLOAD in (port.get("external_ids") or {}) and not port.get("port_security"):
+            further = [_ALL_ADDRESSES]
+        self.subnets += [(subnet, holder) for subnet in further if subnet.first not in own and not is_link_local(subnet.first)]
 
-    def pairs(self) -> Iterator[tuple[str, Holder, Holder, bool]]:
-        """Return each address with two of its holders, and whether that cannot work."""
+    def overlaps(self) -> Iterator[tuple[str, Overlap]]:
+        """Return the overlaps, each with the verb for its user."""
         for address, holders in self.addresses.items():
-            for one, other in combinations(holders, 2):
-                yield text_of(address), one, other, one.is_exclusive and other.is_exclusive
+            for user, holder in permutations(holders, 2):
+                yield "has", Overlap(text_of(address), user, holder, user.is_exclusive and holder.is_exclusive)
         for mac, holders in self.macs.items():
-            for one, other in combinations(holders, 2):
-                yield mac, one, other, one.is_exclusive or other.is_exclusive
+            for user, holder in permutations(holders, 2):
+                yield "has", Overlap(mac, user, holder, user.is_exclusive or holder.is_exclusive)
         addresses = sorted(self.addresses) if self.subnets else []
-        for subnet, one in self.subnets:
+        for subnet, user in self.subnets:
             for address in addresses[bisect_left(addresses, subnet.first) : bisect_right(addresses, subnet.last)]:
-                yield from ((text_of(address), one, other, False) for other in self.addresses[address])
+                for holder in self.addresses[address]:
+                    yield "may use, by its port security,", Overlap(text_of(address), user, holder, is_certain=False)
 
 
 def check_outside_addresses(client: Client, plan: TreePlan) -> None:
@@ -115,14 +129,12 @@ def check_outside_addresses(client: Client, plan: TreePlan) -> None:
         clashes = {clash for clash in clashes if (clash.address, clash.other_owner) not in known}
     refused = sorted(clash for clash in clashes if clash.is_certain or plan.ownership.only)
     if refused:
-        remedy = "apply the earlier version of the network instead, which chooses another address" if plan.ownership.restored else "use another address"
-        raise Conflict(f"{few(map(_text, refused))}; {remedy}", object=refused[0].address)
+        remedy = (
+            "apply the earlier version of the network instead, which chooses another address" if plan.ownership.restored else "use only addresses of your own"
+        )
+        raise Conflict(f"{few(clash.text for clash in refused)}; {remedy}", object=refused[0].address)
     if clashes:
-        plan.current.warnings.append(f"{few(map(_text, sorted(clashes)))}; unless they share it on purpose, use another address")
-
-
-def _text(clash: Clash) -> str:
-    return f'{clash.address} of {clash.own} belongs to {clash.other} of {clash.other_owner} in the physical network "{clash.network}"'
+        plan.current.warnings.append(f"{few(clash.text for clash in sorted(clashes))}; change that unless they share it on purpose")
 
 
 def _owner_of(row: Row) -> Optional[str]:
@@ -159,7 +171,7 @@ def _clashes(site: Site, localnets: Table, segments: Collection[Segment], owner:
         ports = [uuid for uuid, localnet in localnets.items() if _segment_of(localnet) == segment]
         for switch in site.switches(site.rows.find(SWITCH, "ports", ports)):
             holdings.add_switch(site, switch)
-        for address, one, other, is_certain in holdings.pairs():
-            own, foreign = (one, other) if one.owner == owner else (other, one)
-            if own.owner == owner and foreign.owner and foreign.owner != owner and own.port != foreign.port:
-                yield Clash(segment[0], address, own.name, foreign.name, foreign.owner, is_certain)
+        for verb, (address, user, holder, is_certain) in holdings.overlaps():
+            if user.owner == owner and holder.owner and holder.owner != owner and user.port != holder.port:
+                text = f'{user.name} {verb} {address}, which belongs to {holder.name} of {holder.owner} in the physical network "{segment[0]}"'
+                yield Clash(address, holder.owner, text, is_certain)

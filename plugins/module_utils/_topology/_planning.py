@@ -145,7 +145,7 @@ def _prune(client: Client, pruner: Pruner, plan: TreePlan, ownership: Ownership,
     for dependent in dependents(client, gone):
         problems.add("prune", f"{dependent.names} still has a {dependent.table}, with which ovn-northd would stop; remove the {dependent.table} first")
     found += warnings(client, gone)
-    plan.stopped_ports = running_ports(client, removed, only_workloads=ownership.derived)
+    plan.stopped_ports = running_ports(client, removed, only_workloads=ownership.derived or bool(ownership.restored and ownership.restored.is_network))
     if plan.stopped_ports:
         found.append(f"prune removes ports that are up, so their traffic stops: {few(plan.stopped_ports)}")
     if not ownership.derived:
