@@ -29,7 +29,7 @@ DROP = {"direction": "to-lport", "priority": 1003, "match": "tcp.dst == 23", "ac
 BANK = shop(
     uplink={"vlan": 100},
     subnets={
-        "db": {"cidr": "10.2.0.0/24", "outside": "none"},
+        "db": {"cidr": ["10.2.0.0/24", "fd00:2::/64"], "outside": "none"},
         "open": {"cidr": "203.0.113.0/24", "outside": "routed"},
         "heartbeat": {"cidr": "10.3.0.0/24", "isolated": True},
         "printers": {"cidr": "198.51.100.0/24", "physical": "public", "vlan": 7, "addresses": "198.51.100.16/28"},
@@ -73,12 +73,14 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
     for path, value, words in (
         (("workloads", "db-1"), DROPPED, "removes workloads: db-1"),
         (("subnets", "heartbeat"), DROPPED, "removes subnets: heartbeat"),
-        (("uplink", "vlan"), DROPPED, "disconnects the uplink from the switch: public-100"),
-        (("workloads", "web-1", "floating_ip"), DROPPED, "releases floating IPs: 192.0.2."),
+        (("subnets", "db", "cidr"), "10.2.0.0/24", "removes subnets: fd00:2::/64 of db; it takes addresses from workloads: fd00:2::"),
+        (("uplink", "address"), "192.0.2.5", " of the router"),
+        (("uplink", "vlan"), DROPPED, "disconnects the uplink from the switch: public-100 (now public)"),
+        (("workloads", "web-1", "floating_ip"), DROPPED, "releases outside addresses: 192.0.2."),
         (("load_balancers",), {}, ":80/tcp of website"),
         (("workloads", "ssh", "forward", 2222), DROPPED, ":2222/tcp of ssh."),
         (("load_balancers", "cache", "subnet"), DROPPED, "moves internal load balancers to the uplink, where outside hosts reach them: cache"),
-        (("subnets", "open", "outside"), DROPPED, "takes the outside addresses from routed subnets: open"),
+        (("subnets", "open", "outside"), DROPPED, "takes the outside addresses from routed subnets: 203.0.113.0/24 of open"),
         (("workloads", "ssh", "chassis"), DROPPED, "lets any chassis run workloads: ssh"),
         (("document", "logical_routers"), DROPPED, "removes routes: 172.16.0.0/16"),
         (("security_groups", "db"), None, "removes all rules of security groups: db"),
@@ -91,9 +93,9 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         (("security_groups", "web", 1, "direction"), "ingress", "web (now ingress)"),
         (("security_groups", "db", 0, "ports"), DROPPED, "widens rules of security groups: db (now all ports)"),
         (("document",), DROPPED, "removes rules of document that drop: tcp.dst == 23"),
-        (("subnets", "db", "outside"), DROPPED, "opens subnets: db (from none to nat)"),
-        (("subnets", "web", "outside"), "routed", "opens subnets: web (from nat to routed)"),
-        (("subnets", "heartbeat", "isolated"), False, "opens subnets: heartbeat (from isolated to nat)"),
+        (("subnets", "db", "outside"), DROPPED, "opens subnets: 10.2.0.0/24 of db (from none to nat)"),
+        (("subnets", "web", "outside"), "routed", "opens subnets: 10.1.0.0/24 of web (from nat to routed)"),
+        (("subnets", "heartbeat", "isolated"), False, "opens subnets: 10.3.0.0/24 of heartbeat (from isolated to nat)"),
         (("subnets", "printers", "vlan"), DROPPED, "to another physical network or VLAN: printers"),
         (("state",), "absent", "removes workloads: db-1, ssh, web-1; it removes subnets: db, heartbeat, open, printers, web"),
     ):
@@ -118,6 +120,7 @@ def test_changes_that_lose_nothing(site: Networks) -> None:
     for options in (
         changed(BANK, ("security_groups", "db", 0, "ports"), [5433]),
         changed(BANK, ("subnets", "web", "outside"), "none"),
+        changed(BANK, ("subnets", "web", "cidr"), ["10.1.0.0/23", "fd00:1::/64"]),
         changed(BANK, ("subnets", "apps"), {"cidr": "10.4.0.0/24"}),
         changed(BANK, ("workloads", "ssh", "groups"), ["web"]),
         changed(BANK, ("security_groups", "admin", 0, "from"), ["10.9.0.0/24", "10.8.0.0/24"]),

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
 from typing import Optional
@@ -34,7 +34,8 @@ class Loss(Enum):
     WORKLOADS = "removes workloads"
     SUBNETS = "removes subnets"
     UPLINK = "disconnects the uplink from the switch"
-    FLOATING_IPS = "releases floating IPs"
+    OUTSIDE_ADDRESSES = "releases outside addresses"
+    ADDRESSES = "takes addresses from workloads"
     LISTENERS = "closes ports of load balancers or forwards"
     ROUTED = "takes the outside addresses from routed subnets"
     ROUTES = "removes routes"
@@ -45,7 +46,7 @@ class Loss(Enum):
     PLACEMENT = "lets any chassis run workloads"
     RULE_LIMITS = "widens rules of security groups"
     DROP_RULES = "removes rules of document that drop"
-    INSIDE_ADDRESSES = "moves internal load balancers to the uplink, where outside hosts reach them"
+    INSIDE_ONLY = "moves internal load balancers to the uplink, where outside hosts reach them"
     SEPARATION = "opens subnets"
     SEGMENTS = "moves subnets to another physical network or VLAN"
 
@@ -94,12 +95,14 @@ class Comparison:
 
     def losses(self) -> dict[Loss, list[str]]:
         """Return the names of all that the network loses."""
+        gone = set(removed_workloads(self.network, self.own))
         reach = [*self._changed_reach()]
         names: dict[Loss, Iterable[str]] = {
-            Loss.WORKLOADS: removed_workloads(self.network, self.own),
-            Loss.SUBNETS: self.own.subnets.keys() - self.network.subnets.keys(),
+            Loss.WORKLOADS: gone,
+            Loss.SUBNETS: self._removed_subnets(),
             Loss.UPLINK: self._left_switch(),
-            Loss.FLOATING_IPS: self._released_floating_ips(),
+            Loss.OUTSIDE_ADDRESSES: [*self._released("uplink"), *self._released("floating_ips")],
+            Loss.ADDRESSES: self._released("workloads", except_of=gone),
             Loss.LISTENERS: self._closed_listeners(),
             Loss.ROUTED: [name for name, old, _new in reach if old is Reach.ROUTED],
             Loss.ROUTES: self._removed_routes(),
@@ -110,23 +113,36 @@ class Comparison:
             Loss.PLACEMENT: self._unpinned_workloads(),
             Loss.RULE_LIMITS: self._widened_rules(),
             Loss.DROP_RULES: self._removed_drop_rules(),
-            Loss.INSIDE_ADDRESSES: self._published_balancers(),
+            Loss.INSIDE_ONLY: self._published_balancers(),
             Loss.SEPARATION: [f"{name} (from {old.name.lower()} to {new.name.lower()})" for name, old, new in reach if new > old],
             Loss.SEGMENTS: self._moved_subnets(),
         }
         losses = {loss: sorted(set(lost)) for loss, lost in names.items()}
         return {loss: lost for loss, lost in losses.items() if lost}
 
+    def _removed_subnets(self) -> Iterator[str]:
+        for name, cidrs in self.own.subnets.items():
+            if name not in self.network.subnets:
+                yield name
+                continue
+            new = self.network.subnets[name].cidrs.values()
+            for cidr in filter(None, map(subnet_of, cidrs)):
+                if not any(other.has(cidr.first) and other.has(cidr.last) for other in new):
+                    yield f"{cidr.text} of {name}"
+
     def _left_switch(self) -> Iterator[str]:
         old, physical = self.own.holdings.switch, self.site.physical
-        if old and (physical is None or physical.switch != old):
+        if old and physical is None:
             yield old
+        elif old and physical and physical.switch != old:
+            yield f"{old} (now {physical.switch})"
 
-    def _released_floating_ips(self) -> Iterator[str]:
-        kept = {address for (kind, _name), addresses in self.choices.addresses.items() if kind == "floating_ips" for address in addresses}
+    def _released(self, section: str, except_of: Container[str] = ()) -> Iterator[str]:
+        """Find the addresses in one section of the result `addresses` that the network gives up."""
+        kept = {address for (kind, _name), addresses in self.choices.addresses.items() if kind == section for address in addresses}
         for (kind, name), held in self.own.holdings.held.items():
-            if kind == "floating_ips":
-                yield from (f"{address} of {name}" for address in map(text_of, held.addresses) if address not in kept)
+            if kind == section and name not in except_of:
+                yield from (f"{address} of {name or 'the router'}" for address in map(text_of, held.addresses) if address not in kept)
 
     def _closed_listeners(self) -> Iterator[str]:
         """Find the addresses and ports that no load balancer or forward serves any more, whatever their names are."""
@@ -213,7 +229,7 @@ class Comparison:
         return (rule["match"] for rule in old if " ".join(rule["match"].split()) not in kept)
 
     def _changed_reach(self) -> Iterator[tuple[str, Reach, Reach]]:
-        """Return each subnet whose connection changes, with the old and the new one. Without an uplink before and after, only isolation counts."""
+        """Return each address range whose connection changes, with the old and the new one. Without an uplink before and after, only isolation counts."""
         keeps_uplink = self.own.holdings.switch is not None and self.network.uplink is not None
         for name, subnet in self.network.subnets.items():
             if subnet.segment or self.network.localnet(name) in self.exposure.segments:
@@ -222,7 +238,7 @@ class Comparison:
                 if cidr.text in self.own.subnets.get(name, ()):
                     old, new = self.exposure.reach(name, cidr.text), reach_of(subnet, version)
                     if old is not new and (keeps_uplink or old is Reach.ISOLATED):
-                        yield name, old, new
+                        yield f"{cidr.text} of {name}", old, new
 
     def _moved_subnets(self) -> Iterator[str]:
         for name, subnet in self.network.subnets.items():
