@@ -7,6 +7,7 @@
     exact: true
     prune_limit: "{{ __ovn_prune_limit if __ovn_prune_limit != '' else omit }}"
     only_own: "{{ __ovn_only_own }}"
+    repository: "{{ __ovn_repository.repository }}"
   loop: "{{ __ovn_run.owners }}"
   when: item not in __ovn_networks.owners
   register: __ovn_planned
@@ -18,6 +19,7 @@
   northbound.ovn.network:
     prune_limit: "{{ __ovn_prune_limit if __ovn_prune_limit != '' else omit }}"
     only_own: "{{ __ovn_only_own }}"
+    repository: "{{ __ovn_repository.repository }}"
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_document[item] | from_json }}"
   loop: "{{ __ovn_run.owners }}"

@@ -50,6 +50,7 @@ options:
   repository:
     description:
       - Name of the repository that has the owner's document. The playbook C(apply) sets it, so that C(drift) finds an owner whose directory was deleted.
+      - If the owner has another one, the task warns. With O(only_own), it fails if it would also change a row.
       - The Northbound keeps it until the owner has no rows. An empty string removes it, for an owner that the playbook no longer manages.
     type: str
   user:

@@ -200,6 +200,10 @@ def test_repository_of_an_owner(bench: Bench, site: Networks) -> None:
     site.apply(team("pay"))
     site.apply(team("web", repository="networks"))
     assert repositories() == {"pay": "networks", "web": "networks"}
+    site.refused({**PAY, "repository": "other", "only_own": True}, 'the owner pay belongs to the repository "networks", not to "other"')
+    site.apply(team("pay", repository="other", only_own=True), warns="this task takes it over")
     site.apply(team("pay", repository=""))
     site.apply({"name": "web", "state": "absent", "repository": "networks"})
     assert repositories() == {}
+    site.undo("web")
+    assert repositories() == {"web": "networks"}

@@ -223,7 +223,7 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     shutil.rmtree(crm)
     nb.ctl("pg-add", "debug", "web-1", "--", "acl-add", "debug", "to-lport", "2000", "ip", "allow")
     drifted = repository.play("drift", fails=True)
-    assert "crm: apply has written this owner, and its rows remain, but its directory is gone" in drifted
+    assert "crm: apply has written this owner, and its rows remain, but it has no directory here" in drifted
     assert "shop: rules of others apply to its ports" in drifted
     crm.mkdir()
     repository.add("crm", {"name": "crm", "state": "absent"})

@@ -146,6 +146,11 @@ def test_key_without_a_value_warns_in_a_new_network(site: Networks) -> None:
         site.apply(changed(BANK, path, None), check=True, warns=f"{'.'.join(path)}: has no value, so {effect}")
 
 
+def test_rule_and_its_open_copy(site: Networks) -> None:
+    rule = {"direction": "ingress", "protocol": "tcp", "ports": [22]}
+    site.apply(team("pay", security_groups={"db": [{**rule, "from": "10.9.0.0/24"}, rule]}), warns="security_groups.db[0].from: has no effect")
+
+
 def test_task_without_subnets(site: Networks) -> None:
     edge = {"name": "edge", "uplink": UPLINK}
     site.apply(shop())

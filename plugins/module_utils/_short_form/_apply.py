@@ -27,8 +27,9 @@ from ._chassis import Chassis, gateways_for, tunnel_mtu
 from ._choices import UPLINK, Choices, choose, choose_gateways
 from ._compile import Physical, Site, compile_network, mtu_of
 from ._exposure import read_exposure
+from ._guard import prune_limit
 from ._libvirt import interface
-from ._losses import Comparison, Loss, loss_warning, prune_limit
+from ._losses import Comparison, Loss, loss_warning
 from ._model import DesiredNetwork
 from ._neighbors import routed_twice, shared_segments
 from ._others import Others

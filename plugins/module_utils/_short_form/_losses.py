@@ -8,24 +8,21 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
-from typing import Optional
 
 from .. import _marks as marks
 from .._addresses import subnet_of, text_of
-from .._ovsdb._errors import InvalidValue, few
+from .._ovsdb._errors import few
 from .._policy._text import Row, listed
 from ._choices import Choices
 from ._compile import Site
 from ._exposure import Exposure, Reach, reach_of
 from ._filters import DROPPING_GROUPS
+from ._guard import removed_workloads
 from ._model import DesiredNetwork, Subnet, Workload
 from ._own import Own
 from ._policies import is_generated
 from ._raw import Rows
 from ._rule_changes import widenings
-
-FEW_WORKLOADS = 10  # up to this number, a run may remove most workloads without `prune_limit`
-ALL_ROWS = "100%"
 
 
 class Loss(Enum):
@@ -49,33 +46,6 @@ class Loss(Enum):
     INSIDE_ONLY = "moves internal load balancers to the uplink, where outside hosts reach them"
     SEPARATION = "opens subnets"
     SEGMENTS = "moves subnets to another physical network or VLAN"
-
-
-def removed_workloads(network: DesiredNetwork, own: Own) -> list[str]:
-    """Return the workloads that go. A renamed one stays, by `was` or by its port."""
-    staying = {*network.workloads, *(workload.was for workload in network.workloads.values())}
-    ports = {workload.port for workload in network.workloads.values()}
-    return sorted(name for port, name in own.holdings.ports.items() if name not in staying and port not in ports)
-
-
-def prune_limit(network: DesiredNetwork, own: Own, given: Optional[str], is_absent: bool) -> Optional[str]:
-    """Return the limit for a task; `None` leaves it to `topology`, which refuses to remove most rows.
-
-    :raises InvalidValue: the task would empty the network, and does not say so.
-    """
-    if own.is_network and not is_absent and given != ALL_ROWS and "subnets" not in network.keys and (own.subnets or network.keys == {"name"}):
-        raise InvalidValue(
-            f"subnets: missing, but the task describes the whole network {network.name}, and would remove {few(sorted(own.subnets)) or 'all of it'};"
-            " add the subnets, set state to absent to remove the network, or use northbound.ovn.network_info to look at it"
-        )
-    if given or not own.is_network:
-        return given
-    if is_absent:
-        return ALL_ROWS
-    # A small change of the options can replace most rows, so only the workloads decide.
-    removed = len(removed_workloads(network, own))
-    staying = len(own.holdings.ports) - removed
-    return None if removed > max(FEW_WORKLOADS, staying) else ALL_ROWS
 
 
 @dataclass(frozen=True)
@@ -207,10 +177,10 @@ class Comparison:
         return (workload.name for workload, port in self._old_ports() if workload.permitted is None and port not in self.own.unsecured)
 
     def _unpinned_workloads(self) -> Iterator[str]:
-        if self.keeps_chassis:
+        if self.keeps_chassis or not self.exposure.pinned:
             return
         options = {port.get("name"): port.get("options") or {} for switch in self._new_rows("logical_switches") for port in listed(switch.get("ports"))}
-        for workload, port in self._old_ports() if self.exposure.pinned else ():
+        for workload, port in self._old_ports():
             if port in self.exposure.pinned and "requested-chassis" not in options[workload.port]:
                 yield workload.name
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Optional
 
 from .._ovsdb._errors import InvalidValue
@@ -108,7 +108,19 @@ def _rules(groups: Mapping[str, Any], network: str, subnets: Mapping[str, Option
             rule = _with_subnets(written, subnets, f"security_groups.{group}", findings)
             _check_rule(rule, names, f"security_groups.{group}[{number}]", findings)
             rules[group].append(rule)
+    if not findings.messages:
+        for group, checked in rules.items():
+            findings.warnings += _rules_without_effect(checked, f"security_groups.{group}")
     return rules
+
+
+def _rules_without_effect(rules: list[Mapping[str, Any]], place: str) -> Iterator[str]:
+    """Warn if a group has a rule for some ports twice, once for all addresses, as after a file was copied."""
+    unlimited = [rule for rule in rules if "ports" in rule and "from" not in rule and "to" not in rule]
+    for number, rule in enumerate(rules):
+        for key in rule.keys() & {"from", "to"}:
+            if {name: value for name, value in rule.items() if name != key} in unlimited:
+                yield f"{place}[{number}].{key}: has no effect, since the group has the same rule for all addresses; remove one of them"
 
 
 def _check_rule(rule: Any, names: Mapping[str, str], place: str, findings: Findings) -> None:

@@ -48,7 +48,7 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
     crossings = [*_additions(owner, kinds, plan), *_groups_of_foreign_ports(client, owner, kinds, plan), *_groups_in_foreign_switches(owner, kinds, plan)]
     if ownership.only:
         for path, effect in crossings:
-            problems.add(path, f"only_own refuses that {owner} {effect}; remove it, or leave it to that owner")
+            problems.add(path, f"only_own refuses that {owner} {effect}; remove it from the document")
         return []
     for node in edited:
         is_global = node.kind.entity.permanent and ownership.derived  # a network has no reason to write it

@@ -26,7 +26,7 @@ class Restored(NamedTuple):
     :param borrowed: the uuids of the rows of others in which its change has set values.
     :param unset: the columns of these rows that had no value, by uuid.
     :param is_network: the module `network` has made its rows.
-    :param site: where it was made. This and `footprint` can be missing in the file.
+    :param site: where it was made. This, `repository` and `footprint` can be missing in the file.
     """
 
     owner: str
@@ -36,6 +36,7 @@ class Restored(NamedTuple):
     unset: Mapping[str, list[str]]
     is_network: bool
     site: Optional[SiteId]
+    repository: Optional[str]
     footprint: Optional[Footprint]
 
 
@@ -119,6 +120,7 @@ def _restored(document: Mapping[str, Any]) -> Restored:
             unset=dict(backup.get("unset", {})),
             is_network=any(marks.SUBNET in (switch.get("external_ids") or ()) for switch in document.get("logical_switches") or ()),
             site=SiteId(**backup["site"]) if "site" in backup else None,
+            repository=str(backup["repository"]) if backup.get("repository") else None,
             footprint=Footprint(**backup["footprint"]) if "footprint" in backup else None,
         )
     except (KeyError, TypeError, ValueError):

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Iterator
-from itertools import permutations
+from itertools import product
 from typing import NamedTuple, Optional
 
 from .. import _marks as marks
@@ -24,6 +24,7 @@ from ._plan import TreePlan
 
 Segment = tuple[str, int]  # a physical network, and its VLAN or 0
 _ALL_ADDRESSES = Subnet(0, 2 * IPV6 - 1, "")
+_FOR_A_BACKUP = "apply the earlier version of the network instead, which chooses another address"
 
 
 class Holder(NamedTuple):
@@ -43,12 +44,14 @@ class Overlap(NamedTuple):
     """An address that `user` has or may use, and that `holder` has.
 
     :param is_certain: that cannot work.
+    :param is_only_permitted: the address is only in the port security of `user`.
     """
 
     address: str
     user: Holder
     holder: Holder
     is_certain: bool
+    is_only_permitted: bool = False
 
 
 class Clash(NamedTuple):
@@ -94,19 +97,24 @@ class _Holdings:
             further = [_ALL_ADDRESSES]
         self.subnets += [(subnet, holder) for subnet in further if subnet.first not in own and not is_link_local(subnet.first)]
 
-    def overlaps(self) -> Iterator[tuple[str, Overlap]]:
-        """Return the overlaps, each with the verb for its user."""
+    def overlaps(self, owner: str) -> Iterator[Overlap]:
+        """Return the overlaps in which a row of an owner is the user."""
         for address, holders in self.addresses.items():
-            for user, holder in permutations(holders, 2):
-                yield "has", Overlap(text_of(address), user, holder, user.is_exclusive and holder.is_exclusive)
+            for user, holder in _pairs(holders, owner):
+                yield Overlap(text_of(address), user, holder, is_certain=user.is_exclusive and holder.is_exclusive)
         for mac, holders in self.macs.items():
-            for user, holder in permutations(holders, 2):
-                yield "has", Overlap(mac, user, holder, user.is_exclusive or holder.is_exclusive)
-        addresses = sorted(self.addresses) if self.subnets else []
-        for subnet, user in self.subnets:
+            for user, holder in _pairs(holders, owner):
+                yield Overlap(mac, user, holder, is_certain=user.is_exclusive or holder.is_exclusive)
+        users = {subnet: user for subnet, user in self.subnets if user.owner == owner}  # one for each subnet is enough
+        addresses = sorted(self.addresses) if users else []
+        for subnet, user in users.items():
             for address in addresses[bisect_left(addresses, subnet.first) : bisect_right(addresses, subnet.last)]:
                 for holder in self.addresses[address]:
-                    yield "may use, by its port security,", Overlap(text_of(address), user, holder, is_certain=False)
+                    yield Overlap(text_of(address), user, holder, is_certain=False, is_only_permitted=True)
+
+
+def _pairs(holders: list[Holder], owner: str) -> Iterator[tuple[Holder, Holder]]:
+    return product([holder for holder in holders if holder.owner == owner], [holder for holder in holders if holder.owner != owner])
 
 
 def check_outside_addresses(client: Client, plan: TreePlan) -> None:
@@ -129,9 +137,7 @@ def check_outside_addresses(client: Client, plan: TreePlan) -> None:
         clashes = {clash for clash in clashes if (clash.address, clash.other_owner) not in known}
     refused = sorted(clash for clash in clashes if clash.is_certain or plan.ownership.only)
     if refused:
-        remedy = (
-            "apply the earlier version of the network instead, which chooses another address" if plan.ownership.restored else "use only addresses of your own"
-        )
+        remedy = _FOR_A_BACKUP if plan.ownership.restored else "use only addresses of your own"
         raise Conflict(f"{few(clash.text for clash in refused)}; {remedy}", object=refused[0].address)
     if clashes:
         plan.current.warnings.append(f"{few(clash.text for clash in sorted(clashes))}; change that unless they share it on purpose")
@@ -171,7 +177,8 @@ def _clashes(site: Site, localnets: Table, segments: Collection[Segment], owner:
         ports = [uuid for uuid, localnet in localnets.items() if _segment_of(localnet) == segment]
         for switch in site.switches(site.rows.find(SWITCH, "ports", ports)):
             holdings.add_switch(site, switch)
-        for verb, (address, user, holder, is_certain) in holdings.overlaps():
-            if user.owner == owner and holder.owner and holder.owner != owner and user.port != holder.port:
+        for address, user, holder, is_certain, is_only_permitted in holdings.overlaps(owner):
+            if holder.owner and holder.owner != owner and user.port != holder.port:
+                verb = "may use, by its port security," if is_only_permitted else "has"
                 text = f'{user.name} {verb} {address}, which belongs to {holder.name} of {holder.owner} in the physical network "{segment[0]}"'
                 yield Clash(address, holder.owner, text, is_certain)

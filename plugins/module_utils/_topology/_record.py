@@ -85,7 +85,7 @@ class Record:
             rows = ", ".join(f"{sum(tables.values())} {action}" for action, tables in counts.items())
             problem = f"the document or the Northbound has changed since the review of {self.reviewed}, and the rows would now be {rows}"
             raise Conflict(f"digest: {problem}; nothing was written; review the change again with --check --diff")
-        self.warnings = [*self._rollback_warnings(plan)]
+        self.warnings = [*self._rollback_warnings(plan), *self._check_repository(plan)]
         self._discard_backup()  # of an earlier attempt
         if plan.changes and not check:
             self._write_backup(client, plan)
@@ -101,6 +101,17 @@ class Record:
         }
         if plan.stopped_ports:
             self._entry["stopped_ports"] = plan.stopped_ports
+
+    def _check_repository(self, plan: TreePlan) -> list[str]:
+        """Warn if a task takes an owner from another repository, since two teams may have chosen the same name. With `only_own`, it must change nothing."""
+        owner = str(plan.ownership.owner)
+        earlier = plan.journal.repositories().get(owner)
+        if not self.repository or earlier in (None, self.repository):
+            return []
+        problem = f'repository: the owner {owner} belongs to the repository "{earlier}", not to "{self.repository}"'
+        if plan.ownership.only and plan.changes:
+            raise Conflict(f"{problem}; choose another name, or to move it, apply it once without a change", object=owner)
+        return [f"{problem}, and this task takes it over; if both have it, rename one of them"]
 
     def _rollback_warnings(self, plan: TreePlan) -> Iterator[str]:
         restored = plan.ownership.restored
@@ -139,11 +150,17 @@ class Record:
         if owner and plan.changes:
             found += journal.set_latest(owner, self.id, alone=ownership.prune or self._backup is not None)
             found += [] if journal.has(self.id) else journal.add(self.id, self._entry)
-        if owner and plan.empties_owner:
-            found += journal.set_repository(owner, None)
-        elif owner and self.repository is not None:
-            found += journal.set_repository(owner, self.repository or None)
+        if owner:
+            found += journal.set_repository(owner, self._repository_after(plan, journal.repositories().get(owner)))
         return found and [*journal.create(plan.operations), *found]
+
+    def _repository_after(self, plan: TreePlan, earlier: Optional[str]) -> Optional[str]:
+        if plan.empties_owner:
+            return None
+        if self.repository is not None:
+            return self.repository or None
+        restored = plan.ownership.restored
+        return restored.repository if restored and earlier is None else earlier
 
     @contextmanager
     def writing(self, client: Client) -> Iterator[None]:

@@ -104,8 +104,8 @@ def document_repository(run: Result, repositories: Mapping[str, str], chosen: An
     name = str(chosen or max(votes, key=lambda known: (votes[known], known in existing, known), default=existing[0]))
     absent = [] if run["is_partial"] else sorted(repositories.keys() - set(existing))
     abandoned = [
-        f"{owner}: apply has written this owner, and its rows remain, but its directory is gone. Restore the directory, and to remove the rows, apply it with"
-        " state: absent or an empty document. If it has moved to another repository, set ovn_documents_repository there, and apply it."
+        f"{owner}: apply has written this owner, and its rows remain, but it has no directory here. If another repository has it, give each repository a name"
+        " in ovn_documents_repository, and apply both. Otherwise, restore the directory, and apply it with state: absent or an empty document."
         for owner in absent
         if repositories[owner] == name
     ]
