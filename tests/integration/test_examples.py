@@ -118,13 +118,14 @@ def _play(directory: Path, hosts: dict[str, dict[str, Any]], tasks: dict[str, li
     for name, listed in tasks.items():
         (directory / f"{name}.yml").write_text(yaml.safe_dump(listed))
     environment = {**ansible(directory), "PATH": os.pathsep.join([*([path] if path else []), os.environ["PATH"]])}
+    environment["HOME"] = str(directory)  # for backups
     command = [program("ansible-playbook"), "--forks=4", "--inventory=hosts.yml", "play.yml"]
     done = subprocess.run(command, cwd=directory, env=environment, capture_output=True, text=True, timeout=1200, check=False)
     output = done.stdout + done.stderr
     recap = dict(re.findall(r"^(\w+) +: .*failed=(\d+)", done.stdout, re.MULTILINE))
     assert recap == dict.fromkeys(tasks, "0"), output
     assert done.returncode == 0, output
-    expected = (*INCOMPLETE, REMOVED, "ovn-controller crashes if the removed variables are created again")
+    expected = (*INCOMPLETE, REMOVED, "the task removes workloads", "ovn-controller crashes if the removed variables are created again")
     warnings = [line for line in output.splitlines() if "WARNING" in line and not any(words in line for words in expected)]
     assert not warnings
     assert "DEPRECAT" not in output

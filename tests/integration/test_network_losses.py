@@ -24,7 +24,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
-STORED = Path(__file__).parent / "networks"
+STORED = Path(__file__).parent / "stored"
 DROP = {"direction": "to-lport", "priority": 1003, "match": "tcp.dst == 23", "action": "drop"}
 BANK = shop(
     uplink={"vlan": 100},

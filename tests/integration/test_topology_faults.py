@@ -133,7 +133,9 @@ def test_three_thousand_ports(bench: Bench) -> None:
     assert done["counts"] == predicted["counts"]
     assert done["counts"]["created"] == {"ACL": 300, "Logical_Switch": 30, "Logical_Switch_Port": 3000}
     assert done["diff"] == predicted["diff"]
-    assert len(str(done["diff"])) < 5000, "the diff of many rows is a summary"
+    switches = done["diff"]["after"]["logical_switches"].values()
+    shown = {branch: sum(len(switch.get(branch, ())) for switch in switches) for branch in ("ports", "acls")}
+    assert shown == {"ports": 3, "acls": 300}, "the diff of many rows has all rules, and examples of the others"
     stamp = bench.db.stamp()
     assert bench.module("topology", args)["changed"] is False
     assert bench.db.stamp() == stamp
