@@ -133,7 +133,8 @@ class Record:
             self._backup = self.backups.write(self.id, plan.journal.site, backup(client, plan))
         except BackupFailed as e:
             if self.requires_backup:
-                raise BackupFailed(f"{e.message}; nothing was changed") from e
+                e.message += "; nothing was changed"
+                raise
             self.warnings.append(f"{e.message}; the change has no backup, and cannot be undone")
 
     def _discard_backup(self) -> None:
