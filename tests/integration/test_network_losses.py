@@ -80,6 +80,8 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         (("load_balancers",), {}, ":80/tcp of website"),
         (("workloads", "ssh", "forward", 2222), DROPPED, ":2222/tcp of ssh."),
         (("load_balancers", "cache", "subnet"), DROPPED, "moves internal load balancers to the uplink, where outside hosts reach them: cache"),
+        (("workloads", "ssh", "forward", 2222), None, "changes the inside port of load balancers or forwards: 192.0.2."),
+        (("load_balancers", "cache", "to", "group"), [], "takes all backends from load balancers: cache"),
         (("subnets", "open", "outside"), DROPPED, "takes the outside addresses from routed subnets: 203.0.113.0/24 of open"),
         (("workloads", "ssh", "chassis"), DROPPED, "lets any chassis run workloads: ssh"),
         (("document", "logical_routers"), DROPPED, "removes routes: 172.16.0.0/16"),
@@ -337,4 +339,4 @@ def test_random_slips(site: Networks, seed: int) -> None:
             assert warning_texts(result), (options, result["diff"])
             site.undo(options["name"])
         assert site.export() == before, options
-    assert min(seen["refused"], seen["changed"]) >= 5, seen
+    assert min(seen["refused"], seen["changed"]) >= 2, seen

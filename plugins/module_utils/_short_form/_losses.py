@@ -34,6 +34,8 @@ class Loss(Enum):
     OUTSIDE_ADDRESSES = "releases outside addresses"
     ADDRESSES = "takes addresses from workloads"
     LISTENERS = "closes ports of load balancers or forwards"
+    INSIDE_PORTS = "changes the inside port of load balancers or forwards"
+    BACKENDS = "takes all backends from load balancers"
     ROUTED = "takes the outside addresses from routed subnets"
     ROUTES = "removes routes"
     GROUPS = "removes all rules of security groups"
@@ -66,6 +68,7 @@ class Comparison:
     def losses(self) -> dict[Loss, list[str]]:
         """Return the names of all that the network loses."""
         gone = set(removed_workloads(self.network, self.own))
+        closed, redirected = self._changed_listeners()
         reach = [*self._changed_reach()]
         names: dict[Loss, Iterable[str]] = {
             Loss.WORKLOADS: gone,
@@ -73,7 +76,9 @@ class Comparison:
             Loss.UPLINK: self._left_switch(),
             Loss.OUTSIDE_ADDRESSES: [*self._released("uplink"), *self._released("floating_ips")],
             Loss.ADDRESSES: self._released("workloads", except_of=gone),
-            Loss.LISTENERS: self._closed_listeners(),
+            Loss.LISTENERS: closed,
+            Loss.INSIDE_PORTS: redirected,
+            Loss.BACKENDS: self._emptied_balancers(),
             Loss.ROUTED: [name for name, old, _new in reach if old is Reach.ROUTED],
             Loss.ROUTES: self._removed_routes(),
             Loss.GROUPS: self._emptied_groups(),
@@ -114,13 +119,23 @@ class Comparison:
             if kind == section and name not in except_of:
                 yield from (f"{address} of {name or 'the router'}" for address in map(text_of, held.addresses) if address not in kept)
 
-    def _closed_listeners(self) -> Iterator[str]:
-        """Find the addresses and ports that no load balancer or forward serves any more, whatever their names are."""
-        kept = {(vip, row.get("protocol") or "tcp") for row in self._new_rows("load_balancers") for vip in row.get("vips") or ()}
+    def _changed_listeners(self) -> tuple[list[str], list[str]]:
+        """Return the addresses and ports that no load balancer or forward serves any more, and those that lead to another port. Names do not count."""
+        new = {(vip, row.get("protocol") or "tcp"): backends for row in self._new_rows("load_balancers") for vip, backends in (row.get("vips") or {}).items()}
+        closed, redirected = [], []
         for row in self.exposure.balancers:
             protocol, ids = row["protocol"] or "tcp", row["external_ids"]
             name = ids.get(marks.LOAD_BALANCER) or ids.get(marks.WORKLOAD) or row["name"]
-            yield from (f"{vip}/{protocol} of {name}" for vip in row["vips"] if (vip, protocol) not in kept)
+            for vip, backends in row["vips"].items():
+                if (vip, protocol) not in new:
+                    closed.append(f"{vip}/{protocol} of {name}")
+                elif backends and new[vip, protocol] and _last_port(backends) != _last_port(str(new[vip, protocol])):
+                    redirected.append(f"{vip}/{protocol} of {name}")
+        return closed, redirected
+
+    def _emptied_balancers(self) -> Iterator[str]:
+        served = {row["external_ids"].get(marks.LOAD_BALANCER) for row in self.exposure.balancers if any(row["vips"].values())}
+        return (balancer.name for balancer in self.network.balancers if not balancer.backends and balancer.name in served)
 
     def _published_balancers(self) -> Iterator[str]:
         inside = {row["external_ids"].get(marks.LOAD_BALANCER) for row in self.exposure.balancers if marks.SUBNET in row["external_ids"]}
@@ -220,6 +235,10 @@ class Comparison:
 
     def _new_acls(self, port_group: str) -> list[Row]:
         return [acl for row in self._new_rows("port_groups") if row.get("name") == port_group for acl in listed(row.get("acls"))]
+
+
+def _last_port(backends: str) -> str:
+    return backends.rpartition(":")[2]
 
 
 def loss_warning(network: str, losses: Mapping[Loss, list[str]]) -> str:
