@@ -219,8 +219,10 @@ def test_removal_leaves_the_site_as_it_was(bench: Bench) -> None:
     for cluster in joined(bench.db):
         before = content()
         cluster.apply(pod("shop/a", "h1"), service("shop/a", "10.96.0.8", 30080, type="LoadBalancer"), policy("vms/db", "db"), egress_ip("a", "192.0.2.82"))
+        bench.db.ctl("set", "Logical_Switch_Port", "ovnk8s-h1_node", "up=true")
         run_module("topology", {"remotes": bench.db.remotes, "owner": "ovn-kubernetes", "exact": True, "prune_limit": "100%", "document": {}}, warnings=True)
         assert content() == before
+        assert "ovnk8s" not in str(bench.db.row("NB_Global"))
 
 
 def test_beside_the_module_network(bench: Bench) -> None:

@@ -15,6 +15,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Optional
 
+from .._marks import CLUSTER_OWNER
 from .._ovsdb._client import Client, invoking_user
 from .._ovsdb._errors import Conflict, InvalidValue, NotFound, OvsdbError, few
 from .._ovsdb._schema import check_text
@@ -99,7 +100,7 @@ class Record:
             "backup_file": self.backup_file,
             "emptied": plan.empties_owner,
         }
-        if plan.stopped_ports:
+        if plan.stopped_ports and owner != CLUSTER_OWNER:  # no other owner takes the names of its ports
             self._entry["stopped_ports"] = plan.stopped_ports
 
     def _check_repository(self, plan: TreePlan) -> list[str]:

@@ -29,6 +29,7 @@
     exact: true
     prune_limit: 100%
     document: {}
+    backup: false # the controller creates the rows again
     remotes: "{{ __ovn_names_northbound.remotes }}"
     private_key: "{{ __ovn_names_identity.private_key | default(omit) }}"
     certificate: "{{ __ovn_names_identity.certificate | default(omit) }}"
