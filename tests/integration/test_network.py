@@ -29,10 +29,6 @@ def small(name: str, addresses: str = UPLINK["addresses"], **workload: Any) -> d
     return {"name": name, "uplink": {**UPLINK, "addresses": addresses}, "subnets": {"a": {"cidr": "10.1.0.0/24"}}, "workloads": {f"{name}-1": workload}}
 
 
-def topology(site: Networks, **options: Any) -> dict[str, Any]:
-    return run_module("topology", {"remotes": site.nb.remotes, **options}, warnings=True)
-
-
 def test_lifecycle(site: Networks, directory: Path) -> None:
     task = shop(backup=True, backup_dir=str(directory / "backups"))
     planned = site.apply(task, check=True)
@@ -41,7 +37,7 @@ def test_lifecycle(site: Networks, directory: Path) -> None:
     assert all(planned[key] == made[key] for key in ("workloads", "load_balancers", "uplink", "document", "diff"))
     rows = site.nb.canonical()
     assert not site.apply(task)["changed"]
-    assert not topology(site, owner="shop", exact=True, document=made["document"])["changed"], "the result is the whole document"
+    assert not site.topology(owner="shop", exact=True, document=made["document"])["changed"], "the result is the whole document"
     ctl(site.nb, ["lsp-set-addresses web-1 unknown", "lr-nat-del shop", "lsp-del public-localnet"])
     assert site.apply(task)["addresses"] == made["addresses"]
     assert site.nb.canonical()["NAT"] == rows["NAT"]
@@ -49,7 +45,7 @@ def test_lifecycle(site: Networks, directory: Path) -> None:
     site.apply({**task, "state": "absent"})
     assert not site.tables()
     assert not site.apply({"name": "shop", "state": "absent"})["changed"]
-    topology(site, owner="shop", undo=True, backup_dir=task["backup_dir"])
+    site.topology(owner="shop", undo=True, backup_dir=task["backup_dir"])
     assert not site.apply(task)["changed"], "a rollback restores the switch of the physical network, too"
 
 
@@ -57,7 +53,7 @@ def test_rollback_restores_addresses(site: Networks, directory: Path) -> None:
     backup = {"backup": True, "backup_dir": str(directory / "backups")}
     site.apply(shop())
     site.apply(shop(workloads={"web-1": {"subnet": "db", "groups": ["web"]}, "db-1": {"subnet": "db", "groups": ["db"], "floating_ip": "auto"}}, **backup))
-    topology(site, owner="shop", undo=True, **backup)
+    site.topology(owner="shop", undo=True, **backup)
     assert not site.apply(shop())["changed"]
 
 
@@ -141,7 +137,7 @@ def test_addresses_of_others_are_skipped(site: Networks) -> None:
         "load_balancers": [{"name": "www", "vips": {"192.0.2.13:80": "10.9.0.1:80"}}],
         "load_balancer_groups": [{"name": "all", "load_balancer": ["www"]}],
     }
-    topology(site, owner="provider", document=document)
+    site.topology(owner="provider", document=document)
     before = site.nb.canonical()
     site.refused(small("a", "192.0.2.10-192.0.2.13"), "uplink: the range 192.0.2.10-192.0.2.13 of uplink is full")
     site.refused(small("a", floating_ip="192.0.2.13"), 'workloads.a-1.floating_ip: 192.0.2.13 belongs to the load balancer "www" of provider')
@@ -227,7 +223,7 @@ def test_messages_have_the_keys_of_the_network(site: Networks) -> None:
 
 def test_rows_of_topology_keep_their_addresses(site: Networks) -> None:
     port = {"name": "a-1", "addresses": ["02:00:00:00:01:11 10.1.0.11"]}
-    topology(site, owner="a", document={"logical_switches": [{"name": "old", "ports": [port]}, {"name": "older"}]})
+    site.topology(owner="a", document={"logical_switches": [{"name": "old", "ports": [port]}, {"name": "older"}]})
     site.refused(small("a"), "prune_limit: needed")
     workload = site.apply({**small("a"), "prune_limit": "2"})["workloads"]["a-1"]
     assert [workload["mac"], *workload["addresses"]] == port["addresses"][0].split()

@@ -98,11 +98,7 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink],
 
     expect(vlan is None or physical is not None, f"{place}.vlan", "needs physical, the name of the physical network")
     segment = Segment(physical, vlan) if physical else None
-    if segment or isolated:
-        expect(not entry.has("outside"), f"{place}.outside", "has no effect in an isolated or physical subnet, which is not behind the router; remove it")
-        outside = dict.fromkeys(cidrs, "none")
-    else:
-        outside = {version: modes.get(version, "nat") for version in cidrs}
+    outside = _outside(entry, cidrs, modes, is_behind_router=not segment and not isolated)
     gateways = _router_addresses(cidrs, named_gateways, isolated, uplink.gateways if uplink and uplink.segment == segment else {})
     if servers is None:
         servers = _inherited_servers(uplink, outside, is_physical=bool(segment) and not isolated)
@@ -124,6 +120,14 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink],
         mtu=mtu,
         any_link_local=6 in cidrs and link_local == "any",
     )
+
+
+def _outside(entry: Entry, versions: Iterable[int], modes: Mapping[int, str], is_behind_router: bool) -> dict[int, str]:
+    """Return how a subnet reaches the uplink in each of its IP versions, with the defaults."""
+    if is_behind_router:
+        return {version: modes.get(version, "nat") for version in versions}
+    expect(not entry.has("outside"), entry.place_of("outside"), "has no effect in an isolated or physical subnet, which is not behind the router; remove it")
+    return dict.fromkeys(versions, "none")
 
 
 def _warn_of_missing_values(entry: Entry) -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
+from functools import cached_property
 
 from .. import _marks as marks
 from .._addresses import subnet_of, text_of
@@ -148,6 +149,7 @@ class Comparison:
         kept = {subnet_of(str(route.get("ip_prefix"))) for route in routes}
         return (prefix for prefix in self.exposure.routes if subnet_of(prefix) not in kept and not prefix.endswith("/0"))
 
+    @cached_property
     def _successors(self) -> dict[str, str]:
         """Return the new port group of each security group that has one. A new group with the same workloads is the old one with another name."""
         old = self.exposure.security_groups()
@@ -165,9 +167,8 @@ class Comparison:
         return successors
 
     def _emptied_groups(self) -> Iterator[str]:
-        successors = self._successors()
         for group, port_group in self.exposure.security_groups().items():
-            if self.exposure.rules_of(port_group) and not self._new_acls(successors.get(group, port_group)):
+            if self.exposure.rules_of(port_group) and not self._new_acls(self._successors.get(group, port_group)):
                 yield group
 
     def _renamed_ports(self) -> Iterator[str]:
@@ -201,7 +202,7 @@ class Comparison:
 
     def _widened_rules(self) -> Iterator[str]:
         old = self.exposure.security_groups()
-        for group, port_group in self._successors().items():
+        for group, port_group in self._successors.items():
             yield from (f"{group} ({how})" for how in widenings(self.exposure.rules_of(old[group]), self._new_acls(port_group)))
 
     def _removed_drop_rules(self) -> Iterator[str]:

@@ -13,7 +13,7 @@ from .._addresses import Subnet as Cidr
 from .._addresses import subnet_of
 from .._ovsdb._client import Client, Select
 from .._ovsdb._errors import few
-from .._southbound._read import native_rows
+from .._southbound._read import native_rows, with_external_id
 from .._tables._columns import OWNER_KEY
 from ._compile import Physical
 from ._exposure import Exposure, Reach, read_exposure
@@ -51,8 +51,8 @@ def routed_twice(client: Client, network: DesiredNetwork, physical: Optional[Phy
 
 def _routed_beside(client: Client, network: str, switch: str, cidr: Cidr) -> Iterator[tuple[str, str]]:
     """Return the other networks at a switch that have a routed subnet which overlaps some addresses, each with this subnet."""
-    at_switch = (("external_ids", "includes", ["map", [[marks.UPLINK, switch]]]),)
-    routers, switches = native_rows(client, Select(ROUTERS, at_switch, ("name",)), Select(SWITCHES, (), ("name", "external_ids")))
+    at_switch = with_external_id(Select(ROUTERS, (), ("name",)), marks.UPLINK, switch)
+    routers, switches = native_rows(client, at_switch, Select(SWITCHES, (), ("name", "external_ids")))
     neighbors = {router["name"] for router in routers} - {network}
     for row in switches:
         ids = row["external_ids"]

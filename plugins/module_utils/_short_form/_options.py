@@ -44,23 +44,17 @@ def read_network(given: Mapping[str, Any]) -> DesiredNetwork:
 def _network(given: Mapping[str, Any]) -> DesiredNetwork:
     findings = Findings()
     top = Entry(given, KEYS, "", findings)
-    for key in KEYS:
-        if key in given and not top.has(key) and key != "addresses":
-            findings.add(f"{key}: has no value, as in a file that was cut off; restore the rest, or write {{}} for none")
-    sections = {key: top.read(key, lambda entries, place: named_entries(entries, place, findings)) for key in _SECTIONS}
-    if any(key in given and sections[key] is None for key in _SECTIONS):
-        findings.raise_if_any()  # each reference to this section would be another mistake
-
+    sections = _sections(given, top)
     name = top.read("name", values.name) or "unnamed"
     has_uplink = bool(top.raw("uplink"))
     uplink = findings.attempt(read_uplink, given["uplink"], findings) if has_uplink else None
-    subnets = {key: findings.attempt(read_subnet, key, options, name, uplink, findings) for key, options in (sections["subnets"] or {}).items()}
+    subnets = {key: findings.attempt(read_subnet, key, options, name, uplink, findings) for key, options in sections["subnets"].items()}
     valid_subnets = {key: subnet for key, subnet in subnets.items() if subnet}
     findings.attempt(check_overlaps, uplink, valid_subnets.values())
-    rules = _rules(sections["security_groups"] or {}, name, subnets, findings)
+    rules = _rules(sections["security_groups"], name, subnets, findings)
     surroundings = Surroundings(has_uplink, uplink, subnets, rules.keys(), findings)
-    workloads, balancers = _workloads(sections["workloads"] or {}, surroundings)
-    for key, options in (sections["load_balancers"] or {}).items():
+    workloads, balancers = _workloads(sections["workloads"], surroundings)
+    for key, options in sections["load_balancers"].items():
         if balancer := findings.attempt(read_balancer, key, options, workloads, surroundings):
             balancers.append(balancer)
     document = top.read("document", mapping)
@@ -78,6 +72,18 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
         keys=frozenset(given),
         warnings=findings.warnings,
     )
+
+
+def _sections(given: Mapping[str, Any], top: Entry) -> dict[str, dict[str, Any]]:
+    """Return the entries of each key in `_SECTIONS` by name. Stop if one cannot be read, since each reference to it would be another mistake."""
+    findings = top.findings
+    for key in KEYS:
+        if key in given and not top.has(key) and key != "addresses":
+            findings.add(f"{key}: has no value, as in a file that was cut off; restore the rest, or write {{}} for none")
+    sections = {key: top.read(key, lambda entries, place: named_entries(entries, place, findings)) for key in _SECTIONS}
+    if any(key in given and sections[key] is None for key in _SECTIONS):
+        findings.raise_if_any()
+    return {key: entries or {} for key, entries in sections.items()}
 
 
 def _workloads(entries: Mapping[str, Any], surroundings: Surroundings) -> tuple[dict[str, Optional[Workload]], list[Balancer]]:
@@ -159,15 +165,15 @@ def _saved(given: Any, findings: Findings) -> dict[tuple[str, str], list[str]]:
     saved = {}
     for kind in filter(entry.has, SAVED):
         by_name = {"": entry.raw(kind)} if kind == "uplink" else mapping(entry.raw(kind), entry.place_of(kind))
-        for name, words in by_name.items():
+        for name, addresses in by_name.items():
             place = f"addresses.{kind}.{name}".rstrip(".")
-            saved[kind, str(name)] = findings.attempt(_saved_addresses, listed(words), kind, place) or []
+            saved[kind, str(name)] = findings.attempt(_saved_addresses, listed(addresses), kind, place) or []
     return saved
 
 
-def _saved_addresses(words: Collection[Any], kind: str, place: str) -> list[str]:
+def _saved_addresses(addresses: Collection[Any], kind: str, place: str) -> list[str]:
     """Return the addresses of one entry. Those of a workload begin with its MAC address."""
-    texts = [text(word, place) for word in words]
+    texts = [text(address, place) for address in addresses]
     if kind == "workloads":
         values.addresses(texts[1:], place)
         values.mac(next(iter(texts), None), place)

@@ -31,7 +31,7 @@ def backup(client: Client, plan: TreePlan) -> Document:
     about = {
         "owner": owner,
         "site": plan.journal.site._asdict(),
-        "repository": plan.journal.repositories().get(owner),
+        "repository": plan.journal.repository(owner),
         "claims": listed(claims),
         "managed_elsewhere": sorted(ownership.elsewhere),
         "borrowed": sorted(export.borrowed),

@@ -69,6 +69,10 @@ class Journal:
         """Return the operations that store an owner's claims."""
         return self.swap(_CLAIMS + owner, json.dumps(listed(claims)) if claims else None)
 
+    def repository(self, owner: str) -> Optional[str]:
+        """Return the repository of an owner, if it has one."""
+        return self.keys.get(_REPOSITORY + owner)
+
     def repositories(self) -> dict[str, str]:
         """Return the repository of each owner that has one."""
         return {key.removeprefix(_REPOSITORY): name for key, name in self.keys.items() if key.startswith(_REPOSITORY)}

@@ -31,7 +31,7 @@ class Holder(NamedTuple):
     """A row that uses an address in a physical network.
 
     :param port: the uuid of the switch port behind which it is.
-    :param is_exclusive: nobody else can use the address. Workloads can share one on purpose, as for VRRP.
+    :param is_exclusive: the address cannot be shared. Workloads can share one on purpose, as for VRRP.
     """
 
     owner: Optional[str]

@@ -99,7 +99,7 @@ def unset_again(kinds: Kinds, unset: Mapping[str, list[str]]) -> None:
 
     :param unset: the columns by uuid.
     """
-    for nodes in kinds.values() if unset else ():
+    for nodes in kinds.values():
         for node in nodes:
             if node.row and unset.get(node.row.uuid):
                 columns = dict.fromkeys(column for column in unset[node.row.uuid] if column in node.row.values)

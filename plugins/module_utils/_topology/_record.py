@@ -106,7 +106,7 @@ class Record:
     def _check_repository(self, plan: TreePlan) -> list[str]:
         """Warn if a task takes an owner from another repository, since two teams may have chosen the same name. With `only_own`, it must change nothing."""
         owner = str(plan.ownership.owner)
-        earlier = plan.journal.repositories().get(owner)
+        earlier = plan.journal.repository(owner)
         if not self.repository or earlier in (None, self.repository):
             return []
         problem = f'repository: the owner {owner} belongs to the repository "{earlier}", not to "{self.repository}"'
@@ -153,7 +153,7 @@ class Record:
             found += journal.set_latest(owner, self.id, alone=ownership.prune or self._backup is not None)
             found += [] if journal.has(self.id) else journal.add(self.id, self._entry)
         if owner:
-            found += journal.set_repository(owner, self._repository_after(plan, journal.repositories().get(owner)))
+            found += journal.set_repository(owner, self._repository_after(plan, journal.repository(owner)))
         return found and [*journal.create(plan.operations), *found]
 
     def _repository_after(self, plan: TreePlan, earlier: Optional[str]) -> Optional[str]:
@@ -169,7 +169,7 @@ class Record:
         """After an error, find out from the journal whether a part of the change was written."""
         try:
             yield
-        except BaseException:
+        except BaseException:  # also the end of the task's time limit; it is raised again
             with suppress(OvsdbError):  # without an answer, the change may have been made, so its backup stays
                 if self._backup:
                     self.finish(Journal(client).has(self.id))

@@ -237,7 +237,8 @@ def undo_host(owner: str, changes: Sequence[Result], backups: Mapping[str, Resul
     :param backups: by reachable host, the result of the rollback in check mode.
     """
     notes = []
-    for last in changes[:1]:
+    if changes:
+        last = changes[0]
         comment = f" ({last['comment']})" if last.get("comment") else ""
         notes.append(f"Last change of {owner}: {last['time']} by {last['user']}{comment}: {_counts(last['counts'])}")
     hosts = [host for host, result in backups.items() if "digest" in result]
@@ -247,7 +248,6 @@ def undo_host(owner: str, changes: Sequence[Result], backups: Mapping[str, Resul
         return {"refusals": [], "notes": notes, "host": hosts[0]}
     if not changes:
         return {"refusals": [*dict.fromkeys(f"ovn_owner: {result['msg']}" for result in backups.values() if "msg" in result)]}
-    last = changes[0]
     remedy = "Apply the earlier version of the task or document instead."
     if last.get("backup_file"):
         problem = f"its backup {last['backup_file']} was written on {last['host']}, and is on no reachable central host of this run"
