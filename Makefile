@@ -36,10 +36,10 @@ integration: bootstrap  ## test the modules on real daemons of all OVN releases
 	@tools/env pytest -q -n auto tests/integration
 
 fuzz: bootstrap  ## compare the match checker with OVN's own parser: make fuzz MATCHES=100000
-	@MATCHES=$(or $(MATCHES),25000) tools/env pytest -q tests/integration/test_match_oracle.py
+	@MATCHES=$(or $(MATCHES),25000) tools/env pytest -q tests/integration/ovn/match/test_match_oracle.py
 
 judge: bootstrap  ## compare real daemons and packets with what the collection says about random networks: make judge RELEASE=25.03 MINUTES=60
-	@RELEASE=$(RELEASE) MINUTES=$(or $(MINUTES),10) SEED=$(SEED) tools/env pytest -q -s tests/integration/test_judge.py tests/integration/test_policy_judge.py
+	@RELEASE=$(RELEASE) MINUTES=$(or $(MINUTES),10) SEED=$(SEED) tools/env pytest -q -s tests/integration/verify/test_judge.py tests/integration/manage/manifests/test_policy_judge.py
 
 molecule: bootstrap  ## run one lab scenario: make molecule S=default
 	@tools/env tools/testenv molecule test -s $(S)

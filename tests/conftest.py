@@ -28,7 +28,8 @@ settings.register_profile("same", settings.get_profile("local"), derandomize=Tru
 settings.register_profile("long", settings.get_profile("local"), max_examples=3000)
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "local"))
 if settings().derandomize:
-    # Hypothesis also draws the constants of imported source files, so the values would depend on the earlier tests of a worker. It has no setting for this.
+    # Hypothesis also draws the constants of imported source files, so the values would depend on the earlier tests of a
+    # worker. It has no setting for this.
     providers.is_local_module_file = lambda path: False
 
 # The playbooks of the tests cache compiled code, as tools/env does with other code.
@@ -39,8 +40,8 @@ if sys.pycache_prefix:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     text = (
-        "quick tests on the newest release of OVN that they support (change), the other tests of CI (releases), broad repetitions (long), "
-        "these three (all), or the tests that take more than an hour (timers)"
+        "quick tests on the newest release of OVN that they support (change), the other tests of CI (releases), "
+        "broad repetitions (long), these three (all), or the tests that take more than an hour (timers)"
     )
     parser.addoption("--part", choices=["all", "change", "releases", "long", "timers"], default="all", help=text)
 
@@ -48,8 +49,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Select the tests of `--part`. Those marked `slow` or `generated` run on the newest release only.
 
-    CI runs a quick test on the oldest and the newest release that it supports, and a test of tests/slow.txt on the newest one.
-    It leaves the other releases, and the tests of tests/long.txt, to `make test-long`.
+    CI runs a quick test on the oldest and the newest release that it supports, and a test of tests/slow.txt on the
+    newest one. It leaves the other releases, and the tests of tests/long.txt, to `make test-long`.
     Tests marked `real_timers` belong to no other part than `timers`.
     """
     part = config.getoption("part")
@@ -81,7 +82,9 @@ def _keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.It
 
 def _listed(file: str, items: list[pytest.Item]) -> set[pytest.Item]:
     """Return the tests that a file lists. A line names a test, and may continue with its first parameters."""
-    starts = tuple(line if "[" in line else f"{line}[" for line in (ROOT / "tests" / file).read_text().splitlines() if line)
+    starts = tuple(
+        line if "[" in line else f"{line}[" for line in (ROOT / "tests" / file).read_text().splitlines() if line
+    )
     return {item for item in items if f"{item.path.stem}::{item.name}[".startswith(starts)}
 
 
@@ -89,8 +92,16 @@ def _release_and_test(item: pytest.Item) -> tuple[int, str]:
     """Return the position of the test's OVN release, oldest first, and the test with its other parameters."""
     known = list(suites().values())
     release, others = 0, []
-    for name, value in item.callspec.params.items() if isinstance(item, pytest.Function) and hasattr(item, "callspec") else ():
-        suite = value.parent.name if isinstance(value, Path) else suites().get(value, value) if isinstance(value, str) else None
+    for name, value in (
+        item.callspec.params.items() if isinstance(item, pytest.Function) and hasattr(item, "callspec") else ()
+    ):
+        suite = (
+            value.parent.name
+            if isinstance(value, Path)
+            else suites().get(value, value)
+            if isinstance(value, str)
+            else None
+        )
         if suite in known:
             release = known.index(suite)
         else:
@@ -123,7 +134,9 @@ def _start_pair(request: pytest.FixtureRequest, session_directory: Path) -> Iter
 
 
 _pair = pytest.fixture(scope="session", params=oldest_and_newest("ovn-nb"), ids=_version, name="_pair")(_start_pair)
-_ic_pair = pytest.fixture(scope="session", params=oldest_and_newest("ovn-ic-nb"), ids=_version, name="_ic_pair")(_start_pair)
+_ic_pair = pytest.fixture(scope="session", params=oldest_and_newest("ovn-ic-nb"), ids=_version, name="_ic_pair")(
+    _start_pair
+)
 
 
 @pytest.fixture

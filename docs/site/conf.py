@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Configuration of Sphinx. tools/site builds the website. README.md is its first page, and the tables of guides in it are the navigation."""
+"""Configuration of Sphinx.
+
+tools/site builds the website. README.md is its first page, and the tables of guides in it are the navigation.
+"""
 
 import itertools
 import re
@@ -35,7 +38,12 @@ for group, rows in re.findall(r"^\| (.+) \| \|\n\| --- \| --- \|\n((?:\|.+\n)+)"
     guides = re.findall(r"^\| \[(.+)\]\((.+)\.md\) \| (.+) \|$", rows, re.MULTILINE)
     navigation[group] = [f"{title} <{page}>" for title, page, summary in guides]
     summaries |= {page: f"{title}, {summary}" for title, page, summary in guides}
-navigation["reference"] += ["collection/index", "examples/index", "Development <CONTRIBUTING>", "Release notes <CHANGELOG>"]
+navigation["reference"] += [
+    "collection/index",
+    "examples/index",
+    "Development <CONTRIBUTING>",
+    "Release notes <CHANGELOG>",
+]
 # These pages appear in the navigation only below the open page.
 children = {"docs/contents": [], "CONTRIBUTING": ["/docs/architecture", "/molecule/README", "/tests/unit/*/README"]}
 for role in sorted(path.name for path in source.glob("roles/*")):
@@ -49,9 +57,13 @@ class Mermaid(SphinxDirective):
     has_content = True
 
     def run(self):
-        look = "{look: classic, theme: default, layout: dagre, flowchart: {nodeSpacing: 20, padding: 8, wrappingWidth: 300}}"
+        look = (
+            "{look: classic, theme: default, layout: dagre, flowchart: {nodeSpacing: 20, padding: 8, wrappingWidth: "
+            "300}}"
+        )
         picture = mmdr.render("\n".join(["---", f"config: {look}", "---", *self.content])).svg()
-        picture = re.sub(r"max-width:([\d.]+px)", r"max-width:\1;min-width:calc(\1*0.35)", picture, count=1)  # phones scroll what would be smaller
+        # phones scroll what would be smaller
+        picture = re.sub(r"max-width:([\d.]+px)", r"max-width:\1;min-width:calc(\1*0.35)", picture, count=1)
         return [nodes.raw("", f'<div class="picture">{picture}</div>', format="html")]
 
 
@@ -80,11 +92,15 @@ def add_navigation(app, page, text):
 
 def label_cells(table):
     """Give the cells of a table their column titles. On phones, site.css shows its rows one below the other."""
-    titles = [re.sub("<.+?>", "", title) for title in re.findall(r'<th class="head.*?">(.*?)</th>', table[0], re.DOTALL)]
+    titles = [
+        re.sub("<.+?>", "", title) for title in re.findall(r'<th class="head.*?">(.*?)</th>', table[0], re.DOTALL)
+    ]
     if len(titles) not in (3, 4):  # narrower tables fit, and wider ones are figures to compare
         return table[0]
     columns = itertools.cycle(titles)
-    return re.sub("<td", lambda cell: f'<td data-title="{next(columns)}"', table[0]).replace('class="docutils', 'class="stacked docutils', 1)
+    return re.sub("<td", lambda cell: f'<td data-title="{next(columns)}"', table[0]).replace(
+        'class="docutils', 'class="stacked docutils', 1
+    )
 
 
 def fit_phones(app, page, template, context, tree):

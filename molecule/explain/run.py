@@ -2,7 +2,8 @@
 
 usage: tools/lab explain python molecule/explain/run.py [--no-playbook] [--no-health] [--verbose] [--list] [NAME...]
 
-NAME is a file of cases/, such as `trial`, or the beginning of the name of a case, such as `05`. The playbooks are those of the checkout of `tools/lab`.
+NAME is a file of cases/, such as `trial`, or the beginning of the name of a case, such as `05`. The playbooks are those
+of the checkout of `tools/lab`.
 """
 
 from __future__ import annotations
@@ -30,7 +31,12 @@ PREFIX = "ovn-explain"
 CENTRAL = {"c1", "h1", "h4"}
 PATIENCE = 120  # seconds until a change of the site must have its effect
 CTL_OPTIONS = "--no-leader-only --timeout=60"
-OUTPUT = {"ANSIBLE_FORCE_COLOR": "false", "ANSIBLE_NOCOLOR": "true", "ANSIBLE_SHOW_CUSTOM_STATS": "true", "ANSIBLE_CALLBACK_RESULT_FORMAT": "json"}
+OUTPUT = {
+    "ANSIBLE_FORCE_COLOR": "false",
+    "ANSIBLE_NOCOLOR": "true",
+    "ANSIBLE_SHOW_CUSTOM_STATS": "true",
+    "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
+}
 # The site has settled: all chassis and members are up to date, and h3 is the gateway.
 SETTLED = {
     "c1": """ovn-nbctl --timeout=10 --wait=hv sync
@@ -48,13 +54,17 @@ class LabError(Exception):
 
 @dataclass
 class Case:
-    """An entry of cases/. Commands are shell scripts by host, in their order; `h1 h4` means both. Words are regular expressions that ignore case.
+    """An entry of cases/. Commands are shell scripts by host, in their order; `h1 h4` means both.
+
+    Words are regular expressions that ignore case.
 
     :param path: the connection in paths.yml.
     :param damage: the key `break`: the commands that make the fault.
-    :param traffic: whether a real connection then `fails`, `flows`, or is `unsteady`. By default it fails, unless nothing is expected to be named.
+    :param traffic: whether a real connection then `fails`, `flows`, or is `unsteady`. By default it fails, unless
+        nothing is expected to be named.
     :param evidence: commands that succeed once the fault has its effect.
-    :param cause: the expected code of the cause, and `fault` that of a fault. With both, either is right. With neither, the hosts must connect.
+    :param cause: the expected code of the cause, and `fault` that of a fault. With both, either is right. With neither,
+        the hosts must connect.
     :param chassis: where that must be looked for; any of a list. Faults of the databases have none.
     :param says: words of the summary.
     :param health: words of the first problem of `health`; an empty list if it must find none.
@@ -85,7 +95,13 @@ def cases() -> Iterator[Case]:
 
 
 def shell(host: str, script: str) -> subprocess.CompletedProcess[str]:
-    enter = ["podman", "exec", f"--env=OVN_NBCTL_OPTIONS={CTL_OPTIONS}", f"--env=OVN_SBCTL_OPTIONS={CTL_OPTIONS}", f"{PREFIX}-{host}"]
+    enter = [
+        "podman",
+        "exec",
+        f"--env=OVN_NBCTL_OPTIONS={CTL_OPTIONS}",
+        f"--env=OVN_SBCTL_OPTIONS={CTL_OPTIONS}",
+        f"{PREFIX}-{host}",
+    ]
     command = [*([] if host == "localhost" else enter), "timeout", str(PATIENCE), "sh", "-ec", script]
     return subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
 
@@ -93,7 +109,11 @@ def shell(host: str, script: str) -> subprocess.CompletedProcess[str]:
 def failures(commands: dict[str, str]) -> str:
     """Run all commands, and return the errors of those that fail."""
     results = [(host, shell(host, script)) for hosts, script in commands.items() for host in hosts.split()]
-    return "; ".join(f"{host}: {done.args[-1].splitlines()[0]}: status {done.returncode} {done.stderr.strip()}" for host, done in results if done.returncode)
+    return "; ".join(
+        f"{host}: {done.args[-1].splitlines()[0]}: status {done.returncode} {done.stderr.strip()}"
+        for host, done in results
+        if done.returncode
+    )
 
 
 def connection_error(path: dict[str, Any]) -> str:
@@ -115,10 +135,20 @@ def wait(what: str, obstacle: Callable[[], str]) -> None:
 
 def playbook(name: str, artifact: str, variables: dict[str, Any]) -> tuple[dict[str, Any] | None, str]:
     """Run a playbook as a user does, and return its artifact and its output."""
-    command = ["timeout", "600", "ansible-playbook", f"northbound.ovn.{name}", *(f"--extra-vars={key}={value}" for key, value in variables.items())]
-    done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False, env={**os.environ, **OUTPUT})
+    command = [
+        "timeout",
+        "600",
+        "ansible-playbook",
+        f"northbound.ovn.{name}",
+        *(f"--extra-vars={key}={value}" for key, value in variables.items()),
+    ]
+    done = subprocess.run(
+        command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False, env={**os.environ, **OUTPUT}
+    )
     stats = re.search(r"RUN: (.*)", done.stdout)
-    return json.loads(stats[1]).get(artifact) if stats else None, f"{done.stderr}{done.stdout}\nexit status {done.returncode}"
+    return json.loads(stats[1]).get(
+        artifact
+    ) if stats else None, f"{done.stderr}{done.stdout}\nexit status {done.returncode}"
 
 
 def missing(words: list[str], text: str) -> list[str]:
@@ -157,9 +187,15 @@ def lines(text: str | list[str]) -> list[str]:
 def judge_explain(case: Case) -> tuple[list[str], list[str]]:
     """Return the mistakes of `explain`, and what it said."""
     question = {**PATHS[case.path], "watch": case.watch}
-    variables = {f"ovn_explain_{key}": question[key] for key in ("from", "to", "port", "protocol", "watch") if question.get(key)}
+    variables = {
+        f"ovn_explain_{key}": question[key] for key in ("from", "to", "port", "protocol", "watch") if question.get(key)
+    }
     answer, output = playbook("explain", "ovn_explanation", variables)
-    return (list(mistakes(case, answer, output)), lines(answer["summary"])) if answer else (["explain gave no answer"], lines(output)[-25:])
+    return (
+        (list(mistakes(case, answer, output)), lines(answer["summary"]))
+        if answer
+        else (["explain gave no answer"], lines(output)[-25:])
+    )
 
 
 def judge_health(case: Case) -> tuple[list[str], list[str]]:
@@ -203,7 +239,11 @@ def run(case: Case, options: argparse.Namespace) -> bool:
         if errors := failures(case.repair):
             wrong.append(f"LAB: the repair failed: {errors}")
     seconds.append(f"all {time.monotonic() - begin:.0f} s")
-    print(f"{'WRONG' if wrong else 'right'}  {case.name}  ({', '.join(seconds)})", *(f"       ! {line}" for line in wrong), sep="\n")
+    print(
+        f"{'WRONG' if wrong else 'right'}  {case.name}  ({', '.join(seconds)})",
+        *(f"       ! {line}" for line in wrong),
+        sep="\n",
+    )
     print("".join(f"         {line}\n" for line in said), end="", flush=True)
     if case.repair:
         wait("the site has not settled after the repair", lambda: failures(SETTLED) or connection_error(path))
@@ -213,14 +253,20 @@ def run(case: Case, options: argparse.Namespace) -> bool:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME")
-    parser.add_argument("--no-playbook", action="store_true", help="only check the break, the real connection and the repair")
+    parser.add_argument(
+        "--no-playbook", action="store_true", help="only check the break, the real connection and the repair"
+    )
     parser.add_argument("--no-health", action="store_true", help="leave out the playbook health")
     parser.add_argument("--verbose", "-v", action="store_true", help="also show the right answers")
     parser.add_argument("--list", action="store_true", help="only show the names of the cases")
     options = parser.parse_args()
     known = list(cases())
-    chosen = [case for name in options.names or FILES for case in known if case.file == name or case.name.startswith(name)]
-    if unknown := [name for name in options.names if not any(case.file == name or case.name.startswith(name) for case in known)]:
+    chosen = [
+        case for name in options.names or FILES for case in known if case.file == name or case.name.startswith(name)
+    ]
+    if unknown := [
+        name for name in options.names if not any(case.file == name or case.name.startswith(name) for case in known)
+    ]:
         parser.error(f"no case begins with {unknown}; --list shows the names")
     chosen = list({case.name: case for case in chosen}.values())
     if options.list:
@@ -228,7 +274,8 @@ def main() -> int:
         return 0
     with open(Path(os.environ["OVN_CACHE"], f"{PREFIX}.lock"), "w") as lock, tempfile.TemporaryDirectory() as sockets:
         fcntl.flock(lock, fcntl.LOCK_EX)  # the faults of two runs would mix
-        os.environ.update(ANSIBLE_SSH_CONTROL_PATH_DIR=sockets, ANSIBLE_SSH_CONTROL_PATH="%(directory)s/%%h")  # a case closes one of these connections
+        # a case closes one of these connections
+        os.environ.update(ANSIBLE_SSH_CONTROL_PATH_DIR=sockets, ANSIBLE_SSH_CONTROL_PATH="%(directory)s/%%h")
         try:
             wrong = [case.name for case in chosen if not run(case, options)]
         except LabError as error:

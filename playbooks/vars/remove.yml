@@ -1,5 +1,5 @@
 ---
-# What northbound.ovn.deploy and the optional roles leave on a host. docs/remove.md describes it, and tests/unit/test_remove.py compares it with the
+# What northbound.ovn.deploy and the optional roles leave on a host. docs/remove.md describes it, and tests/unit/deploy/test_remove.py compares it with the
 # roles.
 
 # The units in the order in which they stop. Open vSwitch keeps running.

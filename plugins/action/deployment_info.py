@@ -2,14 +2,17 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Compare a host with its settings. The module of the same name does it; the controller checks the values that a new host cannot check."""
+"""Compare a host with its settings.
+
+The module of the same name does it; the controller checks the values that a new host cannot check.
+"""
 
 from __future__ import annotations
 
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.northbound.ovn.plugins.plugin_utils._plan import plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
 
 
 class ActionModule(ActionBase):

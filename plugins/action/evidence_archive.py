@@ -10,11 +10,11 @@ import os
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._limits import ARCHIVE, MIB, limited
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._destination import destination, replacing
-from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._packing import pack, summary
-from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._store import clear
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.limits import ARCHIVE, MIB, limited
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.destination import destination, replacing
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.packing import pack, summary
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import clear
 
 SPEC = {
     "dest": {"type": "path", "required": True},
@@ -37,7 +37,12 @@ class ActionModule(ActionBase):
         try:
             dest, size = destination("dest", options["dest"]), limited("size", options["size"], ARCHIVE)
             if self._task.check_mode:
-                return {**result, "changed": True, "dest": dest, "summary": [f"Would write {dest} with the files of {len(options['hosts'])} hosts."]}
+                return {
+                    **result,
+                    "changed": True,
+                    "dest": dest,
+                    "summary": [f"Would write {dest} with the files of {len(options['hosts'])} hosts."],
+                }
             with replacing(dest) as file:
                 contents = pack(file, size * MIB, options["health"], options["hosts"], options["left_out"])
         except InvalidValue as e:
@@ -45,5 +50,9 @@ class ActionModule(ActionBase):
         finally:
             clear()
         first = f"{dest} has {len(contents['files'])} files in {os.path.getsize(dest) / MIB:.1f} MiB."
-        health = [f"The health report has {len(options['health'].get('problems', ()))} problems."] if options["health"] else []
+        health = (
+            [f"The health report has {len(options['health'].get('problems', ()))} problems."]
+            if options["health"]
+            else []
+        )
         return {**result, "changed": True, "dest": dest, "summary": [first, *health, *summary(contents)]}

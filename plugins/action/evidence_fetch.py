@@ -2,7 +2,10 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Fetch files for an archive. The module of the same name reads them; the controller keeps them, so that they are in no result or log."""
+"""Fetch files for an archive.
+
+The module of the same name reads them; the controller keeps them, so that they are in no result or log.
+"""
 
 from __future__ import annotations
 
@@ -11,15 +14,18 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._archive import DATABASES
-from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._store import keep, kept
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import DATABASES
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import keep, kept
 
 
 def _standing(given: Any) -> dict[str, Any]:
     """Return the state of a database with the types that the plan expects, whatever the host has sent."""
     state = given if isinstance(given, Mapping) else {}
     index = state.get("index")
-    return {**{key: bool(state.get(key)) for key in ("responds", "connected", "leader")}, "index": index if isinstance(index, int) else 0}
+    return {
+        **{key: bool(state.get(key)) for key in ("responds", "connected", "leader")},
+        "index": index if isinstance(index, int) else 0,
+    }
 
 
 class ActionModule(ActionBase):
@@ -42,4 +48,8 @@ class ActionModule(ActionBase):
         if sent.get("failed"):
             return {**result, "failed": True, "msg": sent.get("msg", "")}
         states = sent["databases"] if isinstance(sent.get("databases"), Mapping) else {}
-        return {**result, "changed": False, "databases": {name: _standing(states[name]) for name in DATABASES if name in states}}
+        return {
+            **result,
+            "changed": False,
+            "databases": {name: _standing(states[name]) for name in DATABASES if name in states},
+        }

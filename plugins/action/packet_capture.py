@@ -2,7 +2,10 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Capture packets. The module of the same name does it; the controller writes the file, so that the packets are in no result or log."""
+"""Capture packets.
+
+The module of the same name does it; the controller writes the file, so that the packets are in no result or log.
+"""
 
 from __future__ import annotations
 
@@ -10,9 +13,9 @@ import base64
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._limits import CAPTURE, MIB
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.plugin_utils._evidence._destination import destination, replacing
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.limits import CAPTURE, MIB
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.destination import destination, replacing
 
 
 class ActionModule(ActionBase):

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.northbound.ovn.plugins.plugin_utils._plan import FILES, plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES, plan
 
 SPEC = {
     "name": {"type": "str", "required": True, "choices": list(FILES)},
@@ -42,7 +42,10 @@ class ActionModule(ActionBase):
         _validation, options = self.validate_argument_spec(SPEC)
         variables = task_vars or {}
         hosts = {host: variables["hostvars"][host] for host in variables["ansible_play_hosts"]}
-        reported = {argument: {host: extract(known, path) for host, known in hosts.items()} for argument, path in options["reported"].items()}
+        reported = {
+            argument: {host: extract(known, path) for host, known in hosts.items()}
+            for argument, path in options["reported"].items()
+        }
         found = plan(options["name"], **reported, **options["given"])
         if found.get("notes"):  # at once, since each call passes a queue between processes
             self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in found["notes"]))

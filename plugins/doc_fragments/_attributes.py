@@ -21,7 +21,8 @@ attributes:
     description: Will return details on what has changed (or possibly needs changing in check_mode), when in diff mode.
     support: full
   idempotent:
-    description: When run twice in a row outside check mode, with the same arguments, the second invocation indicates no change.
+    description: When run twice in a row outside check mode, with the same arguments, the second invocation indicates no
+      change.
     support: full
 """
 
@@ -37,7 +38,8 @@ attributes:
     support: N/A
     details: This module only reads.
   idempotent:
-    description: When run twice in a row outside check mode, with the same arguments, the second invocation indicates no change.
+    description: When run twice in a row outside check mode, with the same arguments, the second invocation indicates no
+      change.
     support: full
 """
 
@@ -45,7 +47,8 @@ attributes:
 options: {}
 attributes:
   action_group:
-    description: Use C(group/northbound.ovn.nb) in C(module_defaults) to set the connection once for all Northbound modules.
+    description: Use C(group/northbound.ovn.nb) in C(module_defaults) to set the connection once for all Northbound
+      modules.
     support: full
     membership:
       - northbound.ovn.nb
@@ -56,7 +59,8 @@ attributes:
 options: {}
 attributes:
   action_group:
-    description: Use C(group/northbound.ovn.sb) in C(module_defaults) to set the connection once for all Southbound modules.
+    description: Use C(group/northbound.ovn.sb) in C(module_defaults) to set the connection once for all Southbound
+      modules.
     support: full
     membership:
       - northbound.ovn.sb
@@ -67,7 +71,8 @@ attributes:
 options: {}
 attributes:
   action_group:
-    description: Use C(group/northbound.ovn.ic) in C(module_defaults) to set the connection once for all Interconnection Northbound modules.
+    description: Use C(group/northbound.ovn.ic) in C(module_defaults) to set the connection once for all Interconnection
+      Northbound modules.
     support: full
     membership:
       - northbound.ovn.ic
@@ -78,7 +83,8 @@ attributes:
 options: {}
 attributes:
   action_group:
-    description: Use C(group/northbound.ovn.all) in C(module_defaults) to set the TLS files once for all modules. Each database has its own O(remotes).
+    description: Use C(group/northbound.ovn.all) in C(module_defaults) to set the TLS files once for all modules. Each
+      database has its own O(remotes).
     support: full
     membership:
       - northbound.ovn.all

@@ -41,7 +41,8 @@ options:
 options:
   remotes:
     description:
-      - Addresses of the Northbound database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in brackets.
+      - Addresses of the Northbound database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6
+        addresses in brackets.
       - List all members of a cluster. The module tries them in random order until it finds a usable one.
       - If not given, the environment variable E(OVN_NB_DB) is used (comma-separated), as C(ovn-nbctl) does.
     type: list
@@ -59,7 +60,8 @@ options:
 options:
   remotes:
     description:
-      - Addresses of the Southbound database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in brackets.
+      - Addresses of the Southbound database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6
+        addresses in brackets.
       - List all members of a cluster, or relays. The module tries them in random order until it finds a usable one.
       - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as C(ovn-sbctl) does.
     type: list
@@ -68,7 +70,8 @@ options:
   leader_only:
     description:
       - Use only the leader of a cluster, as C(ovn-sbctl) does by default.
-      - With V(false), the module reads from any member or relay. This takes load off the leader; the data may be slightly older.
+      - With V(false), the module reads from any member or relay. This takes load off the leader; the data may be
+        slightly older.
     type: bool
     default: false
 """
@@ -77,8 +80,8 @@ options:
 options:
   sb_remotes:
     description:
-      - Addresses of the Southbound database. After waiting for a change, the module reads there which rows have no effect or which chassis are late.
-        If the database is unreachable, the task continues without this information.
+      - Addresses of the Southbound database. After waiting for a change, the module reads there which rows have no
+        effect or which chassis are late. If the database is unreachable, the task continues without this information.
       - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as C(ovn-sbctl) does.
     type: list
     elements: str
@@ -111,8 +114,8 @@ options:
     type: path
   archive:
     description:
-      - Path of an archive of the playbook C(northbound.ovn.collect), on the host that runs the module. Its databases replace O(remotes) and O(nb_remotes),
-        so the module opens no connection to a site.
+      - Path of an archive of the playbook C(northbound.ovn.collect), on the host that runs the module. Its databases
+        replace O(remotes) and O(nb_remotes), so the module opens no connection to a site.
       - The Southbound is used as it was, with its logical flows, chassis and port bindings. This needs C(ovsdb-server).
     type: path
 """
@@ -121,14 +124,16 @@ options:
 options:
   answer_by:
     description:
-      - With V(packets), the module sends real packets through a copy of the network, in a temporary directory. C(ovn-northd), C(ovn-controller) and Open
-        vSwitch run it there, and the module acts as the hosts. They make complete exchanges, such as a TCP handshake with a request and its reply. This needs
-        no root privileges, opens no network port, and sends nothing into the network itself.
+      - With V(packets), the module sends real packets through a copy of the network, in a temporary directory.
+        C(ovn-northd), C(ovn-controller) and Open vSwitch run it there, and the module acts as the hosts. They make
+        complete exchanges, such as a TCP handshake with a request and its reply. This needs no root privileges, opens
+        no network port, and sends nothing into the network itself.
       - With V(simulation), C(ovn-trace) computes the path of each packet.
-      - V(auto) means V(packets) if the programs are installed, have the release of the site, and the copy needs at most 2000 ports, 16 chassis and 80 % of
-        O(timeout). Otherwise it means V(simulation), with a warning, and RV(simulated_because) says why. If a daemon of the copy dies, the task fails.
-      - In the copy, ports and gateways are on the same chassis as in the running network. Physical networks have a host for each address in question, and
-        routers that reach all other networks.
+      - V(auto) means V(packets) if the programs are installed, have the release of the site, and the copy needs at most
+        2000 ports, 16 chassis and 80 % of O(timeout). Otherwise it means V(simulation), with a warning, and
+        RV(simulated_because) says why. If a daemon of the copy dies, the task fails.
+      - In the copy, ports and gateways are on the same chassis as in the running network. Physical networks have a host
+        for each address in question, and routers that reach all other networks.
     type: str
     choices: [auto, packets, simulation]
     default: auto
@@ -145,9 +150,11 @@ options:
 options:
   src:
     description:
-      - Path of a file on the host that runs the module. Its network is used instead of the running one, so the module needs no access to a site.
-      - Either a backup of the Northbound, as the playbook C(northbound.ovn.backup) and M(northbound.ovn.ovsdb_backup) write it, or a document in YAML or JSON,
-        as for M(northbound.ovn.topology) or from M(northbound.ovn.topology_info), or a short form as in O(with).
+      - Path of a file on the host that runs the module. Its network is used instead of the running one, so the module
+        needs no access to a site.
+      - Either a backup of the Northbound, as the playbook C(northbound.ovn.backup) and M(northbound.ovn.ovsdb_backup)
+        write it, or a document in YAML or JSON, as for M(northbound.ovn.topology) or from
+        M(northbound.ovn.topology_info), or a short form as in O(with).
     type: path
   document:
     description:
@@ -156,17 +163,21 @@ options:
     type: dict
   placement:
     description:
-      - Path of a backup of the Southbound that belongs to O(src). Ports, gateways and physical networks are then on the same chassis as in its site.
+      - Path of a backup of the Southbound that belongs to O(src). Ports, gateways and physical networks are then on the
+        same chassis as in its site.
       - Without it, they are on the chassis that the rows of the Northbound name.
     type: path
   with:
     description:
-      - A document as for M(northbound.ovn.topology), such as one with a new ACL or route. It is applied to a copy of the network, which is then used instead.
-      - Or a short form, which has the options of M(northbound.ovn.network). It is applied as that module does it, with the same addresses and gateways, and
-        needs neither O(owner) nor O(exact). Options such as C(wait) are ignored in it.
+      - A document as for M(northbound.ovn.topology), such as one with a new ACL or route. It is applied to a copy of
+        the network, which is then used instead.
+      - Or a short form, which has the options of M(northbound.ovn.network). It is applied as that module does it, with
+        the same addresses and gateways, and needs neither O(owner) nor O(exact). Options such as C(wait) are ignored in
+        it.
     type: dict
   owner:
-    description: Owner of the document in O(with), as in M(northbound.ovn.topology), and of a document in O(src) that has no marks of owners.
+    description: Owner of the document in O(with), as in M(northbound.ovn.topology), and of a document in O(src) that
+      has no marks of owners.
     type: str
   prune:
     description: As in M(northbound.ovn.topology), for O(with).
@@ -188,11 +199,14 @@ options:
     description:
       - What to wait for after a change, as C(ovn-nbctl --wait) does. If nothing changed, the task does not wait.
       - V(sb) waits until C(ovn-northd) has updated the Southbound database.
-      - V(hv) also waits until every chassis has installed the flows. If O(timeout) expires, the error lists the chassis that are late.
-      - Since OVN 26.09, a new backend with a health check gets no connections until it has answered. So after a change of a load balancer, V(hv) also waits
-        for the first checks of each backend whose port is up, and warns about those that stay offline.
-      - After waiting, the task warns about rows that it has written and that have no effect or a wrong one. These are routes, routing policies and NAT rules
-        without logical flows, ports that share an address with another port of the switch, and ports that got no dynamic address from OVN.
+      - V(hv) also waits until every chassis has installed the flows. If O(timeout) expires, the error lists the chassis
+        that are late.
+      - Since OVN 26.09, a new backend with a health check gets no connections until it has answered. So after a change
+        of a load balancer, V(hv) also waits for the first checks of each backend whose port is up, and warns about
+        those that stay offline.
+      - After waiting, the task warns about rows that it has written and that have no effect or a wrong one. These are
+        routes, routing policies and NAT rules without logical flows, ports that share an address with another port of
+        the switch, and ports that got no dynamic address from OVN.
     type: str
     choices: [none, sb, hv]
     default: none
@@ -221,16 +235,18 @@ options:
 options:
   database:
     description:
-      - Database that contains the row, V(nb) for the Northbound or V(ic_nb) for the Interconnection Northbound. Each has its own rows.
-      - With V(ic_nb), set O(remotes) in the task itself. C(module_defaults) of the group C(northbound.ovn.nb) contain the addresses and TLS files
-        of the Northbound.
+      - Database that contains the row, V(nb) for the Northbound or V(ic_nb) for the Interconnection Northbound. Each
+        has its own rows.
+      - With V(ic_nb), set O(remotes) in the task itself. C(module_defaults) of the group C(northbound.ovn.nb) contain
+        the addresses and TLS files of the Northbound.
       - With V(ic_nb), O(wait=sb) waits for every C(ovn-ic), and O(wait=hv) is not supported.
     type: str
     choices: [nb, ic_nb]
     default: nb
   remotes:
     description:
-      - Addresses of the database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in brackets.
+      - Addresses of the database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in
+        brackets.
       - List all members of a cluster. The module tries them in random order until it finds a usable one.
       - If not given, the environment variable E(OVN_NB_DB) is used (comma-separated), and without it
         V(unix:/var/run/ovn/ovnnb_db.sock).
@@ -255,11 +271,12 @@ options:
     default: OVN_Northbound
   remotes:
     description:
-      - Addresses of the database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in brackets.
+      - Addresses of the database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in
+        brackets.
       - List all members of a cluster. The module tries them in random order until it finds a usable one.
-      - If not given, the environment variable of OVN's own tool for the database is used (comma-separated), E(OVN_NB_DB), E(OVN_SB_DB),
-        E(OVN_IC_NB_DB) or E(OVN_IC_SB_DB). Without it, the local socket is used, V(ovnnb_db.sock), V(ovnsb_db.sock), V(ovn_ic_nb_db.sock)
-        or V(ovn_ic_sb_db.sock) in V(/var/run/ovn).
+      - If not given, the environment variable of OVN's own tool for the database is used (comma-separated),
+        E(OVN_NB_DB), E(OVN_SB_DB), E(OVN_IC_NB_DB) or E(OVN_IC_SB_DB). Without it, the local socket is used,
+        V(ovnnb_db.sock), V(ovnsb_db.sock), V(ovn_ic_nb_db.sock) or V(ovn_ic_sb_db.sock) in V(/var/run/ovn).
       - For V(Open_vSwitch) and V(hardware_vtep) the default is V(unix:/var/run/openvswitch/db.sock).
     type: list
     elements: str
@@ -276,7 +293,8 @@ options:
   wait:
     description:
       - What to wait for after a change, as C(ovn-ic-nbctl --wait) does. If nothing changed, the task does not wait.
-      - V(sb) waits until the C(ovn-ic) of every deployment has applied the change to its own Northbound database. Needs OVN 24.03.
+      - V(sb) waits until the C(ovn-ic) of every deployment has applied the change to its own Northbound database. Needs
+        OVN 24.03.
     type: str
     choices: [none, sb]
     default: none

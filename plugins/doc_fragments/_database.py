@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Options of the modules that manage an OVN database server on its own host. Private to the northbound.ovn collection."""
+"""Options of the modules that manage an OVN database server on its own host.
+
+Private to the northbound.ovn collection.
+"""
 
 from __future__ import annotations
 

@@ -14,7 +14,8 @@ requirements:
   - ovs (the Python library of Open vSwitch, on the controller)
 options:
   private_key:
-    description: Path of the PEM file with the private key. Required, with O(certificate) and O(ca_cert), if a remote starts with V(ssl:).
+    description: Path of the PEM file with the private key. Required, with O(certificate) and O(ca_cert), if a remote
+      starts with V(ssl:).
     type: path
     env:
       - name: OVN_PRIVATE_KEY
@@ -38,7 +39,8 @@ options:
 options:
   remotes:
     description:
-      - Addresses of the Southbound database, as V(ssl:HOST:PORT), V(tcp:HOST:PORT) or V(unix:/PATH). Write IPv6 addresses in brackets.
+      - Addresses of the Southbound database, as V(ssl:HOST:PORT), V(tcp:HOST:PORT) or V(unix:/PATH). Write IPv6
+        addresses in brackets.
       - List all members of a cluster, or relays. The plugin tries them in random order until it finds a usable one.
     type: list
     elements: str
@@ -51,7 +53,8 @@ options:
 options:
   remotes:
     description:
-      - Addresses of the Northbound database, as V(ssl:HOST:PORT), V(tcp:HOST:PORT) or V(unix:/PATH). Write IPv6 addresses in brackets.
+      - Addresses of the Northbound database, as V(ssl:HOST:PORT), V(tcp:HOST:PORT) or V(unix:/PATH). Write IPv6
+        addresses in brackets.
       - List all members of a cluster, or relays. The plugin tries them in random order until it finds a usable one.
     type: list
     elements: str

@@ -13,16 +13,18 @@ class ModuleDocFragment:
 options:
   backup:
     description:
-      - Before a change, save the rows of the owner to RV(backup_file), with the values that the task changes in other rows. A rollback with
-        O(northbound.ovn.topology#module:undo) needs this file.
+      - Before a change, save the rows of the owner to RV(backup_file), with the values that the task changes in other
+        rows. A rollback with O(northbound.ovn.topology#module:undo) needs this file.
       - V(true) backs up every change, and changes nothing if that fails.
-      - If the task does not have this option, it still backs up a change to the rows of another owner, and, if it describes all rows of its owner, a change
-        that removes a row or replaces a value. If that fails, it warns and continues. To write no backup at all, set V(false) explicitly.
+      - If the task does not have this option, it still backs up a change to the rows of another owner, and, if it
+        describes all rows of its owner, a change that removes a row or replaces a value. If that fails, it warns and
+        continues. To write no backup at all, set V(false) explicitly.
     type: bool
     default: false
   backup_dir:
     description:
-      - Directory for the backups, on the host that runs the module. Each owner has a directory in it. Other users must not be able to write there.
+      - Directory for the backups, on the host that runs the module. Each owner has a directory in it. Other users must
+        not be able to write there.
     type: path
     default: ~/.local/state/northbound.ovn/topology
   backup_keep:
@@ -31,34 +33,39 @@ options:
     default: 20
   digest:
     description:
-      - RV(digest) of an earlier run in check mode. If the task would now make another change, it fails and writes nothing. It succeeds if there is nothing
-        to change.
+      - RV(digest) of an earlier run in check mode. If the task would now make another change, it fails and writes
+        nothing. It succeeds if there is nothing to change.
     type: str
   site:
     description:
-      - The site that the task is for. It fails unless this is the name or the UUID of C(NB_Global), which protects against a wrong inventory.
-        M(northbound.ovn.nb_global) sets the name.
+      - The site that the task is for. It fails unless this is the name or the UUID of C(NB_Global), which protects
+        against a wrong inventory. M(northbound.ovn.nb_global) sets the name.
     type: str
   only_own:
     description:
-      - Fail if the task would change an existing row that its owner does not have, such as one of another team or of Neutron.
-      - Also fail if it would add a rule, route, load balancer or DNS row to a row of another owner, a port to another owner's router or to a subnet of
-        M(northbound.ovn.network), or a rule for another owner's port. Without this option, these get a warning.
+      - Fail if the task would change an existing row that its owner does not have, such as one of another team or of
+        Neutron.
+      - Also fail if it would add a rule, route, load balancer or DNS row to a row of another owner, a port to another
+        owner's router or to a subnet of M(northbound.ovn.network), or a rule for another owner's port. Without this
+        option, these get a warning.
       - The task can still add ports and their ACLs to other switches, and any rows to those without an owner.
     type: bool
     default: false
   repository:
     description:
-      - Name of the repository that has the owner's document. The playbook C(apply) sets it, so that C(drift) finds an owner whose directory was deleted.
+      - Name of the repository that has the owner's document. The playbook C(apply) sets it, so that C(drift) finds an
+        owner whose directory was deleted.
       - If the owner has another one, the task warns. With O(only_own), it fails if it would also change a row.
-      - The Northbound keeps it until the owner has no rows. An empty string removes it, for an owner that the playbook no longer manages.
+      - The Northbound keeps it until the owner has no rows. An empty string removes it, for an owner that the playbook
+        no longer manages.
     type: str
   user:
     description:
-      - User who makes the change, for the log of the database and for M(northbound.ovn.topology_history_info). The default is the user who runs the module,
-        before C(sudo).
+      - User who makes the change, for the log of the database and for M(northbound.ovn.topology_history_info). The
+        default is the user who runs the module, before C(sudo).
     type: str
   comment:
-    description: Why the change is made, such as a commit or a ticket, in at most 1,000 characters. It is recorded with O(user).
+    description: Why the change is made, such as a commit or a ticket, in at most 1,000 characters. It is recorded with
+      O(user).
     type: str
 """

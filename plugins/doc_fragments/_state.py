@@ -13,16 +13,18 @@ class ModuleDocFragment:
 options:
   state:
     description:
-      - V(present) creates the row if it does not exist, and sets every option that is given. Options that are not given stay unchanged.
-        An empty list, dictionary or string clears the value.
-      - Dictionaries are merged key by key. The value V(null) removes a key. The key V(*) with the value V(null) removes all keys that are not given.
+      - V(present) creates the row if it does not exist, and sets every option that is given. Options that are not given
+        stay unchanged. An empty list, dictionary or string clears the value.
+      - Dictionaries are merged key by key. The value V(null) removes a key. The key V(*) with the value V(null) removes
+        all keys that are not given.
       - V(absent) removes the row if it exists.
     type: str
     choices: [present, absent]
     default: present
   uuid:
     description:
-      - UUID of the row to manage. With it, the name and other identifying options do not select the row; they are set like all other options.
+      - UUID of the row to manage. With it, the name and other identifying options do not select the row; they are set
+        like all other options.
       - Required if several rows have the same name.
     type: str
 """

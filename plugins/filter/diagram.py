@@ -9,8 +9,10 @@ name: diagram
 short_description: Draw a network
 version_added: 1.0.0
 description:
-  - Draws the network of a document for M(northbound.ovn.topology), before it exists, or the running network, which M(northbound.ovn.topology_info) returns.
-  - Shows routers with their routes, NAT rules and load balancers, switches, ports and physical networks. The lines to a router name its networks and gateways.
+  - Draws the network of a document for M(northbound.ovn.topology), before it exists, or the running network, which
+    M(northbound.ovn.topology_info) returns.
+  - Shows routers with their routes, NAT rules and load balancers, switches, ports and physical networks. The lines to a
+    router name its networks and gateways.
   - Of many routes, rules or ports, only the number is shown.
 author: The northbound.ovn authors (@northbound-ovn)
 positional: format
@@ -25,7 +27,8 @@ options:
     choices: [mermaid, dot]
     default: mermaid
   ports:
-    description: V(names) shows each port with its addresses, V(count) only their number. V(auto) shows up to 20 ports of a switch by name.
+    description: V(names) shows each port with its addresses, V(count) only their number. V(auto) shows up to 20 ports
+      of a switch by name.
     type: str
     choices: [auto, names, count]
     default: auto
@@ -35,15 +38,18 @@ options:
     choices: [TB, LR]
     default: TB
   labels:
-    description: V(names) shows the names in OVN, which contain UUIDs with OpenStack. V(neutron) shows the names of its networks, routers and ports.
+    description: V(names) shows the names in OVN, which contain UUIDs with OpenStack. V(neutron) shows the names of its
+      networks, routers and ports.
     type: str
     choices: [names, neutron]
     default: names
   trace:
-    description: Result of M(northbound.ovn.trace_info). The packet's path is green. The router or switch that drops it is red, and names the rule.
+    description: Result of M(northbound.ovn.trace_info). The packet's path is green. The router or switch that drops it
+      is red, and names the rule.
     type: dict
   reachability:
-    description: Result of M(northbound.ovn.reachability). Red arrows labeled C(refused) show the packets that do not pass between named ports.
+    description: Result of M(northbound.ovn.reachability). Red arrows labeled C(refused) show the packets that do not
+      pass between named ports.
     type: dict
 seealso:
   - module: northbound.ovn.topology_info
@@ -93,9 +99,14 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
-CHOICES = {"format": ("mermaid", "dot"), "ports": ("auto", "names", "count"), "direction": ("TB", "LR"), "labels": ("names", "neutron")}
+CHOICES = {
+    "format": ("mermaid", "dot"),
+    "ports": ("auto", "names", "count"),
+    "direction": ("TB", "LR"),
+    "labels": ("names", "neutron"),
+}
 NEUTRON = {"switch": "neutron:network_name", "router": "neutron:router_name", "port": "neutron:port_name"}
 
 
@@ -109,26 +120,34 @@ def diagram(
     labels: str = "names",
 ) -> str:
     """The text of a picture."""
-    from ansible_collections.northbound.ovn.plugins.module_utils._picture._graph import graph
-    from ansible_collections.northbound.ovn.plugins.module_utils._picture._mermaid import mermaid
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._picture._dot import dot
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._picture._packets import show_path, show_refusals
+    from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.graph import graph
+    from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.mermaid import mermaid
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.picture.dot import dot
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.picture.packets import (
+        show_path,
+        show_refusals,
+    )
 
     for (option, choices), value in zip(CHOICES.items(), (format, ports, direction, labels)):
         if value not in choices:
-            raise AnsibleFilterError(f"northbound.ovn.diagram: {option}: {value!r} must be one of {', '.join(choices)}.")
+            raise AnsibleFilterError(
+                f"northbound.ovn.diagram: {option}: {value!r} must be one of {', '.join(choices)}."
+            )
     try:
         picture = graph(document, {"names": True, "count": False}.get(ports), NEUTRON if labels == "neutron" else {})
     except (AttributeError, KeyError, TypeError, ValueError) as e:
         raise AnsibleFilterError(
-            f"northbound.ovn.diagram: the input is not a valid document ({type(e).__name__}: {e}). northbound.ovn.topology with --check shows what is wrong."
+            f"northbound.ovn.diagram: the input is not a valid document ({type(e).__name__}: {e}). "
+            "northbound.ovn.topology with --check shows what is wrong."
         ) from e
     for option, result, show in (("trace", trace, show_path), ("reachability", reachability, show_refusals)):
         try:
             if result is not None:
                 show(picture, result)
         except (AttributeError, KeyError, TypeError) as e:
-            raise AnsibleFilterError(f"northbound.ovn.diagram: {option}: must be the result of the module northbound.ovn.{option}.") from e
+            raise AnsibleFilterError(
+                f"northbound.ovn.diagram: {option}: must be the result of the module northbound.ovn.{option}."
+            ) from e
     return (dot if format == "dot" else mermaid)(picture, direction)
 
 

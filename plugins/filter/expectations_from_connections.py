@@ -9,8 +9,8 @@ name: expectations_from_connections
 short_description: Expect that recorded traffic passes
 version_added: 1.0.0
 description:
-  - Turns the connections that the playbook C(northbound.ovn.record_connections) has recorded into expectations for M(northbound.ovn.reachability), which then
-    proves that new rules still allow them.
+  - Turns the connections that the playbook C(northbound.ovn.record_connections) has recorded into expectations for
+    M(northbound.ovn.reachability), which then proves that new rules still allow them.
   - Connections that other networks opened are left out, because an expectation needs a port as sender.
 author: The northbound.ovn authors (@northbound-ovn)
 options:
@@ -27,7 +27,8 @@ seealso:
 EXAMPLES = r"""
 - name: Check that all recorded connections are still possible
   northbound.ovn.reachability:
-    expectations: "{{ lookup('ansible.builtin.file', 'connections.json') | from_json | northbound.ovn.expectations_from_connections }}"
+    expectations: "{{ lookup('ansible.builtin.file', 'connections.json') | from_json |
+      northbound.ovn.expectations_from_connections }}"
 """
 
 RETURN = r"""
@@ -41,13 +42,13 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def expectations_from_connections(record: Any) -> list[dict[str, Any]]:
     """The expectations."""
-    from ansible_collections.northbound.ovn.plugins.module_utils._policy._text import InvalidPolicy
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._observed import expectations
+    from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.observed import expectations
 
     try:
         return expectations(record)

@@ -9,9 +9,10 @@ name: groups_from_connections
 short_description: Propose security groups from traffic
 version_added: 1.0.0
 description:
-  - Turns the connections that the playbook C(northbound.ovn.record_connections) has recorded into security groups that allow these connections and no others.
-  - Ports are in the same group if they use and serve the same protocols and port numbers, and share a peer for each of these. So two tenants have groups of
-    their own.
+  - Turns the connections that the playbook C(northbound.ovn.record_connections) has recorded into security groups that
+    allow these connections and no others.
+  - Ports are in the same group if they use and serve the same protocols and port numbers, and share a peer for each of
+    these. So two tenants have groups of their own.
   - The result is a proposal. Review it, change it, and pass it to the filter P(northbound.ovn.security_groups#filter).
 author: The northbound.ovn authors (@northbound-ovn)
 positional: groups
@@ -37,7 +38,8 @@ seealso:
 EXAMPLES = r"""
 - name: Write the proposal to a file
   ansible.builtin.copy:
-    content: "{{ lookup('ansible.builtin.file', 'connections.json') | from_json | northbound.ovn.groups_from_connections | to_nice_yaml(sort_keys=false) }}"
+    content: "{{ lookup('ansible.builtin.file', 'connections.json') | from_json | northbound.ovn.groups_from_connections
+      | to_nice_yaml(sort_keys=false) }}"
     dest: "{{ playbook_dir }}/groups.yml"
     mode: "0600"
   delegate_to: localhost
@@ -45,25 +47,31 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The groups by name, each with its ports and rules. The comment of a rule says how many peers used it, and when last.
+  description: The groups by name, each with its ports and rules. The comment of a rule says how many peers used it, and
+    when last.
   type: dict
   sample:
     db:
       ports: [db-1]
-      rules: [{direction: ingress, protocol: tcp, ports: [5432], from: [{group: web}], comment: "recorded peers: 2, last used 2026-01-02"}]
+      rules:
+        - direction: ingress
+          protocol: tcp
+          ports: [5432]
+          from: [{group: web}]
+          comment: "recorded peers: 2, last used 2026-01-02"
 """
 
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def groups_from_connections(record: Any, groups: Mapping[str, Any] | None = None) -> dict[str, Any]:
     """The proposed groups."""
-    from ansible_collections.northbound.ovn.plugins.module_utils._policy._text import InvalidPolicy
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._observed import security_groups
+    from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.observed import security_groups
 
     try:
         return security_groups(record, groups or {})

@@ -9,8 +9,10 @@ name: host_addresses
 short_description: "Internal: Management addresses of hosts"
 version_added: 1.0.0
 description:
-  - Returns the management address of each host. This is C(ovn_address) or, if that is not set, the address of the default route, IPv4 before IPv6.
-  - With O(serving), hosts with C(ovn_databases_mode=active-backup) have one address together, C(ovn_databases_virtual_address).
+  - Returns the management address of each host. This is C(ovn_address) or, if that is not set, the address of the
+    default route, IPv4 before IPv6.
+  - With O(serving), hosts with C(ovn_databases_mode=active-backup) have one address together,
+    C(ovn_databases_virtual_address).
 author: The northbound.ovn authors (@northbound-ovn)
 positional: _input, hostvars
 options:
@@ -32,7 +34,8 @@ options:
 EXAMPLES = r"""
 - name: Show the remotes of the Northbound
   ansible.builtin.debug:
-    msg: "{{ groups['ovn_central'] | northbound.ovn.host_addresses(hostvars, serving=true) | northbound.ovn.remotes(6641) }}"
+    msg: "{{ groups['ovn_central'] | northbound.ovn.host_addresses(hostvars, serving=true) |
+      northbound.ovn.remotes(6641) }}"
 """
 
 RETURN = r"""
@@ -46,15 +49,19 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._addresses import default_address
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import default_address
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def host_addresses(hosts: Iterable[str], hostvars: Mapping[str, Any], serving: bool = False) -> list[str]:
     """The management address of each host."""
     if not serving:
         return [_address(host, hostvars) for host in hosts]
-    return list(dict.fromkeys(_virtual(host, hostvars) or _address(host, hostvars) for host in hosts if not _is_absent(host, hostvars)))
+    return list(
+        dict.fromkeys(
+            _virtual(host, hostvars) or _address(host, hostvars) for host in hosts if not _is_absent(host, hostvars)
+        )
+    )
 
 
 def _is_absent(host: str, hostvars: Mapping[str, Any]) -> bool:

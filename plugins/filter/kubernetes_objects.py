@@ -9,11 +9,12 @@ name: kubernetes_objects
 short_description: Apply Kubernetes objects to workloads
 version_added: 1.0.0
 description:
-  - Returns the part of a document for M(northbound.ovn.topology) that applies manifests of C(NetworkPolicy), C(ClusterNetworkPolicy), C(AdminNetworkPolicy),
-    C(BaselineAdminNetworkPolicy), C(Service), C(EndpointSlice), and C(EgressFirewall), C(EgressIP), C(EgressQoS) and C(EgressService) of
-    OVN-Kubernetes to workloads outside Kubernetes.
+  - Returns the part of a document for M(northbound.ovn.topology) that applies manifests of C(NetworkPolicy),
+    C(ClusterNetworkPolicy), C(AdminNetworkPolicy), C(BaselineAdminNetworkPolicy), C(Service), C(EndpointSlice), and
+    C(EgressFirewall), C(EgressIP), C(EgressQoS) and C(EgressService) of OVN-Kubernetes to workloads outside Kubernetes.
   - Policies of administrators that select C(nodes) also need the manifests of C(Node).
-  - Fields without an equivalent in OVN are rejected. A warning names objects that select no workload, and those of other kinds.
+  - Fields without an equivalent in OVN are rejected. A warning names objects that select no workload, and those of
+    other kinds.
 author: The northbound.ovn authors (@northbound-ovn)
 positional: workloads, namespaces
 options:
@@ -24,8 +25,8 @@ options:
   workloads:
     description:
       - Each workload has the C(port) of a logical switch, C(namespace), C(labels), and C(ports), its named ports.
-      - "C(ports) is a list as containers have it, with C(name), C(containerPort) and C(protocol). In the short form, such as V({http: 8080}), a name applies
-        to all protocols."
+      - "C(ports) is a list as containers have it, with C(name), C(containerPort) and C(protocol). In the short form,
+        such as V({http: 8080}), a name applies to all protocols."
       - Services and EgressIPs also need its C(addresses). Services use the first one of each IP version.
     type: list
     elements: dict
@@ -57,7 +58,8 @@ options:
     default: []
   health_checks:
     description:
-      - Source addresses for health checks, each with its prefix length, such as V(10.1.0.9/24). No port and no router may have them.
+      - Source addresses for health checks, each with its prefix length, such as V(10.1.0.9/24). No port and no router
+        may have them.
       - OVN checks the TCP and UDP ports of all backends, which must be in these networks. By default it checks none.
     type: list
     elements: str
@@ -68,31 +70,36 @@ options:
     default: cluster.local
   gateway:
     description:
-      - Where packets get the address of an EgressIP. C(router) is a logical router, and C(port) its port to the outside, which needs gateway chassis or an HA
-        chassis group.
+      - Where packets get the address of an EgressIP. C(router) is a logical router, and C(port) its port to the
+        outside, which needs gateway chassis or an HA chassis group.
     type: dict
   outside:
     description:
-      - Logical switches between O(routers) and clients outside. OVN drops packets there that C(loadBalancerSourceRanges) of a service does not allow.
+      - Logical switches between O(routers) and clients outside. OVN drops packets there that
+        C(loadBalancerSourceRanges) of a service does not allow.
     type: list
     elements: str
     default: []
   probes_from:
-    description: Addresses of the nodes of the cluster, as workloads see them. No policy blocks connections from there, such as kubelet probes.
+    description: Addresses of the nodes of the cluster, as workloads see them. No policy blocks connections from there,
+      such as kubelet probes.
     type: list
     elements: str
     default: []
   ranges:
     description:
-      - Networks in which the addresses of objects must be. Without them, the author of a manifest can take over any address of the site.
-      - The keys are C(cluster_ips), C(external_ips) for external IPs and load balancer addresses, C(egress_ips), and C(endpoints) for the addresses in
-        EndpointSlices. Each has a list of networks. A missing key permits all addresses, and an empty list none.
+      - Networks in which the addresses of objects must be. Without them, the author of a manifest can take over any
+        address of the site.
+      - The keys are C(cluster_ips), C(external_ips) for external IPs and load balancer addresses, C(egress_ips), and
+        C(endpoints) for the addresses in EndpointSlices. Each has a list of networks. A missing key permits all
+        addresses, and an empty list none.
     type: dict
     default: {}
   cluster_ips_on_routers:
     description:
       - Whether O(routers) also forward connections to cluster IPs, so that every host with a route reaches them.
-      - With V(false), only the workloads of O(switches) reach them. If the option is not set, it is V(true), with a warning.
+      - With V(false), only the workloads of O(switches) reach them. If the option is not set, it is V(true), with a
+        warning.
     type: bool
 seealso:
   - module: northbound.ovn.topology
@@ -132,7 +139,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: Port groups, and load balancers, DNS records and a logical router with NAT rules if the manifests need them.
+  description: Port groups, and load balancers, DNS records and a logical router with NAT rules if the manifests need
+    them.
   type: dict
 """
 
@@ -140,7 +148,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def kubernetes_objects(
@@ -161,16 +169,31 @@ def kubernetes_objects(
 ) -> dict[str, Any]:
     """The part of a document for manifests."""
     from ansible.utils.display import Display
-    from ansible_collections.northbound.ovn.plugins.module_utils._policy._text import InvalidPolicy, expect, listed
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._objects import translate
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._places import Places
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._ranges import Ranges
+    from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy, expect, listed
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.objects import translate
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.places import UsableSite
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.ranges import Ranges
 
     try:
         published = cluster_ips_on_routers
-        expect(published is None or isinstance(published, bool), "cluster_ips_on_routers", f"{published!r} must be true or false")
-        places = Places(listed(switches), listed(routers), listed(nodes), listed(health_checks), domain, listed(outside), published, Ranges.of(ranges or {}))
-        found = translate(manifests, workloads, namespaces or {}, prefix, places, gateway or {}, listed(probes_from), strict=True)
+        expect(
+            published is None or isinstance(published, bool),
+            "cluster_ips_on_routers",
+            f"{published!r} must be true or false",
+        )
+        places = UsableSite(
+            listed(switches),
+            listed(routers),
+            listed(nodes),
+            listed(health_checks),
+            domain,
+            listed(outside),
+            published,
+            Ranges.of(ranges or {}),
+        )
+        found = translate(
+            manifests, workloads, namespaces or {}, prefix, places, gateway or {}, listed(probes_from), strict=True
+        )
     except InvalidPolicy as error:
         raise AnsibleFilterError(f"northbound.ovn.kubernetes_objects: {error}.") from error
     except RecursionError:

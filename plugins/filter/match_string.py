@@ -9,7 +9,8 @@ name: match_string
 short_description: Quote names for match expressions
 version_added: 1.0.0
 description:
-  - Quotes a name, for instance of a port, for use in a match expression. Special characters are escaped, so that the name cannot change the expression.
+  - Quotes a name, for instance of a port, for use in a match expression. Special characters are escaped, so that the
+    name cannot change the expression.
   - A list of names becomes a set.
 author: The northbound.ovn authors (@northbound-ovn)
 options:
@@ -43,7 +44,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def match_string(names: Any) -> str:
@@ -53,7 +54,10 @@ def match_string(names: Any) -> str:
     if not isinstance(names, (list, tuple)):
         raise AnsibleFilterError(f"northbound.ovn.match_string: {names!r} must be a name or a list of names.")
     if not names:
-        raise AnsibleFilterError("northbound.ovn.match_string: the list must not be empty, because OVN has no empty sets; omit the rule if there are no names.")
+        raise AnsibleFilterError(
+            "northbound.ovn.match_string: the list must not be empty, because OVN has no empty sets; "
+            "omit the rule if there are no names."
+        )
     return "{" + ", ".join(map(_quoted, names)) + "}"
 
 
@@ -65,7 +69,9 @@ def _quoted(name: Any) -> str:
     except UnicodeEncodeError as error:
         raise AnsibleFilterError(f"northbound.ovn.match_string: {name!r} contains half of a surrogate pair.") from error
     if "\0" in name:
-        raise AnsibleFilterError(f"northbound.ovn.match_string: {name!r} contains a null character, which OVN does not allow in strings.")
+        raise AnsibleFilterError(
+            f"northbound.ovn.match_string: {name!r} contains a null character, which OVN does not allow in strings."
+        )
     return json.dumps(name, ensure_ascii=False)
 
 

@@ -9,7 +9,8 @@ name: overview
 short_description: Show a network as one page
 version_added: 1.0.0
 description:
-  - Turns the result of M(northbound.ovn.network_info) into a page with a picture, subnets, workloads, floating IPs, load balancers, gateways and rules.
+  - Turns the result of M(northbound.ovn.network_info) into a page with a picture, subnets, workloads, floating IPs,
+    load balancers, gateways and rules.
   - Names from the database remain text in each format. The same result always gives the same page.
 author: The northbound.ovn authors (@northbound-ovn)
 positional: format
@@ -56,20 +57,22 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def overview(result: Any, format: str = "html", title: Any = "") -> str:
     """The text of a page."""
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._overview import _html, _markdown, _tables, _text
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.overview import html, markdown, tables, text
 
-    formats = {"html": _html.html, "markdown": _markdown.markdown, "text": _text.text}
+    formats = {"html": html.html, "markdown": markdown.markdown, "text": text.text}
     if not isinstance(format, str) or format not in formats:
         raise AnsibleFilterError(f"northbound.ovn.overview: format: {format!r} must be one of {', '.join(formats)}.")
     try:
-        return formats[format](_tables.Overview(result, str(title or "")))
+        return formats[format](tables.Overview(result, str(title or "")))
     except (AttributeError, KeyError, TypeError) as e:
-        raise AnsibleFilterError("northbound.ovn.overview: the input must be the result of the module northbound.ovn.network_info.") from e
+        raise AnsibleFilterError(
+            "northbound.ovn.overview: the input must be the result of the module northbound.ovn.network_info."
+        ) from e
 
 
 class FilterModule:

@@ -1,1 +1,1 @@
-../plugin_utils/_plan.py
+../plugin_utils/_task/plan.py

@@ -9,7 +9,8 @@ name: remotes
 short_description: "Internal: OVSDB remotes for IP addresses"
 version_added: 1.0.0
 description:
-  - Combines addresses and ports into connection methods, in the format of OVN's daemons and tools. IPv6 addresses get brackets.
+  - Combines addresses and ports into connection methods, in the format of OVN's daemons and tools. IPv6 addresses get
+    brackets.
 author: The northbound.ovn authors (@northbound-ovn)
 positional: _input, port
 options:
@@ -56,7 +57,7 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def remotes(addresses: Iterable[str], port: int | list[int], tls: bool = True, passive: bool = False) -> list[str]:

@@ -9,8 +9,10 @@ name: security_groups
 short_description: Write ACLs as security groups
 version_added: 1.0.0
 description:
-  - Returns the part of a document for M(northbound.ovn.topology) that filters the traffic of ports as security groups do in OpenStack and AWS.
-  - A port in a group receives and sends only what a rule of one of its groups allows, and the replies. DHCP, ARP and neighbor discovery always work.
+  - Returns the part of a document for M(northbound.ovn.topology) that filters the traffic of ports as security groups
+    do in OpenStack and AWS.
+  - A port in a group receives and sends only what a rule of one of its groups allows, and the replies. DHCP, ARP and
+    neighbor discovery always work.
   - Ports without a group are not filtered.
 author: The northbound.ovn authors (@northbound-ovn)
 positional: prefix
@@ -19,15 +21,18 @@ options:
     description:
       - The groups by name, each with C(ports), a list of logical switch ports, and C(rules).
       - C(direction) of a rule is V(ingress) for connections to the ports, or V(egress) for connections from them.
-      - C(protocol) is V(tcp), V(udp), V(sctp), V(icmp) or V(icmp6), or another one by number or name, such as V(vrrp) or V(esp).
+      - C(protocol) is V(tcp), V(udp), V(sctp), V(icmp) or V(icmp6), or another one by number or name, such as V(vrrp)
+        or V(esp).
       - C(ports) are destination ports or ranges such as V(8000-8010), C(type) and C(code) those of ICMP.
-      - "C(from) of an ingress rule, or C(to) of an egress rule, is an address, a network, V({group: NAME}), V({address_set: NAME}), or a list of these."
-      - C(family) is V(ipv4) or V(ipv6). A rule without it applies to both. With an address set of IPv6 addresses, it must be V(ipv6).
-      - With C(stateful=false), connections are not tracked, and replies need a rule of their own. A port must not have such rules and others for the same
-        packets.
+      - "C(from) of an ingress rule, or C(to) of an egress rule, is an address, a network, V({group: NAME}),
+        V({address_set: NAME}), or a list of these."
+      - C(family) is V(ipv4) or V(ipv6). A rule without it applies to both. With an address set of IPv6 addresses, it
+        must be V(ipv6).
+      - With C(stateful=false), connections are not tracked, and replies need a rule of their own. A port must not have
+        such rules and others for the same packets.
       - C(log), C(severity), C(meter) and C(name) are those of M(northbound.ovn.acl). C(comment) is free text.
-      - "Instead, this can be the JSON output of C(openstack security group show), C(openstack security group rule list) or C(aws ec2 describe-security-groups).
-        O(ports) then names the ports."
+      - "Instead, this can be the JSON output of C(openstack security group show), C(openstack security group rule list)
+        or C(aws ec2 describe-security-groups). O(ports) then names the ports."
     type: raw
     required: true
   prefix:
@@ -48,7 +53,8 @@ EXAMPLES = r"""
   northbound.ovn.topology:
     owner: shop
     exact: true
-    document: "{{ network | combine(security_groups | northbound.ovn.security_groups, recursive=true, list_merge='append') }}"
+    document: "{{ network | combine(security_groups | northbound.ovn.security_groups, recursive=true,
+      list_merge='append') }}"
   vars:
     security_groups:
       web:
@@ -80,22 +86,27 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import returns_text
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import returns_text
 
 
 def security_groups(groups: Any, prefix: str = "sg", ports: Mapping[str, Any] | None = None) -> dict[str, Any]:
     """The port groups for security groups."""
     from ansible.utils.display import Display
-    from ansible_collections.northbound.ovn.plugins.module_utils._policy._notices import Notices
-    from ansible_collections.northbound.ovn.plugins.module_utils._policy._security_groups import port_groups
-    from ansible_collections.northbound.ovn.plugins.module_utils._policy._text import InvalidPolicy
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._cloud_groups import read_groups
+    from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
+    from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.security_groups import (
+        port_groups,
+    )
+    from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.cloud_groups import read_groups
 
     notices = Notices()
     try:
         given = read_groups(groups, ports or {}, notices)
         if not isinstance(given, Mapping):
-            raise InvalidPolicy(f"{groups!r:.80} must be a dictionary of groups, or the JSON output of an OpenStack or AWS command, parsed with from_json")
+            raise InvalidPolicy(
+                f"{groups!r:.80} must be a dictionary of groups, or the JSON output of an OpenStack or AWS command, "
+                "parsed with from_json"
+            )
         rows = port_groups(given, prefix, notices)
     except InvalidPolicy as error:
         raise AnsibleFilterError(f"northbound.ovn.security_groups: {error}.") from error

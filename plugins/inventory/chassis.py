@@ -12,10 +12,11 @@ version_added: 1.0.0
 description:
   - Reads the hypervisors and gateways of a running deployment from the Southbound. All are in the group C(ovn_chassis).
   - The name of the inventory file must end in C(ovn.yml) or C(ovn.yaml).
-  - The plugin sets no C(ansible_host), because the Southbound knows only the tunnel addresses. Ansible connects to the name of the host, unless O(compose)
-    sets another address.
-  - Chassis write their rows themselves. Ansible does not evaluate their texts. In O(compose), variables that begin with C(ansible_) receive texts with letters,
-    digits and C(_./:@+-) only. Keep the C(prefix) of O(keyed_groups), otherwise a chassis can join any group.
+  - The plugin sets no C(ansible_host), because the Southbound knows only the tunnel addresses. Ansible connects to the
+    name of the host, unless O(compose) sets another address.
+  - Chassis write their rows themselves. Ansible does not evaluate their texts. In O(compose), variables that begin with
+    C(ansible_) receive texts with letters, digits and C(_./:@+-) only. Keep the C(prefix) of O(keyed_groups), otherwise
+    a chassis can join any group.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -31,12 +32,16 @@ options:
     choices: [northbound.ovn.chassis]
   hostname:
     description:
-      - What becomes the name in the inventory. V(hostname) is the name that the host itself has, V(name) that of the chassis (C(system-id)).
-      - After P(northbound.ovn.ovn_controller#role), the name of the chassis is the host's name in the inventory from which it was deployed.
-      - A chassis chooses its V(hostname) itself, but with TLS it can only have the V(name) in its certificate. So if another inventory source has the same
-        host, O(compose) does not set its connection to values of the chassis, unless they have the same V(name).
+      - What becomes the name in the inventory. V(hostname) is the name that the host itself has, V(name) that of the
+        chassis (C(system-id)).
+      - After P(northbound.ovn.ovn_controller#role), the name of the chassis is the host's name in the inventory from
+        which it was deployed.
+      - A chassis chooses its V(hostname) itself, but with TLS it can only have the V(name) in its certificate. So if
+        another inventory source has the same host, O(compose) does not set its connection to values of the chassis,
+        unless they have the same V(name).
       - If two chassis have the same hostname, or
-        one that means the controller or a group, such as C(localhost), Ansible warns, and their hosts have the names of the chassis.
+        one that means the controller or a group, such as C(localhost), Ansible warns, and their hosts have the names of
+        the chassis.
       - Characters other than letters, digits, C(_), C(.) and C(-) become C(_).
     type: str
     choices: [hostname, name]
@@ -52,7 +57,8 @@ seealso:
 """
 
 EXAMPLES = r"""
-# chassis.ovn.yml: hosts grouped by tunnel type, physical network and datapath, for instance encap_geneve, physnet_public and datapath_system
+# chassis.ovn.yml: hosts grouped by tunnel type, physical network and datapath, for instance encap_geneve,
+# physnet_public and datapath_system
 plugin: northbound.ovn.chassis
 remotes: ["ssl:192.0.2.1:16642", "ssl:192.0.2.2:16642", "ssl:192.0.2.3:16642"]
 private_key: /etc/ovn/tls/key.pem
@@ -74,7 +80,7 @@ compose:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._inventory import RowInventory
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.inventory import RowInventory
 
 
 class InventoryModule(RowInventory):
@@ -87,10 +93,12 @@ class InventoryModule(RowInventory):
         return str(row[self.get_option("hostname")] or row["name"])
 
     def read(self) -> list[dict[str, Any]]:
-        from ansible_collections.northbound.ovn.plugins.module_utils._module import southbound_queries
-        from ansible_collections.northbound.ovn.plugins.module_utils._southbound._chassis import chassis_info
+        from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.chassis import chassis_info
+        from ansible_collections.northbound.ovn.plugins.module_utils._task.module import southbound_queries
 
         kinds = {"is_vtep": "vtep", "is_remote": "remote"}
         with closing(southbound_queries({**self.get_options(), "leader_only": False})) as client:
             found = chassis_info(client)["chassis"]
-        return [row for row in found if all(kind in self.get_option("include") for flag, kind in kinds.items() if row[flag])]
+        return [
+            row for row in found if all(kind in self.get_option("include") for flag, kind in kinds.items() if row[flag])
+        ]

@@ -10,14 +10,15 @@ name: workloads
 short_description: Northbound workloads as hosts
 version_added: 1.0.0
 description:
-  - Reads the ports of virtual machines and containers from the Northbound. All are in the group C(ovn_workloads). Ports of routers, physical networks and
-    the like are not workloads.
+  - Reads the ports of virtual machines and containers from the Northbound. All are in the group C(ovn_workloads). Ports
+    of routers, physical networks and the like are not workloads.
   - The name of the inventory file must end in C(ovn.yml) or C(ovn.yaml).
-  - Each host has its port in the variable C(ovn_port), with C(name), C(switch), C(switch_external_ids), C(macs), C(ips), C(up), C(enabled),
-    C(port_groups), C(options) and C(external_ids).
+  - Each host has its port in the variable C(ovn_port), with C(name), C(switch), C(switch_external_ids), C(macs),
+    C(ips), C(up), C(enabled), C(port_groups), C(options) and C(external_ids).
   - Only with O(network), the plugin sets C(ansible_host) and additional groups.
-  - Tenants often choose names and C(external_ids). Ansible does not evaluate their texts. In O(compose), variables that begin with C(ansible_) receive texts
-    with letters, digits and C(_./:@+-) only. Keep the C(prefix) of O(keyed_groups), otherwise a tenant can add hosts to any group.
+  - Tenants often choose names and C(external_ids). Ansible does not evaluate their texts. In O(compose), variables that
+    begin with C(ansible_) receive texts with letters, digits and C(_./:@+-) only. Keep the C(prefix) of
+    O(keyed_groups), otherwise a tenant can add hosts to any group.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -33,39 +34,44 @@ options:
     choices: [northbound.ovn.workloads]
   hostname:
     description:
-      - What becomes the name in the inventory, V(name) or a key of C(external_ids). A port without the key keeps its own name.
-      - Tenants often choose the keys. So if another inventory source has the same host, O(compose) does not set its connection to values of the port.
-      - If two ports have the same name in this key, or one that means the controller or a group, such as C(localhost), Ansible warns, and their hosts have the
-        names of the ports.
+      - What becomes the name in the inventory, V(name) or a key of C(external_ids). A port without the key keeps its
+        own name.
+      - Tenants often choose the keys. So if another inventory source has the same host, O(compose) does not set its
+        connection to values of the port.
+      - If two ports have the same name in this key, or one that means the controller or a group, such as C(localhost),
+        Ansible warns, and their hosts have the names of the ports.
       - Characters other than letters, digits, C(_), C(.) and C(-) become C(_).
     type: str
     default: name
   network:
     description:
       - Read only the workloads of this network of M(northbound.ovn.network), such as V(shop).
-      - They are in the groups C(shop), C(shop_subnet_NAME) for their subnet, and C(shop_NAME) for each security group. Characters other than letters and
-        digits become C(_).
+      - They are in the groups C(shop), C(shop_subnet_NAME) for their subnet, and C(shop_NAME) for each security group.
+        Characters other than letters and digits become C(_).
       - C(ansible_host) is the floating IP, or else the workload's own address. With O(jump), it is always the latter.
-      - A workload is ignored with a warning if an earlier inventory source has a host of its name, or if its address would lead to another workload.
+      - A workload is ignored with a warning if an earlier inventory source has a host of its name, or if its address
+        would lead to another workload.
     type: str
     version_added: 1.0.0
   ssh:
     description:
       - Read the Northbound by ssh on this central host, so that the controller needs no certificate and no open port.
-      - These are the arguments of ssh, such as V(root@192.0.2.1) or V(-p 2222 admin@central1). The login must work without a password, and so must sudo for
-        other users than root.
+      - These are the arguments of ssh, such as V(root@192.0.2.1) or V(-p 2222 admin@central1). The login must work
+        without a password, and so must sudo for other users than root.
     type: str
     version_added: 1.0.0
   jump:
     description:
-      - Connect to the workloads from this port of O(network), which no machine may use. Their security groups must allow ssh from it. It reaches what
-        a workload in its subnet reaches, and is not a host of the inventory.
-      - The plugin sets C(ansible_ssh_common_args) and C(ansible_control_path) for this. Put your own options into C(ansible_ssh_args).
-        In C(known_hosts), a workload has its address followed by a dot and O(network), since networks can have the same addresses.
+      - Connect to the workloads from this port of O(network), which no machine may use. Their security groups must
+        allow ssh from it. It reaches what a workload in its subnet reaches, and is not a host of the inventory.
+      - The plugin sets C(ansible_ssh_common_args) and C(ansible_control_path) for this. Put your own options into
+        C(ansible_ssh_args). In C(known_hosts), a workload has its address followed by a dot and O(network), since
+        networks can have the same addresses.
     type: str
     version_added: 1.0.0
   jump_host:
-    description: The chassis that has the port O(jump) while Ansible is connected, in the form of O(ssh), which is the default. It needs C(ovn_controller_jump).
+    description: The chassis that has the port O(jump) while Ansible is connected, in the form of O(ssh), which is the
+      default. It needs C(ovn_controller_jump).
     type: str
     version_added: 1.0.0
 seealso:
@@ -88,7 +94,8 @@ keyed_groups:
 compose:
   ansible_host: ovn_port.ips[0] # if the controller reaches the logical network
 
-# The workloads of one network, in groups such as shop_web. Ansible logs in from the workload admin, which exists only for this.
+# The workloads of one network, in groups such as shop_web. Ansible logs in from the workload admin, which exists only
+# for this.
 # plugin: northbound.ovn.workloads
 # network: shop
 # ssh: root@192.0.2.1
@@ -108,7 +115,7 @@ from contextlib import closing
 from typing import Any
 
 from ansible.errors import AnsibleParserError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._inventory import RowInventory
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.inventory import RowInventory
 
 
 class InventoryModule(RowInventory):
@@ -122,18 +129,20 @@ class InventoryModule(RowInventory):
         return str(row["external_ids"].get(self.get_option("hostname")) or row["name"])
 
     def read(self) -> list[dict[str, Any]]:
-        from ansible_collections.northbound.ovn.plugins.module_utils._module import northbound
-        from ansible_collections.northbound.ovn.plugins.plugin_utils._ssh import RemoteNorthbound
-        from ansible_collections.northbound.ovn.plugins.plugin_utils._workloads import workloads
+        from ansible_collections.northbound.ovn.plugins.module_utils._task.module import northbound
+        from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ssh import RemoteNorthbound
+        from ansible_collections.northbound.ovn.plugins.plugin_utils._task.workloads import workloads
 
         if self.get_option("ssh"):
-            remote: Any = RemoteNorthbound(self.get_option("ssh"), self.get_option("remotes"), self.get_option("timeout"))
+            remote: Any = RemoteNorthbound(
+                self.get_option("ssh"), self.get_option("remotes"), self.get_option("timeout")
+            )
             return workloads(remote)
         with closing(northbound({**self.get_options(), "leader_only": False})) as client:
             return workloads(client)
 
     def select(self, rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
-        from ansible_collections.northbound.ovn.plugins.plugin_utils._logins import logins
+        from ansible_collections.northbound.ovn.plugins.plugin_utils._task.logins import logins
 
         network, self._proxy = self.get_option("network"), self._proxy_arguments()
         self._logins = logins(rows, network, self.get_option("jump")) if network else {}
@@ -143,18 +152,29 @@ class InventoryModule(RowInventory):
         return [row for row in rows if not network or row["name"] in self._logins]
 
     def _warn_if_shared(self, group: str, network: str) -> None:
-        """Warn if an earlier source has filled a group with workloads of another network: `shop_web` can be a group of `shop`, or the network `shop-web`."""
-        from ansible_collections.northbound.ovn.plugins.module_utils._tables._columns import OWNER_KEY
+        """Warn if an earlier source has filled a group with workloads of another network: `shop_web` can be a group of
+        `shop`, or the network `shop-web`.
+        """
+        from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 
         hosts = self.inventory.groups[group].hosts if group in self.inventory.groups else []
-        owners = {host.vars[self.VARIABLE]["external_ids"].get(OWNER_KEY) for host in hosts if self.VARIABLE in host.vars}
+        owners = {
+            host.vars[self.VARIABLE]["external_ids"].get(OWNER_KEY) for host in hosts if self.VARIABLE in host.vars
+        }
         for other in sorted(owners - {network, None}):
-            self.display.warning(f"The group {group} has workloads of the networks {other!r} and {network!r}. Use their inventories in separate runs.")
+            self.display.warning(
+                f"The group {group} has workloads of the networks {other!r} and {network!r}. "
+                "Use their inventories in separate runs."
+            )
 
     def refusal(self, host: str, row: dict[str, Any]) -> str:
         if not self._logins:
             return ""
-        return f"another inventory source has the host {host!r}" if host in self.inventory.hosts else self._logins[row["name"]].problem
+        return (
+            f"another inventory source has the host {host!r}"
+            if host in self.inventory.hosts
+            else self._logins[row["name"]].problem
+        )
 
     def add_defaults(self, host: str, row: dict[str, Any]) -> None:
         if not self._logins:
@@ -173,7 +193,7 @@ class InventoryModule(RowInventory):
 
     def _proxy_arguments(self) -> str:
         """Return the arguments of ssh that the option `jump` needs."""
-        from ansible_collections.northbound.ovn.plugins.plugin_utils._ssh import proxy_arguments
+        from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ssh import proxy_arguments
 
         jump, option = self.get_option("jump"), "jump_host" if self.get_option("jump_host") else "ssh"
         if not jump:

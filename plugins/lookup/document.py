@@ -9,17 +9,22 @@ name: document
 short_description: Read a network document from files
 version_added: 1.0.0
 description:
-  - Reads a document for M(northbound.ovn.topology) on the controller, from a file or from all files of a directory. The lists of several files are joined.
-  - The document can also be a short form, which has the options of M(northbound.ovn.network). Dictionaries such as C(workloads) are merged.
-  - In a directory, it reads the files that end in C(.yml), C(.yaml) or C(.json), and the templates that end in one of these and C(.j2). Only files that end
-    in C(.j2) are templates, and their output is not evaluated again. Hidden files and those that end in C(.md), C(.txt), C(.orig), C(.bak) or C(~)
-    are skipped. Any other file or directory is an error.
-  - Unlike C(from_yaml), it fails if a key is written twice, if a file is empty, or if a directory has no such files. With
-    O(northbound.ovn.topology#module:exact), these mistakes would remove rows. Write C({}) for a document without rows.
+  - Reads a document for M(northbound.ovn.topology) on the controller, from a file or from all files of a directory. The
+    lists of several files are joined.
+  - The document can also be a short form, which has the options of M(northbound.ovn.network). Dictionaries such as
+    C(workloads) are merged.
+  - In a directory, it reads the files that end in C(.yml), C(.yaml) or C(.json), and the templates that end in one of
+    these and C(.j2). Only files that end in C(.j2) are templates, and their output is not evaluated again. Hidden files
+    and those that end in C(.md), C(.txt), C(.orig), C(.bak) or C(~) are skipped. Any other file or directory is an
+    error.
+  - Unlike C(from_yaml), it fails if a key is written twice, if a file is empty, or if a directory has no such files.
+    With O(northbound.ovn.topology#module:exact), these mistakes would remove rows. Write C({}) for a document without
+    rows.
 author: The northbound.ovn authors (@northbound-ovn)
 options:
   _terms:
-    description: Paths of files or directories, one for each document. Relative paths are searched as by the lookup C(ansible.builtin.file).
+    description: Paths of files or directories, one for each document. Relative paths are searched as by the lookup
+      C(ansible.builtin.file).
     type: list
     elements: str
     required: true
@@ -46,10 +51,10 @@ from typing import Any
 from ansible.errors import AnsibleLookupError
 from ansible.plugins.loader import lookup_loader
 from ansible.plugins.lookup import LookupBase
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._file_text import decoded
-from ansible_collections.northbound.ovn.plugins.plugin_utils._document_parts import joined
-from ansible_collections.northbound.ovn.plugins.plugin_utils._untrusted import untrusted
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.file_text import decoded
+from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.document_parts import joined
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import untrusted
 
 
 class LookupModule(LookupBase):
@@ -60,13 +65,21 @@ class LookupModule(LookupBase):
 
         def text(path: Path) -> str:
             if path.suffix != ".j2":
-                return decoded(self._loader._get_file_contents(str(path))[0], str(path))  # decrypts files of Ansible Vault
+                # decrypts files of Ansible Vault
+                return decoded(self._loader._get_file_contents(str(path))[0], str(path))
             template = lookup_loader.get("ansible.builtin.template", loader=self._loader, templar=self._templar)
             # Before ansible-core 2.19, the lookup converts a text that looks like a dictionary.
             options = {} if hasattr(self._templar, "evaluate_expression") else {"convert_data": False}
             return str(template.run([str(path)], variables, **options)[0] or "")
 
         try:
-            return [untrusted(joined(Path(self.find_file_in_search_path(variables, "files", term, ignore_missing=True) or term), text)) for term in terms]
+            return [
+                untrusted(
+                    joined(
+                        Path(self.find_file_in_search_path(variables, "files", term, ignore_missing=True) or term), text
+                    )
+                )
+                for term in terms
+            ]
         except InvalidValue as e:
             raise AnsibleLookupError(e.message) from None

@@ -12,12 +12,14 @@ short_description: Manage ACLs
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(ACL) of the OVN Northbound database.
-  - An ACL allows or drops packets that the ports of a logical switch or port group send or receive. Packets that no ACL matches are allowed, unless
-    C(default_acl_drop) is set in O(northbound.ovn.nb_global#module:options).
-  - An ACL is identified by its switch or port group, O(direction), O(priority), O(match), O(tier) and O(apply_after_lb). To change one of these options,
-    remove the ACL and create another one, or give O(uuid). With O(uuid) they are set like all other options. The O(name) only appears in logs.
-  - OVN stores any text as O(match), but C(ovn-controller) ignores an ACL whose match is not a valid expression. The module therefore rejects invalid
-    expressions, see O(check_match). To test what an ACL does, use M(northbound.ovn.trace_info).
+  - An ACL allows or drops packets that the ports of a logical switch or port group send or receive. Packets that no ACL
+    matches are allowed, unless C(default_acl_drop) is set in O(northbound.ovn.nb_global#module:options).
+  - An ACL is identified by its switch or port group, O(direction), O(priority), O(match), O(tier) and
+    O(apply_after_lb). To change one of these options, remove the ACL and create another one, or give O(uuid). With
+    O(uuid) they are set like all other options. The O(name) only appears in logs.
+  - OVN stores any text as O(match), but C(ovn-controller) ignores an ACL whose match is not a valid expression. The
+    module therefore rejects invalid expressions, see O(check_match). To test what an ACL does, use
+    M(northbound.ovn.trace_info).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -32,7 +34,8 @@ extends_documentation_fragment:
   - northbound.ovn._state
 options:
   switch:
-    description: Name or UUID of the logical switch whose ports the ACL applies to. Either O(switch) or O(port_group) is required unless O(uuid) is given.
+    description: Name or UUID of the logical switch whose ports the ACL applies to. Either O(switch) or O(port_group) is
+      required unless O(uuid) is given.
     type: str
   port_group:
     description: Name or UUID of the port group whose ports the ACL applies to.
@@ -44,13 +47,17 @@ options:
     type: str
     choices: [from-lport, to-lport]
   priority:
-    description: Priority of the ACL within its tier, V(0) to V(32767). The matching ACL with the highest priority applies. Required unless O(uuid) is given.
+    description: Priority of the ACL within its tier, V(0) to V(32767). The matching ACL with the highest priority
+      applies. Required unless O(uuid) is given.
     type: int
   match:
     description:
-      - Expression of ovn-sb(5) that packets must match, for instance V(outport == @web && tcp.dst == 443). Required unless O(uuid) is given.
-      - V(@web) is the port group C(web), V($admins) the address set C(admins). Match C(inport) with V(from-lport), and C(outport) with V(to-lport).
-      - The text is compared literally, except for leading and trailing spaces. A different spelling of the same expression is another ACL.
+      - Expression of ovn-sb(5) that packets must match, for instance V(outport == @web && tcp.dst == 443). Required
+        unless O(uuid) is given.
+      - V(@web) is the port group C(web), V($admins) the address set C(admins). Match C(inport) with V(from-lport), and
+        C(outport) with V(to-lport).
+      - The text is compared literally, except for leading and trailing spaces. A different spelling of the same
+        expression is another ACL.
     type: str
   tier:
     description: Tier of the ACL, V(0) to V(3). If not given, it is V(0). Needs OVN 23.06.
@@ -58,8 +65,9 @@ options:
   action:
     description:
       - Action for matching packets. Required to create an ACL.
-      - V(allow-related) also allows the replies of the connection. V(allow-stateless) bypasses connection tracking. V(reject) drops the packet and, if it
-        is an IP packet, tells its sender. V(pass) continues with the next tier (needs OVN 23.06).
+      - V(allow-related) also allows the replies of the connection. V(allow-stateless) bypasses connection tracking.
+        V(reject) drops the packet and, if it is an IP packet, tells its sender. V(pass) continues with the next tier
+        (needs OVN 23.06).
     type: str
     choices: [allow, allow-related, allow-stateless, drop, reject, pass]
   name:
@@ -77,35 +85,41 @@ options:
     type: str
   label:
     description:
-      - Number to store with the tracked connections of matching packets, V(0) to V(4294967295). V(0) stores none. It replaces the number of a sample.
+      - Number to store with the tracked connections of matching packets, V(0) to V(4294967295). V(0) stores none. It
+        replaces the number of a sample.
       - Only for the actions V(allow) and V(allow-related).
     type: int
   network_function_group:
     description:
-      - Name or UUID of the network function group that matching packets pass through. An empty string removes it. Needs OVN 26.03.
+      - Name or UUID of the network function group that matching packets pass through. An empty string removes it. Needs
+        OVN 26.03.
       - Only for the actions V(allow) and V(allow-related).
       - It has no effect in a switch that has neither the ports of the network functions nor child ports of them.
     type: str
   sample_new:
     description:
-      - Sample of packets that start a connection. With the action V(allow-stateless), all packets are sampled. An empty dictionary removes the sample.
-      - Samples carry the number that M(northbound.ovn.sampling_app) assigns to V(acl-new), or V(0) without one. Needs OVN 24.09.
+      - Sample of packets that start a connection. With the action V(allow-stateless), all packets are sampled. An empty
+        dictionary removes the sample.
+      - Samples carry the number that M(northbound.ovn.sampling_app) assigns to V(acl-new), or V(0) without one. Needs
+        OVN 24.09.
     type: dict
     suboptions:
       metadata:
         description:
           - Number by which a receiver identifies the sample, V(1) to V(4294967295); the I(observation point). Required.
-          - The database has one sample for each number. ACLs that give the same number share this sample and its collectors. The same applies to
-            O(sample_new) and O(sample_est) of one ACL.
+          - The database has one sample for each number. ACLs that give the same number share this sample and its
+            collectors. The same applies to O(sample_new) and O(sample_est) of one ACL.
         type: int
       collectors:
-        description: Names or UUIDs of the collectors that receive the sample, see M(northbound.ovn.sample_collector). This is the whole list.
+        description: Names or UUIDs of the collectors that receive the sample, see M(northbound.ovn.sample_collector).
+          This is the whole list.
         type: list
         elements: str
   sample_est:
     description:
       - Sample of packets of established connections. An empty dictionary removes the sample.
-      - Samples carry the number that M(northbound.ovn.sampling_app) assigns to V(acl-est), or V(0) without one. Needs OVN 24.09.
+      - Samples carry the number that M(northbound.ovn.sampling_app) assigns to V(acl-est), or V(0) without one. Needs
+        OVN 24.09.
     type: dict
     suboptions:
       metadata:
@@ -117,7 +131,8 @@ options:
         elements: str
   apply_after_lb:
     description:
-      - Whether the ACL applies after load balancing, so that it matches the selected backend. If not given, it is V(false).
+      - Whether the ACL applies after load balancing, so that it matches the selected backend. If not given, it is
+        V(false).
       - Only for the direction V(from-lport). The value is stored as the key C(apply-after-lb) of the column C(options).
     type: bool
   options:
@@ -343,7 +358,8 @@ row:
           type: int
           sample: 4711
         collectors:
-          description: Names of the collectors that receive the sample. A collector without a name is listed by its UUID.
+          description: Names of the collectors that receive the sample. A collector without a name is listed by its
+            UUID.
           returned: when there is one
           type: list
           elements: str
@@ -359,7 +375,8 @@ row:
           type: int
           sample: 4712
         collectors:
-          description: Names of the collectors that receive the sample. A collector without a name is listed by its UUID.
+          description: Names of the collectors that receive the sample. A collector without a name is listed by its
+            UUID.
           returned: when there is one
           type: list
           elements: str
@@ -386,8 +403,8 @@ uuid:
   sample: 40c3e4b3-3f3c-4b57-8b35-1f4b8f4f7a01
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._acl import ACL
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.acl import ACL
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,10 +11,10 @@ module: address_conflict_info
 short_description: Find address conflicts
 version_added: 1.0.0
 description:
-  - Finds addresses in the Northbound that contradict each other, such as one address on two ports, a workload outside of its subnet, or a floating IP on
-    two routers. The playbook C(northbound.ovn.health) reports them as warnings.
-  - M(northbound.ovn.topology) and the modules for single rows apply the same rules to the rows that they write. This module checks all rows, also those of
-    other programs.
+  - Finds addresses in the Northbound that contradict each other, such as one address on two ports, a workload outside
+    of its subnet, or a floating IP on two routers. The playbook C(northbound.ovn.health) reports them as warnings.
+  - M(northbound.ovn.topology) and the modules for single rows apply the same rules to the rows that they write. This
+    module checks all rows, also those of other programs.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -64,9 +64,12 @@ summary:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._contradictions._check import all_contradictions, summary
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, northbound, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.address_conflicts.check import (
+    all_contradictions,
+    summary,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
@@ -76,7 +79,11 @@ def main() -> None:
     def work() -> dict[str, Any]:
         with closing(northbound(module.params)) as client:
             found = all_contradictions(client)
-        return {"changed": False, "conflicts": [{"kind": finding.kind, "text": finding.text} for finding in found], "summary": summary(found)}
+        return {
+            "changed": False,
+            "conflicts": [{"kind": finding.kind, "text": finding.text} for finding in found],
+            "summary": summary(found),
+        }
 
     guarded(module, work)
 

@@ -12,7 +12,8 @@ short_description: Manage address sets
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Address_Set) of the OVN Northbound database.
-  - An address set is a named list of addresses. Match expressions refer to it as V($admins). M(northbound.ovn.nat) accepts its name, too.
+  - An address set is a named list of addresses. Match expressions refer to it as V($admins). M(northbound.ovn.nat)
+    accepts its name, too.
   - The name is unique in the whole database.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -27,19 +28,23 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - Name of the set. It can only have letters, digits, V(_) and V(.), and cannot begin with a digit, because match expressions accept no other names.
-      - OVN creates two sets for each port group, with the name of the group followed by V(_ip4) and V(_ip6). Do not use these names.
+      - Name of the set. It can only have letters, digits, V(_) and V(.), and cannot begin with a digit, because match
+        expressions accept no other names.
+      - OVN creates two sets for each port group, with the name of the group followed by V(_ip4) and V(_ip6). Do not use
+        these names.
       - Required unless O(uuid) is given.
     type: str
   addresses:
     description:
-      - IPv4 addresses or networks, IPv6 addresses or networks, or MAC addresses. Write networks in CIDR notation, or with a mask of
-        any bits, such as V(10.0.5.0/255.0.255.0). This is the whole list.
-      - Addresses of several kinds in one set are rejected, because C(ovn-controller) would skip the ACLs that use the set. An empty set matches nothing.
+      - IPv4 addresses or networks, IPv6 addresses or networks, or MAC addresses. Write networks in CIDR notation, or
+        with a mask of any bits, such as V(10.0.5.0/255.0.255.0). This is the whole list.
+      - Addresses of several kinds in one set are rejected, because C(ovn-controller) would skip the ACLs that use the
+        set. An empty set matches nothing.
     type: list
     elements: str
   options:
-    description: Additional settings, for instance C(ic-adv), with which C(ovn-ic) advertises the set to other availability zones. Needs OVN 26.09.
+    description: Additional settings, for instance C(ic-adv), with which C(ovn-ic) advertises the set to other
+      availability zones. Needs OVN 26.09.
     type: dict
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -108,8 +113,8 @@ uuid:
   sample: 2f6b3a0d-9d6f-4b7c-a0f4-2d3bb3b2a9d5
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._address_set import ADDRESS_SET
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.address_set import ADDRESS_SET
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -13,13 +13,15 @@ version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(BFD) of the OVN Northbound database.
   - A BFD session checks whether a peer of a router port is reachable. Routes and routing policies refer to it in
-    O(northbound.ovn.logical_router_static_route#module:bfd) and O(northbound.ovn.logical_router_policy#module:bfd_sessions), and are only used while the
-    peer is reachable. OVN does not run a session that no route or policy refers to.
-  - A session is identified by O(logical_port) and O(dst_ip). Other modules refer to it by both values separated by a space, for instance
-    C(edge-outside 192.0.2.1).
+    O(northbound.ovn.logical_router_static_route#module:bfd) and
+    O(northbound.ovn.logical_router_policy#module:bfd_sessions), and are only used while the peer is reachable. OVN does
+    not run a session that no route or policy refers to.
+  - A session is identified by O(logical_port) and O(dst_ip). Other modules refer to it by both values separated by a
+    space, for instance C(edge-outside 192.0.2.1).
   - The peer cannot be another router of OVN, because each of them waits for the other one's first reply.
-  - C(ovn-nbctl lr-route-add --bfd) and C(lr-policy-add --bfd) create sessions implicitly, and C(lr-route-del) removes them. In this collection, only this
-    module creates and removes sessions. When a session is removed, its routes and policies are used even if the peer is unreachable.
+  - C(ovn-nbctl lr-route-add --bfd) and C(lr-policy-add --bfd) create sessions implicitly, and C(lr-route-del) removes
+    them. In this collection, only this module creates and removes sessions. When a session is removed, its routes and
+    policies are used even if the peer is unreachable.
   - M(northbound.ovn.nb_info) reads the state of a session from the column C(status).
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -35,21 +37,25 @@ options:
   logical_port:
     description:
       - Name of the router port. Required unless O(uuid) is given.
-      - With OVN 24.09 or newer, the port must exist, and its router must be enabled. Otherwise C(ovn-northd) would crash, also after each restart. When
-        M(northbound.ovn.logical_router_port) or M(northbound.ovn.logical_router) removes the port, its sessions are removed as well.
+      - With OVN 24.09 or newer, the port must exist, and its router must be enabled. Otherwise C(ovn-northd) would
+        crash, also after each restart. When M(northbound.ovn.logical_router_port) or M(northbound.ovn.logical_router)
+        removes the port, its sessions are removed as well.
     type: str
   dst_ip:
     description: IP address of the peer, which is the next hop of the route or policy. Required unless O(uuid) is given.
     type: str
   min_tx:
-    description: Minimum interval between packets that OVN sends, in milliseconds, at least V(1). If not set, OVN uses V(1000).
+    description: Minimum interval between packets that OVN sends, in milliseconds, at least V(1). If not set, OVN uses
+      V(1000).
     type: int
   min_rx:
     description:
-      - Minimum interval between packets that OVN can receive, in milliseconds. V(0) asks the peer to send no packets. If not set, OVN uses V(1000).
+      - Minimum interval between packets that OVN can receive, in milliseconds. V(0) asks the peer to send no packets.
+        If not set, OVN uses V(1000).
     type: int
   detect_mult:
-    description: Number of intervals without a packet from the peer after which the peer counts as unreachable, at least V(1). If not set, OVN uses V(5).
+    description: Number of intervals without a packet from the peer after which the peer counts as unreachable, at least
+      V(1). If not set, OVN uses V(5).
     type: int
   options:
     description: Additional settings. OVN has none yet.
@@ -128,17 +134,20 @@ row:
       type: str
       sample: 192.0.2.1
     min_tx:
-      description: Minimum interval between packets that OVN sends, in milliseconds; C(null) if not set, which means V(1000).
+      description: Minimum interval between packets that OVN sends, in milliseconds; C(null) if not set, which means
+        V(1000).
       returned: when the row exists
       type: int
       sample: 300
     min_rx:
-      description: Minimum interval between packets that OVN can receive, in milliseconds; C(null) if not set, which means V(1000).
+      description: Minimum interval between packets that OVN can receive, in milliseconds; C(null) if not set, which
+        means V(1000).
       returned: when the row exists
       type: int
       sample: 300
     detect_mult:
-      description: Number of intervals without a packet after which the peer counts as unreachable; C(null) if not set, which means V(5).
+      description: Number of intervals without a packet after which the peer counts as unreachable; C(null) if not set,
+        which means V(5).
       returned: when the row exists
       type: int
       sample: 3
@@ -159,8 +168,8 @@ uuid:
   sample: 5d6ec7de-6c5b-4a90-a46f-7e2b0a1b6d3c
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._bfd import BFD
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.bfd import BFD
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -10,9 +10,10 @@ module: bgp_info
 short_description: Show the BGP sessions of a gateway chassis
 version_added: 1.0.0
 description:
-  - Reads the sessions of the BIRD that the role C(northbound.ovn.ovn_bgp) runs on this host, what it announces in them, and which addresses OVN advertises on
-    this host.
-  - If the role connects logical switches to the fabric by EVPN, the module reads the FRR sessions, and the state of each VNI.
+  - Reads the sessions of the BIRD that the role C(northbound.ovn.ovn_bgp) runs on this host, what it announces in them,
+    and which addresses OVN advertises on this host.
+  - If the role connects logical switches to the fabric by EVPN, the module reads the FRR sessions, and the state of
+    each VNI.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -58,7 +59,11 @@ sessions:
     established: {description: Whether routes are exchanged., type: bool}
     since: {description: Time of the last change., type: str, sample: "11:41:35.351"}
     reason: {description: Why there is no session., type: str, sample: BFD session down}
-    announced: {description: Prefixes that this host announces to the neighbor., type: list, elements: str, sample: [198.51.100.11/32]}
+    announced:
+      description: Prefixes that this host announces to the neighbor.
+      type: list
+      elements: str
+      sample: [198.51.100.11/32]
     learned: {description: Number of routes that the neighbor has announced., type: int, sample: 2}
 tables:
   description: The addresses that OVN advertises on this host, by the number of the kernel's routing table.
@@ -79,22 +84,33 @@ vnis:
   contains:
     vni: {description: Number of the network., type: int, sample: 10}
     down: {description: Network devices that are missing or down., type: list, elements: str, sample: [evpn-lo10]}
-    tunnels: {description: Addresses of the switches that have announced the VNI., type: list, elements: str, sample: [172.16.0.1]}
+    tunnels:
+      description: Addresses of the switches that have announced the VNI.
+      type: list
+      elements: str
+      sample: [172.16.0.1]
     flooded: {description: Those to which broadcasts are sent., type: list, elements: str, sample: [172.16.0.1]}
-    announced: {description: MAC addresses of workloads that the host announces., type: list, elements: str, sample: ["02:00:00:00:01:11"]}
+    announced:
+      description: MAC addresses of workloads that the host announces.
+      type: list
+      elements: str
+      sample: ["02:00:00:00:01:11"]
 """
 
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._bgp import _bird, _frr
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.bgp import bird, frr
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule({"socket": {"type": "path", "default": "/run/ovn-bgp/bird.ctl"}}, supports_check_mode=True)
-    connected = os.path.exists(_frr.CONFIGURATION)
-    module.exit_json(changed=False, **(_frr.read(module.run_command) if connected else _bird.read(module.run_command, module.params["socket"])))
+    connected = os.path.exists(frr.CONFIGURATION)
+    module.exit_json(
+        changed=False,
+        **(frr.read(module.run_command) if connected else bird.read(module.run_command, module.params["socket"])),
+    )
 
 
 if __name__ == "__main__":

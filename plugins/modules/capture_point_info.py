@@ -13,7 +13,8 @@ version_added: 1.0.0
 description:
   - Finds the chassis that has a logical port or a gateway, and the place on it for M(northbound.ovn.packet_capture).
   - If a database has no quorum, the module uses the last state of a member that responds.
-  - Fails if the port is not bound to a chassis, or has no interface. The playbook C(northbound.ovn.capture) uses both modules.
+  - Fails if the port is not bound to a chassis, or has no interface. The playbook C(northbound.ovn.capture) uses both
+    modules.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -26,7 +27,8 @@ options:
   port:
     description:
       - A workload, by one of the names in O(northbound.ovn.path_info#module:from).
-      - Or a gateway, by the name of its router, the name or address of its router port, or the name of its port of type V(chassisredirect).
+      - Or a gateway, by the name of its router, the name or address of its router port, or the name of its port of type
+        V(chassisredirect).
     type: str
     required: true
   containers:
@@ -75,8 +77,10 @@ notes:
 from contextlib import ExitStack, closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._point import capture_point
-from ansible_collections.northbound.ovn.plugins.module_utils._module import (
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.point import capture_point
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NORTHBOUND,
     SB_SPEC,
     SOUTHBOUND,
@@ -86,11 +90,13 @@ from ansible_collections.northbound.ovn.plugins.module_utils._module import (
     tls,
     traced_northbound,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._path._quorum import readable
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
-SPEC: dict[str, Any] = {"port": {"type": "str", "required": True}, "containers": {"type": "dict", "default": {}}, "nb_remotes": TRACE_SPEC["nb_remotes"]}
+SPEC: dict[str, Any] = {
+    "port": {"type": "str", "required": True},
+    "containers": {"type": "dict", "default": {}},
+    "nb_remotes": TRACE_SPEC["nb_remotes"],
+}
 
 
 def main() -> None:
@@ -101,13 +107,19 @@ def main() -> None:
     def work() -> dict[str, Any]:
         with ExitStack() as stack:
             given = {SOUTHBOUND: params["remotes"], NORTHBOUND: params["nb_remotes"]}
-            remotes, faults = readable(stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"])
+            remotes, faults = readable(
+                stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"]
+            )
             params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
             southbound, northbound = stack.enter_context(closing(southbound_queries(params))), traced_northbound(params)
             if northbound:
                 stack.callback(northbound.close)
             point = capture_point(southbound, Network(southbound, northbound), params["port"], params["containers"])
-        return {"changed": False, **point, "notes": [*point["notes"], *(f"{fault.text} The port may have moved since." for fault in faults)]}
+        return {
+            "changed": False,
+            **point,
+            "notes": [*point["notes"], *(f"{fault.text} The port may have moved since." for fault in faults)],
+        }
 
     guarded(module, work)
 

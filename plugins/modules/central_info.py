@@ -10,8 +10,8 @@ module: central_info
 short_description: "Internal: Compare a central host with its settings"
 version_added: 1.0.0
 description:
-  - Reads in one task everything about a central host that C(northbound.ovn.deploy) would change, and returns how it differs from the settings. If no central
-    host differs, the playbook skips their roles.
+  - Reads in one task everything about a central host that C(northbound.ovn.deploy) would change, and returns how it
+    differs from the settings. If no central host differs, the playbook skips their roles.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -72,7 +72,8 @@ options:
     elements: str
     default: []
   guard:
-    description: Options of M(northbound.ovn.port_guard). The keys C(packages), C(files) and C(enabled) have what loads its rules.
+    description: Options of M(northbound.ovn.port_guard). The keys C(packages), C(files) and C(enabled) have what loads
+      its rules.
     type: dict
     default: {}
   backup_directory:
@@ -80,7 +81,8 @@ options:
     type: path
     default: /var/backups/ovn
   partial:
-    description: The host has settings that these options cannot express. It is not compared, and RV(differences) is V(null).
+    description: The host has settings that these options cannot express. It is not compared, and RV(differences) is
+      V(null).
     type: bool
     default: false
 extends_documentation_fragment:
@@ -107,7 +109,11 @@ differences:
   contains:
     certificate: {description: Reasons to issue another certificate., type: list, elements: str}
     firewall: {description: Reasons to run the role ovn_firewall., type: list, elements: str, sample: [ufw is active]}
-    central: {description: Reasons to run the roles ovn_databases and ovn_northd., type: list, elements: str, sample: [ovn-northd is not running]}
+    central:
+      description: Reasons to run the roles ovn_databases and ovn_northd.
+      type: list
+      elements: str
+      sample: [ovn-northd is not running]
 new:
   description: Whether the host has neither a database nor the unit of a daemon.
   returned: success
@@ -131,19 +137,24 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._backup import backup_files
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._listeners import is_foreign
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import database, observe
-from ansible_collections.northbound.ovn.plugins.module_utils._deployment import _central, _host
-from ansible_collections.northbound.ovn.plugins.module_utils._firewall import _guard
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._program._run import Run
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import Run
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import backup_files
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.listeners import is_foreign
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import database, observe
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import central as _central
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import host
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall import guard as _guard
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def firewall(run: Run, guard: dict[str, Any]) -> list[str]:
     """Return the reasons to run the role ovn_firewall."""
-    found = _host.firewalls(run) + _host.packages(run, guard.get("packages", [])) + _central.files(guard.get("files", {}), {}, {})
-    found += _host.units(run, {}, guard.get("enabled", {}))
+    found = (
+        host.firewalls(run)
+        + host.packages(run, guard.get("packages", []))
+        + _central.files(guard.get("files", {}), {}, {})
+    )
+    found += host.units(run, {}, guard.get("enabled", {}))
     if guard and not _guard.in_force(run, _guard.wanted(guard["ports"], guard["refused"]), guard["prune"]):
         found.append("the rules that refuse chassis change")
     return found
@@ -154,15 +165,17 @@ def differences(run: Run, params: dict[str, Any], members: dict[str, Any]) -> di
     daemons = params["daemons"]
     central = [
         *(f"no interface has the address {address}" for address in params["addresses"] if is_foreign(address)),
-        *_host.packages(run, params["packages"]),
-        *_central.files({**{one["file"]: one["text"] for one in daemons}, **params["files"]}, params["checksums"], params["links"]),
-        *_host.units(run, {**{one["name"]: True for one in daemons}, **params["running"]}, params["enabled"]),
+        *host.packages(run, params["packages"]),
+        *_central.files(
+            {**{one["file"]: one["text"] for one in daemons}, **params["files"]}, params["checksums"], params["links"]
+        ),
+        *host.units(run, {**{one["name"]: True for one in daemons}, **params["running"]}, params["enabled"]),
         *_central.daemons(run, {one["name"]: one["text"] for one in daemons}),
         *_central.listeners(run, members, params["listeners"]),
         *_central.labels(run, params["selinux"]),
     ]
     # A server with another certificate gets time to load the new one. The roles wait for it, if they run anyway.
-    certificate = _host.certificate(run, params["host_certificate"], [] if central else params["endpoints"])
+    certificate = host.certificate(run, params["host_certificate"], [] if central else params["endpoints"])
     found = {"certificate": certificate, "firewall": firewall(run, params["guard"]), "central": central}
     return {part: reasons for part, reasons in found.items() if reasons}
 
@@ -173,7 +186,8 @@ def look(run: Run, params: dict[str, Any]) -> dict[str, Any]:
     return {
         "changed": False,
         "differences": None if params["partial"] else differences(run, params, members),
-        "new": all(one["storage"] == "none" for one in members.values()) and not any(os.path.exists(one["file"]) for one in params["daemons"]),
+        "new": all(one["storage"] == "none" for one in members.values())
+        and not any(os.path.exists(one["file"]) for one in params["daemons"]),
         "members": members,
         "northd": _central.northd(run),
         "backed_up": bool(backup_files("OVN_Northbound", params["backup_directory"])),
@@ -182,13 +196,23 @@ def look(run: Run, params: dict[str, Any]) -> dict[str, Any]:
 
 def main() -> None:
     """Run the module."""
-    daemon = {"name": {"type": "str", "required": True}, "file": {"type": "path", "required": True}, "text": {"type": "str", "required": True}}
+    daemon = {
+        "name": {"type": "str", "required": True},
+        "file": {"type": "path", "required": True},
+        "text": {"type": "str", "required": True},
+    }
     module = AnsibleModule(
         argument_spec={
             "listeners": {"type": "dict", "required": True},
             "daemons": {"type": "list", "elements": "dict", "default": [], "options": daemon},
-            **{name: {"type": "list", "elements": "str", "default": []} for name in ("addresses", "packages", "selinux", "endpoints")},
-            **{name: {"type": "dict", "default": {}} for name in ("running", "enabled", "files", "checksums", "links", "guard")},
+            **{
+                name: {"type": "list", "elements": "str", "default": []}
+                for name in ("addresses", "packages", "selinux", "endpoints")
+            },
+            **{
+                name: {"type": "dict", "default": {}}
+                for name in ("running", "enabled", "files", "checksums", "links", "guard")
+            },
             "host_certificate": {"type": "dict"},
             "backup_directory": {"type": "path", "default": "/var/backups/ovn"},
             "partial": {"type": "bool", "default": False},

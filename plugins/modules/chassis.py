@@ -11,14 +11,16 @@ module: chassis
 short_description: Configure ovn-controller
 version_added: 1.0.0
 description:
-  - Sets keys of C(external_ids) in the table C(Open_vSwitch) of the host's local database. ovn-controller reads its configuration from these keys. The
-    module also creates and removes O(bridges). All changes are one transaction.
-  - Options that are not given stay unchanged. An empty value removes the key. To remove a boolean or number, give its key with the value V(null) in
-    O(external_ids). Keys that are not given stay, including keys that override a setting for one chassis (C(KEY-SYSTEM_ID)).
-  - The module validates the values, because ovn-controller only logs values that it cannot parse. A value that differs only in its notation (order of a
-    list, case of a MAC address) is not a change.
-  - ovn-controller applies changes while it runs. Two changes are rejected while it runs and has the address of a Southbound. Another O(system_id) would
-    leave the rows of the old name in the Southbound. Other O(encap_types) are rejected if O(keep_encap_types=true).
+  - Sets keys of C(external_ids) in the table C(Open_vSwitch) of the host's local database. ovn-controller reads its
+    configuration from these keys. The module also creates and removes O(bridges). All changes are one transaction.
+  - Options that are not given stay unchanged. An empty value removes the key. To remove a boolean or number, give its
+    key with the value V(null) in O(external_ids). Keys that are not given stay, including keys that override a setting
+    for one chassis (C(KEY-SYSTEM_ID)).
+  - The module validates the values, because ovn-controller only logs values that it cannot parse. A value that differs
+    only in its notation (order of a list, case of a MAC address) is not a change.
+  - ovn-controller applies changes while it runs. Two changes are rejected while it runs and has the address of a
+    Southbound. Another O(system_id) would leave the rows of the old name in the Southbound. Other O(encap_types) are
+    rejected if O(keep_encap_types=true).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -35,15 +37,17 @@ options:
   state:
     description:
       - V(present) sets the keys that are given.
-      - V(absent) removes all keys that ovn-controller reads, except C(system-id) and C(hostname), which Open vSwitch itself uses. Keys in O(external_ids)
-        still get the values that are given there. Bridges stay.
-      - Before you remove the keys, stop ovn-controller gracefully (C(ovn-appctl -t ovn-controller exit)), so that it removes its rows from the Southbound.
+      - V(absent) removes all keys that ovn-controller reads, except C(system-id) and C(hostname), which Open vSwitch
+        itself uses. Keys in O(external_ids) still get the values that are given there. Bridges stay.
+      - Before you remove the keys, stop ovn-controller gracefully (C(ovn-appctl -t ovn-controller exit)), so that it
+        removes its rows from the Southbound.
     type: str
     choices: [present, absent]
     default: present
   system_id:
     description:
-      - Key C(system-id). Name of the chassis in the Southbound. With role-based access control, it is also the CN of the chassis certificate.
+      - Key C(system-id). Name of the chassis in the Southbound. With role-based access control, it is also the CN of
+        the chassis certificate.
       - Open vSwitch sets it again from C(/etc/openvswitch/system-id.conf) at every start.
     type: str
   hostname:
@@ -54,41 +58,49 @@ options:
     type: list
     elements: str
   remote_probe_interval:
-    description: Key C(ovn-remote-probe-interval). Milliseconds between probes of an idle connection to the Southbound, at least V(1000). V(0) disables probes.
+    description: Key C(ovn-remote-probe-interval). Milliseconds between probes of an idle connection to the Southbound,
+      at least V(1000). V(0) disables probes.
     type: int
   monitor_all:
-    description: Key C(ovn-monitor-all). Whether ovn-controller monitors the whole Southbound, and not only the rows that this chassis needs.
+    description: Key C(ovn-monitor-all). Whether ovn-controller monitors the whole Southbound, and not only the rows
+      that this chassis needs.
     type: bool
   encap_types:
     description:
       - Key C(ovn-encap-type). Tunnel types of this chassis. V(stt) exists up to OVN 25.03.
-      - V(vxlan) on any chassis limits the whole deployment to 4095 logical switches and routers, unless C(vxlan_mode) is V(false) in
-        C(NB_Global.options).
+      - V(vxlan) on any chassis limits the whole deployment to 4095 logical switches and routers, unless C(vxlan_mode)
+        is V(false) in C(NB_Global.options).
     type: list
     elements: str
     choices: [geneve, vxlan, stt]
   keep_encap_types:
     description:
-      - Whether to fail instead of changing the O(encap_types) of a running chassis. Chassis without a common type cannot reach each other, so a deployment
-        must change in a certain order. The playbook C(northbound.ovn.migrate_encap) does that.
+      - Whether to fail instead of changing the O(encap_types) of a running chassis. Chassis without a common type
+        cannot reach each other, so a deployment must change in a certain order. The playbook
+        C(northbound.ovn.migrate_encap) does that.
     type: bool
     default: false
   keep_others:
     description:
-      - Whether to keep the items of other programs in the lists O(bridge_mappings), O(chassis_mac_mappings), O(cms_options),
-        O(dynamic_routing_port_mapping) and O(transport_zones). Incus, for instance, adds its uplinks to the bridge mappings.
-      - The module then removes only items that it has added with V(true), which it records in C(northbound.ovn:KEY), and returns all others in RV(others).
+      - Whether to keep the items of other programs in the lists O(bridge_mappings), O(chassis_mac_mappings),
+        O(cms_options), O(dynamic_routing_port_mapping) and O(transport_zones). Incus, for instance, adds its uplinks to
+        the bridge mappings.
+      - The module then removes only items that it has added with V(true), which it records in C(northbound.ovn:KEY),
+        and returns all others in RV(others).
     type: bool
     default: false
   encap_ips:
-    description: Key C(ovn-encap-ip). IP addresses of the tunnel endpoints on this host. Several addresses need OVN 24.03.
+    description: Key C(ovn-encap-ip). IP addresses of the tunnel endpoints on this host. Several addresses need OVN
+      24.03.
     type: list
     elements: str
   encap_ip_default:
-    description: Key C(ovn-encap-ip-default). Address in O(encap_ips) that other chassis use by default. Since OVN 24.09.
+    description: Key C(ovn-encap-ip-default). Address in O(encap_ips) that other chassis use by default. Since OVN
+      24.09.
     type: str
   encap_df_default:
-    description: Key C(ovn-encap-df_default). Whether tunnel packets have the DF (do not fragment) flag. Since OVN 22.09.
+    description: Key C(ovn-encap-df_default). Whether tunnel packets have the DF (do not fragment) flag. Since OVN
+      22.09.
     type: bool
   encap_csum:
     description: Key C(ovn-encap-csum). Whether other chassis should send tunnel packets with checksums.
@@ -98,48 +110,55 @@ options:
     type: str
   enable_flow_based_tunnels:
     description:
-      - Key C(ovn-enable-flow-based-tunnels). Whether all tunnels of a type share one port. Since OVN 26.03 and experimental. It does not support IPsec or
-        the tunnel monitoring that gateways need.
+      - Key C(ovn-enable-flow-based-tunnels). Whether all tunnels of a type share one port. Since OVN 26.03 and
+        experimental. It does not support IPsec or the tunnel monitoring that gateways need.
     type: bool
   bridge:
     description: Key C(ovn-bridge). Name of the integration bridge. The default is C(br-int).
     type: str
   bridge_datapath_type:
-    description: Key C(ovn-bridge-datapath-type). Datapath of the integration bridge. V(netdev) is the userspace datapath.
+    description: Key C(ovn-bridge-datapath-type). Datapath of the integration bridge. V(netdev) is the userspace
+      datapath.
     type: str
     choices: [system, netdev]
   bridge_mappings:
-    description: Key C(ovn-bridge-mappings). Names of physical networks and the bridge of each. This is the whole mapping, unless O(keep_others=true).
+    description: Key C(ovn-bridge-mappings). Names of physical networks and the bridge of each. This is the whole
+      mapping, unless O(keep_others=true).
     type: dict
   bridge_remote:
-    description: Key C(ovn-bridge-remote). Address of the OpenFlow connection to the integration bridge. Since OVN 24.09.
+    description: Key C(ovn-bridge-remote). Address of the OpenFlow connection to the integration bridge. Since OVN
+      24.09.
     type: str
   bridge_remote_probe_interval:
     description:
-      - Key C(ovn-bridge-remote-probe-interval). Milliseconds between probes of the OpenFlow connection to the integration bridge, at least V(1000). V(0)
-        disables probes. Since OVN 24.09.
+      - Key C(ovn-bridge-remote-probe-interval). Milliseconds between probes of the OpenFlow connection to the
+        integration bridge, at least V(1000). V(0) disables probes. Since OVN 24.09.
     type: int
   chassis_mac_mappings:
     description:
-      - Key C(ovn-chassis-mac-mappings). Names of physical networks and the MAC address of this chassis in each. This is the whole mapping, unless
-        O(keep_others=true).
+      - Key C(ovn-chassis-mac-mappings). Names of physical networks and the MAC address of this chassis in each. This is
+        the whole mapping, unless O(keep_others=true).
     type: dict
   cms_options:
-    description: Key C(ovn-cms-options). Options for the cloud management system (CMS), for instance V(enable-chassis-as-gw) for a gateway chassis.
+    description: Key C(ovn-cms-options). Options for the cloud management system (CMS), for instance
+      V(enable-chassis-as-gw) for a gateway chassis.
     type: list
     elements: str
   transport_zones:
-    description: Key C(ovn-transport-zones). Transport zones of this chassis. Tunnels exist only between chassis that share a zone.
+    description: Key C(ovn-transport-zones). Transport zones of this chassis. Tunnels exist only between chassis that
+      share a zone.
     type: list
     elements: str
   is_interconn:
     description: Key C(ovn-is-interconn). Whether this chassis is a gateway between availability zones.
     type: bool
   match_northd_version:
-    description: Key C(ovn-match-northd-version). Whether ovn-controller stops processing changes while ovn-northd has another version.
+    description: Key C(ovn-match-northd-version). Whether ovn-controller stops processing changes while ovn-northd has
+      another version.
     type: bool
   cleanup_on_exit:
-    description: Key C(ovn-cleanup-on-exit). Whether ovn-controller removes its rows from the Southbound when it exits. Since OVN 25.09.
+    description: Key C(ovn-cleanup-on-exit). Whether ovn-controller removes its rows from the Southbound when it exits.
+      Since OVN 25.09.
     type: bool
   enable_lflow_cache:
     description: Key C(ovn-enable-lflow-cache). Whether ovn-controller caches logical flows.
@@ -155,45 +174,52 @@ options:
     type: int
   trim_wmark_perc_lflow_cache:
     description:
-      - Key C(ovn-trim-wmark-perc-lflow-cache). The logical flow cache is trimmed when it has less than this percentage of its highest number of entries.
+      - Key C(ovn-trim-wmark-perc-lflow-cache). The logical flow cache is trimmed when it has less than this percentage
+        of its highest number of entries.
     type: int
   trim_timeout_ms:
     description: Key C(ovn-trim-timeout-ms). Milliseconds without use after which the logical flow cache is trimmed.
     type: int
   garp_max_timeout_sec:
     description:
-      - Key C(garp-max-timeout-sec). Maximum number of seconds between gratuitous ARP packets. With V(0), they end after four packets. Since OVN 23.09, and
-        in updates of earlier releases (22.03.6, 23.03.3, 23.06.3).
+      - Key C(garp-max-timeout-sec). Maximum number of seconds between gratuitous ARP packets. With V(0), they end after
+        four packets. Since OVN 23.09, and in updates of earlier releases (22.03.6, 23.03.3, 23.06.3).
     type: int
   arp_nd_max_timeout_sec:
-    description: Key C(arp-nd-max-timeout-sec). Maximum number of seconds between ARP or ND requests for next hops. Since OVN 25.03.
+    description: Key C(arp-nd-max-timeout-sec). Maximum number of seconds between ARP or ND requests for next hops.
+      Since OVN 25.03.
     type: int
   ct_zone_range:
     description:
       - Key C(ct-zone-range). Range of connection tracking zones that OVN may use, as V(MIN-MAX). Since OVN 24.09.
-      - ovn-controller replaces each zone outside a new range by an empty one, which breaks the open connections of its port or router.
+      - ovn-controller replaces each zone outside a new range by an empty one, which breaks the open connections of its
+        port or router.
     type: str
   default_ct_zone_range:
     description:
-      - The range for a chassis that has no key C(ct-zone-range), and gets none from another option. It is set only if that breaks no connection.
+      - The range for a chassis that has no key C(ct-zone-range), and gets none from another option. It is set only if
+        that breaks no connection.
       - For that, the installed OVN must be 24.09 or later, and use no zone outside the range, as on a new chassis.
     type: str
   dynamic_routing_port_mapping:
-    description: Key C(dynamic-routing-port-mapping). Names of logical ports and the interface from which the routes of each are learned. Since OVN 25.03.
+    description: Key C(dynamic-routing-port-mapping). Names of logical ports and the interface from which the routes of
+      each are learned. Since OVN 25.03.
     type: dict
   evpn_vxlan_ports:
     description: Key C(ovn-evpn-vxlan-ports). UDP ports of the EVPN tunnels. Since OVN 25.09.
     type: list
     elements: int
   evpn_local_ip:
-    description: Key C(ovn-evpn-local-ip). Local addresses of the EVPN tunnels, as V(IP) or, since OVN 26.03, as V(VNI-IP). Since OVN 25.09.
+    description: Key C(ovn-evpn-local-ip). Local addresses of the EVPN tunnels, as V(IP) or, since OVN 26.03, as
+      V(VNI-IP). Since OVN 25.09.
     type: list
     elements: str
   openflow_probe_interval:
     description: Key C(ovn-openflow-probe-interval). Seconds between probes of the OpenFlow connection. Until OVN 23.09.
     type: int
   ofctrl_wait_before_clear:
-    description: Key C(ovn-ofctrl-wait-before-clear). Milliseconds for which ovn-controller keeps the old flows after its start. Until OVN 25.03.
+    description: Key C(ovn-ofctrl-wait-before-clear). Milliseconds for which ovn-controller keeps the old flows after
+      its start. Until OVN 25.03.
     type: int
   set_local_ip:
     description: Key C(ovn-set-local-ip). Whether tunnels are bound to the tunnel address of this host. Until OVN 24.03.
@@ -201,7 +227,8 @@ options:
   external_ids:
     description:
       - Keys by their own names, for keys without an option and for C(KEY-SYSTEM_ID). The value V(null) removes a key.
-      - The task warns about a key that begins with C(ovn-) and that ovn-controller does not know. It rejects a key that a daemon writes.
+      - The task warns about a key that begins with C(ovn-) and that ovn-controller does not know. It rejects a key that
+        a daemon writes.
     type: dict
   bridges:
     description:
@@ -216,25 +243,30 @@ options:
         required: true
       interfaces:
         description:
-          - Network interfaces of the host to add to the bridge. An interface that belongs to another bridge is rejected.
+          - Network interfaces of the host to add to the bridge. An interface that belongs to another bridge is
+            rejected.
           - The module sets interfaces up that are down. After a boot, the network configuration of the host or the role
             P(northbound.ovn.ovn_controller#role) does that, because Open vSwitch does not.
         type: list
         elements: str
       bond:
         description:
-          - Joins O(bridges[].interfaces) to one port, C(bond-BRIDGE). It replaces the ports that have these interfaces, and keeps their VLANs.
-          - V(lacp) balances connections over all interfaces. Until the switches answer LACP, it works like V(active-backup).
+          - Joins O(bridges[].interfaces) to one port, C(bond-BRIDGE). It replaces the ports that have these interfaces,
+            and keeps their VLANs.
+          - V(lacp) balances connections over all interfaces. Until the switches answer LACP, it works like
+            V(active-backup).
         type: str
         choices: [active-backup, lacp]
       prune:
-        description: Whether to remove the ports that the module has added with V(true), and whose interfaces are no longer listed. Other ports stay.
+        description: Whether to remove the ports that the module has added with V(true), and whose interfaces are no
+          longer listed. Other ports stay.
         type: bool
         default: false
       devices:
         description:
-          - DPDK devices of O(bridges[].interfaces), by the name of the interface, for instance V(0000:01:00.0). Open vSwitch uses them without the kernel.
-            Needs O(bridges[].datapath_type=netdev) and an C(ovs-vswitchd) with DPDK.
+          - DPDK devices of O(bridges[].interfaces), by the name of the interface, for instance V(0000:01:00.0). Open
+            vSwitch uses them without the kernel. Needs O(bridges[].datapath_type=netdev) and an C(ovs-vswitchd) with
+            DPDK.
         type: dict
       datapath_type:
         description: Datapath of the bridge. By default, it is the kernel datapath.
@@ -300,7 +332,8 @@ uuid:
   returned: success
   type: str
 others:
-  description: With O(keep_others=true), the items that the task does not list and has not added before, by the key that contains them.
+  description: With O(keep_others=true), the items that the task does not list and has not added before, by the key that
+    contains them.
   returned: success
   type: dict
   sample: {ovn-bridge-mappings: ["UP2:br-ex"]}
@@ -313,18 +346,23 @@ release:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import start, warn
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import (
-    _bridges,
-    _controller_config,
-    _controller_options,
-    _ct_zone_range,
-    _interfaces,
-    _snapshot,
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import bridges as _bridges
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import (
+    controller_config,
+    controller_options,
+    ct_zone_range,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._controller_keys import KEYS
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, controller_runs, open_vswitch, running_version
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.controller_keys import KEYS
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import interfaces as _interfaces
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import snapshot
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import (
+    LOCAL_SPEC,
+    controller_runs,
+    open_vswitch,
+    running_version,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start, warn
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 BRIDGE = {
     "name": {"type": "str", "required": True},
@@ -356,29 +394,40 @@ def main() -> None:
     params = module.params
 
     def work() -> dict[str, Any]:
-        bridges = _controller_options.validate(params["bridges"] or [])
+        bridges = controller_options.validate(params["bridges"] or [])
         names = [name for bridge in bridges if bridge["state"] == "present" for name in bridge["interfaces"]]
         version = running_version(module.run_command)
         with open_vswitch(params) as client:
             down = _interfaces.down(_interfaces.read(client, names))
 
-            def attempt() -> _snapshot.Attempt:
+            def attempt() -> snapshot.Attempt:
                 now = _bridges.read(client, bridges)
-                defaults = _ct_zone_range.default_keys(client, now, params, version)
-                return _controller_config.attempt(params, bridges, now, controller_runs(params), defaults)
+                defaults = ct_zone_range.default_keys(client, now, params, version)
+                return controller_config.attempt(params, bridges, now, controller_runs(params), defaults)
 
-            changed, done = _snapshot.change(client, attempt, "ansible northbound.ovn.chassis", module.check_mode)
+            changed, done = snapshot.change(client, attempt, "ansible northbound.ovn.chassis", module.check_mode)
             if changed and bridges and not module.check_mode:
-                _snapshot.wait_applied(client)
+                snapshot.wait_applied(client)
             interfaces = _interfaces.read(client, names)
         for name in _interfaces.down(interfaces) if not module.check_mode else ():
-            module.run_command([module.get_bin_path("ip", required=True), "link", "set", "dev", name, "up"], check_rc=True)
+            module.run_command(
+                [module.get_bin_path("ip", required=True), "link", "set", "dev", name, "up"], check_rc=True
+            )
         _interfaces.refuse_broken(interfaces, "bridges")
-        warn(module, _controller_config.warnings(params, done.row["external_ids"], version))
+        warn(module, controller_config.warnings(params, done.row["external_ids"], version))
         row = {"external_ids": done.row["external_ids"]}
-        result = {"changed": changed or bool(down), "row": row, "uuid": done.row["_uuid"], "others": done.row["others"], "release": version.rpartition(".")[0]}
+        result = {
+            "changed": changed or bool(down),
+            "row": row,
+            "uuid": done.row["_uuid"],
+            "others": done.row["others"],
+            "release": version.rpartition(".")[0],
+        }
         if module._diff:
-            result["diff"] = {"before": {**done.before, **({"down": down} if down else {})}, "after": {**done.after, **({"down": []} if down else {})}}
+            result["diff"] = {
+                "before": {**done.before, **({"down": down} if down else {})},
+                "after": {**done.after, **({"down": []} if down else {})},
+            }
         return result
 
     guarded(module, work)

@@ -12,8 +12,10 @@ short_description: Show chassis and their sync state
 version_added: 1.0.0
 description:
   - Reads all chassis with their tunnels, bridge mappings, gateway ports and sync state, in one consistent view.
-  - The Southbound does not contain the OVN release of a chassis. RV(chassis[].features) lists the features that its C(ovn-controller) reports.
-  - The module reads only the port bindings of gateways, and takes a fraction of a second with 1000 chassis and 100,000 ports.
+  - The Southbound does not contain the OVN release of a chassis. RV(chassis[].features) lists the features that its
+    C(ovn-controller) reports.
+  - The module reads only the port bindings of gateways, and takes a fraction of a second with 1000 chassis and 100,000
+    ports.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -32,7 +34,8 @@ options:
   count_ports:
     description:
       - Whether to count the ports that are bound to each chassis.
-      - This reads the port bindings, which takes about a second more for 100,000 ports. For a few O(names), it takes little time.
+      - This reads the port bindings, which takes about a second more for 100,000 ports. For a few O(names), it takes
+        little time.
     type: bool
     default: false
 seealso:
@@ -136,23 +139,25 @@ chassis:
     nb_cfg:
       description:
         - Number of the configuration that the chassis has installed. Newer configurations have greater numbers.
-        - V(null) for chassis that do not report it. These are VTEP devices, chassis of other availability zones, and all chassis if
-          C(enable_chassis_nb_cfg_update) is off.
+        - V(null) for chassis that do not report it. These are VTEP devices, chassis of other availability zones, and
+          all chassis if C(enable_chassis_nb_cfg_update) is off.
       type: int
     nb_cfg_timestamp:
       description: Time when the chassis installed this configuration, in milliseconds since 1970.
       type: int
     lag:
-      description: Number of configurations between RV(chassis[].nb_cfg) and RV(nb_cfg); V(null) if the chassis does not report it.
+      description: Number of configurations between RV(chassis[].nb_cfg) and RV(nb_cfg); V(null) if the chassis does not
+        report it.
       type: int
     late:
-      description: Whether the chassis is not up to date. Right after a change, this is V(true) for every chassis for a moment.
+      description: Whether the chassis is not up to date. Right after a change, this is V(true) for every chassis for a
+        moment.
       type: bool
     gateway_ports:
       description:
         - Gateway ports that the chassis carries (RV(chassis[].gateway_ports[].active)) or can take over.
-        - A port of type V(chassisredirect) is the gateway of a router port, and has the name of that port with C(cr-) in front. The running chassis with
-          the highest priority carries it.
+        - A port of type V(chassisredirect) is the gateway of a router port, and has the name of that port with C(cr-)
+          in front. The running chassis with the highest priority carries it.
         - A port of type V(l3gateway) belongs to a gateway router and stays on its chassis.
       type: list
       elements: dict
@@ -174,7 +179,8 @@ chassis:
           type: str
       sample: [{port: cr-edge-public, type: chassisredirect, active: true, priority: 20, ha_chassis_group: edge-public}]
     ports:
-      description: Number of ports that are bound to the chassis, as their main or an additional chassis; V(null) unless O(count_ports=true).
+      description: Number of ports that are bound to the chassis, as their main or an additional chassis; V(null) unless
+        O(count_ports=true).
       type: int
 missing:
   description: The O(names) that the Southbound does not contain.
@@ -182,14 +188,16 @@ missing:
   type: list
   elements: str
 gateway_networks:
-  description: The physical networks of each gateway port that leads to some. A chassis needs a bridge mapping for one of them to carry the port.
+  description: The physical networks of each gateway port that leads to some. A chassis needs a bridge mapping for one
+    of them to carry the port.
   returned: success
   type: dict
   sample: {cr-edge-public: [public]}
 stale:
   description:
     - Names in C(Chassis_Private) without a chassis. They are left over from removed hosts.
-    - Tasks that wait for all chassis wait for these as well. Remove them with C(ovn-sbctl --no-leader-only destroy Chassis_Private NAME).
+    - Tasks that wait for all chassis wait for these as well. Remove them with C(ovn-sbctl --no-leader-only destroy
+      Chassis_Private NAME).
   returned: success
   type: list
   elements: str
@@ -204,7 +212,8 @@ northd_version:
   sample: 25.03.0-20.41.0-77.6
 learned_routes:
   description:
-    - Whether role-based access control lets chassis write the routes that they learn, which logical routers with C(dynamic-routing) need.
+    - Whether role-based access control lets chassis write the routes that they learn, which logical routers with
+      C(dynamic-routing) need.
     - V(null) if the release does not learn routes.
   returned: success
   type: bool
@@ -213,14 +222,16 @@ learned_routes:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import SB_SPEC, southbound_queries, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._southbound._chassis import chassis_info
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.chassis import chassis_info
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import SB_SPEC, southbound_queries, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
     """Run the module."""
-    module = start({**SB_SPEC, "names": {"type": "list", "elements": "str"}, "count_ports": {"type": "bool", "default": False}})
+    module = start(
+        {**SB_SPEC, "names": {"type": "list", "elements": "str"}, "count_ports": {"type": "bool", "default": False}}
+    )
     params = module.params
 
     def work() -> dict[str, Any]:

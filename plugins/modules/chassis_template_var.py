@@ -11,12 +11,13 @@ module: chassis_template_var
 short_description: Manage chassis template variables
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(Chassis_Template_Var) of the OVN Northbound database. There is one row for each chassis.
-  - A template variable has a different value on each chassis. Match expressions refer to it as V(^NODE_IP). Load balancers do so, too, if they have
-    C(template=true) in O(northbound.ovn.load_balancer#module:options).
+  - Creates, changes and removes rows of the table C(Chassis_Template_Var) of the OVN Northbound database. There is one
+    row for each chassis.
+  - A template variable has a different value on each chassis. Match expressions refer to it as V(^NODE_IP). Load
+    balancers do so, too, if they have C(template=true) in O(northbound.ovn.load_balancer#module:options).
   - If a chassis has no value for a variable, C(ovn-controller) uses the name of the variable as text.
-  - To remove the variables of a chassis for a while, set O(variables) to V({}) and keep the row. C(ovn-controller) crashes if a row with variables is removed
-    and created again while it runs.
+  - To remove the variables of a chassis for a while, set O(variables) to V({}) and keep the row. C(ovn-controller)
+    crashes if a row with variables is removed and created again while it runs.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -29,11 +30,13 @@ extends_documentation_fragment:
   - northbound.ovn._state
 options:
   chassis:
-    description: Name of the chassis, which is its C(system-id). The chassis need not exist yet. Required unless O(uuid) is given.
+    description: Name of the chassis, which is its C(system-id). The chassis need not exist yet. Required unless O(uuid)
+      is given.
     type: str
   variables:
     description:
-      - Names of variables and their values on this chassis. Names can only have letters, digits, V(_) and V(.), and cannot begin with a digit.
+      - Names of variables and their values on this chassis. Names can only have letters, digits, V(_) and V(.), and
+        cannot begin with a digit.
       - Variables that are not given stay unchanged. The value V(null) removes a variable.
     type: dict
   external_ids:
@@ -106,8 +109,10 @@ uuid:
   sample: f6e5d4c3-b2a1-4908-8f7e-6d5c4b3a2907
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._chassis_template_var import CHASSIS_TEMPLATE_VAR
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.chassis_template_var import (
+    CHASSIS_TEMPLATE_VAR,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,14 +11,17 @@ module: connection
 short_description: Manage OVSDB connections
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(Connection) of the OVN Northbound or Interconnection Northbound database.
-  - C(ovsdb-server) reads this table if it is started with C(--remote=db:OVN_Northbound,NB_Global,connections), as C(ovn-ctl) does. Every member of a
-    cluster then listens at, or connects to, every target.
-  - Other connections stay unchanged, and an existing connection is changed in place. C(ovn-nbctl set-connection) would recreate all connections.
-  - Do not remove the connection that the tasks themselves use. The server closes it on all members of a cluster, and all later requests fail, including
-    O(wait).
-  - The role P(northbound.ovn.ovn_databases#role) does not use this table, because its rows apply to all members of a cluster. It configures the connections
-    of each host in a separate local database. This module is for databases that were deployed otherwise.
+  - Creates, changes and removes rows of the table C(Connection) of the OVN Northbound or Interconnection Northbound
+    database.
+  - C(ovsdb-server) reads this table if it is started with C(--remote=db:OVN_Northbound,NB_Global,connections), as
+    C(ovn-ctl) does. Every member of a cluster then listens at, or connects to, every target.
+  - Other connections stay unchanged, and an existing connection is changed in place. C(ovn-nbctl set-connection) would
+    recreate all connections.
+  - Do not remove the connection that the tasks themselves use. The server closes it on all members of a cluster, and
+    all later requests fail, including O(wait).
+  - The role P(northbound.ovn.ovn_databases#role) does not use this table, because its rows apply to all members of a
+    cluster. It configures the connections of each host in a separate local database. This module is for databases that
+    were deployed otherwise.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -33,8 +36,9 @@ options:
   target:
     description:
       - Connection method. It identifies the connection.
-      - To listen, give V(pssl:PORT), V(ptcp:PORT), or V(punix:/PATH) on the server. The server listens at all IPv4 addresses. To listen at one local
-        address, append V(:ADDRESS) to the port. To listen at all IPv4 and IPv6 addresses, append V(:[::]).
+      - To listen, give V(pssl:PORT), V(ptcp:PORT), or V(punix:/PATH) on the server. The server listens at all IPv4
+        addresses. To listen at one local address, append V(:ADDRESS) to the port. To listen at all IPv4 and IPv6
+        addresses, append V(:[::]).
       - To connect to a client that listens, give V(ssl:HOST:PORT), V(tcp:HOST:PORT) or V(unix:/PATH).
       - The default port is 6640. Write IPv6 addresses in brackets.
       - TLS needs a private key and certificates on the server, see M(northbound.ovn.ssl).
@@ -42,15 +46,17 @@ options:
     type: str
   inactivity_probe:
     description:
-      - Milliseconds without traffic after which the server probes the client. If the client does not respond within the same time, the server closes the
-        connection.
+      - Milliseconds without traffic after which the server probes the client. If the client does not respond within the
+        same time, the server closes the connection.
       - V(0) disables probes. If not set, the server uses V(5000).
     type: int
   max_backoff:
-    description: Maximum number of milliseconds between two attempts to connect, at least V(1000). Only for targets that the server connects to.
+    description: Maximum number of milliseconds between two attempts to connect, at least V(1000). Only for targets that
+      the server connects to.
     type: int
   other_config:
-    description: Additional settings. C(dscp), V(0) to V(63), sets the DSCP field in the IP header of packets that the server sends.
+    description: Additional settings. C(dscp), V(0) to V(63), sets the DSCP field in the IP header of packets that the
+      server sends.
     type: dict
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -93,7 +99,8 @@ row:
       type: str
       sample: pssl:6641:[::]
     inactivity_probe:
-      description: Milliseconds without traffic after which the server probes the client; C(null) if not set, which means V(5000).
+      description: Milliseconds without traffic after which the server probes the client; C(null) if not set, which
+        means V(5000).
       returned: when the row exists
       type: int
       sample: 60000
@@ -119,8 +126,8 @@ uuid:
   sample: 2c8f3a0e-2b39-4d4a-9d0a-1c1b7a1f2a55
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run_one_of
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._connection import CONNECTION, IC_CONNECTION
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.connection import CONNECTION, IC_CONNECTION
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run_one_of
 
 
 def main() -> None:

@@ -64,10 +64,10 @@ containers:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._containers import find_container
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, open_vswitch
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, open_vswitch
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.containers import find_container
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
@@ -76,7 +76,10 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         with open_vswitch(module.params) as client:
-            return {"changed": False, "containers": [find_container(module.run_command, client, name) for name in module.params["names"]]}
+            return {
+                "changed": False,
+                "containers": [find_container(module.run_command, client, name) for name in module.params["names"]],
+            }
 
     guarded(module, work)
 

@@ -11,8 +11,8 @@ module: controller_info
 short_description: Show the state of ovn-controller
 version_added: 1.0.0
 description:
-  - Reads the configuration of ovn-controller from the host's local database, and the state of its connection to the Southbound. It also reads the flows of
-    the integration bridge, and what the Southbound contains about this chassis.
+  - Reads the configuration of ovn-controller from the host's local database, and the state of its connection to the
+    Southbound. It also reads the flows of the integration bridge, and what the Southbound contains about this chassis.
   - RV(findings) lists the faults of the chassis. A stopped or frozen daemon is a finding; the task does not fail.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -30,13 +30,15 @@ options:
       - Path of the PEM file with the private key that ovn-controller uses for the Southbound.
       - If not given, the environment variable E(OVN_PRIVATE_KEY) is used.
   wait:
-    description: Whether to wait until there are no problems, for at most O(timeout) seconds. The task does not fail if problems remain.
+    description: Whether to wait until there are no problems, for at most O(timeout) seconds. The task does not fail if
+      problems remain.
     type: bool
     default: false
   probed:
     description:
-      - Seconds since all other chassis sent a packet through their tunnels, which O(northbound.ovn.daemon_info#module:probe_tunnels) does. RV(silent) then
-        lists the chassis whose packets did not arrive.
+      - Seconds since all other chassis sent a packet through their tunnels, which
+        O(northbound.ovn.daemon_info#module:probe_tunnels) does. RV(silent) then lists the chassis whose packets did not
+        arrive.
     type: int
   ports:
     description: Logical ports that must have a working interface on this chassis.
@@ -115,8 +117,10 @@ chassis:
       type: bool
     mtu:
       description:
-        - MTU of the C(underlay), which is the network between the chassis, bytes that the C(encapsulation) adds, and the largest MTU for C(workloads).
-        - C(too_large) lists interfaces of workloads with a larger MTU. Large packets from these to other chassis can be lost.
+        - MTU of the C(underlay), which is the network between the chassis, bytes that the C(encapsulation) adds, and
+          the largest MTU for C(workloads).
+        - C(too_large) lists interfaces of workloads with a larger MTU. Large packets from these to other chassis can be
+          lost.
         - C(largest) is the largest MTU that an interface of a workload has.
         - V(null) if no interface of the host has the tunnel address.
       type: dict
@@ -134,7 +138,8 @@ chassis:
       type: dict
       sample: {public: [2222/tcp]}
     shadowed:
-      description: The forwarded ports that a program or another NAT rule of the host has too. Connections do not reach those.
+      description: The forwarded ports that a program or another NAT rule of the host has too. Connections do not reach
+        those.
       type: list
       elements: str
     uplinks_stopped:
@@ -149,16 +154,19 @@ chassis:
       type: list
       elements: str
     vlans:
-      description: VLANs of the physical networks whose ports in Open vSwitch do not transport all. 0 stands for packets without a tag.
+      description: VLANs of the physical networks whose ports in Open vSwitch do not transport all. 0 stands for packets
+        without a tag.
       type: dict
       sample: {public: [10, 20]}
     vlan_devices:
-      description: VLAN devices on the ports of an uplink's Linux bridge. Each takes the frames of its VLAN, so the physical network cannot use this VLAN.
+      description: VLAN devices on the ports of an uplink's Linux bridge. Each takes the frames of its VLAN, so the
+        physical network cannot use this VLAN.
       type: list
       elements: dict
       sample: [{name: eno1.100, vlan: 100, parent: eno1, linux_bridge: vmbr0, network: public}]
     unclaimed:
-      description: The C(iface-id) of each interface that ovn-controller has not connected, or of all if the chassis is not known to be registered.
+      description: The C(iface-id) of each interface that ovn-controller has not connected, or of all if the chassis is
+        not known to be registered.
       type: dict
       sample: {tap7: web-7}
     missing_addresses:
@@ -166,7 +174,8 @@ chassis:
       type: list
       elements: str
 findings:
-  description: Faults of the chassis, the most fundamental first. A fault that only follows from another one is not listed.
+  description: Faults of the chassis, the most fundamental first. A fault that only follows from another one is not
+    listed.
   returned: success
   type: list
   elements: dict
@@ -174,11 +183,14 @@ findings:
     code:
       description:
         - For daemons, V(vswitchd_off), V(ovsdb_off), V(controller_off) or V(no_flows).
-        - V(certificate_refused) or V(southbound_silent) if ovn-controller is connected, but a new connection to the Southbound fails.
-        - For physical networks, V(no_bridge), V(bridge_empty), V(no_uplink), V(uplink_down) or V(no_link). V(spare_down) if another interface works.
+        - V(certificate_refused) or V(southbound_silent) if ovn-controller is connected, but a new connection to the
+          Southbound fails.
+        - For physical networks, V(no_bridge), V(bridge_empty), V(no_uplink), V(uplink_down) or V(no_link).
+          V(spare_down) if another interface works.
         - V(uplink_unknown) if the uplinks into a Linux bridge and through the host cannot be checked.
         - For tunnels, V(no_tunnel), V(tunnel_down), V(tunnel_address), or V(no_link) of the underlay.
-        - For workloads, V(no_interface), V(interface_down), V(port_moves) or V(conntrack_full). V(port_blocked) for any interface.
+        - For workloads, V(no_interface), V(interface_down), V(port_moves) or V(conntrack_full). V(port_blocked) for any
+          interface.
       type: str
       sample: vswitchd_off
     text: {description: The fault., type: str}
@@ -191,7 +203,9 @@ findings:
       type: str
     port: {description: The logical port that the fault is limited to; otherwise V(null)., type: str}
     network: {description: The physical network that the fault is limited to; otherwise V(null)., type: str}
-    peer: {description: 'The chassis that the fault is limited to, or that also claims the port; otherwise V(null).', type: str}
+    peer:
+      description: 'The chassis that the fault is limited to, or that also claims the port; otherwise V(null).'
+      type: str
 checked:
   description: Checks that passed.
   returned: success
@@ -220,11 +234,12 @@ import time
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._module import TLS_SPEC, start, tls
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._program._run import PATIENCE
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _controller_state, _controller_status, _finding, _tunnels
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, running_release
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import PATIENCE
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import controller_state
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import controller_status, finding, tunnels
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, running_release
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 PAUSE = 0.25  # seconds between two checks
 
@@ -232,11 +247,21 @@ PAUSE = 0.25  # seconds between two checks
 def silent(module: AnsibleModule, status: dict[str, Any], began: float) -> list[str]:
     """The chassis from which no packet arrived.
 
-    :param began: `time.monotonic()` when the module began. The packets are older by now, which counts where many chassis are checked.
+    :param began: `time.monotonic()` when the module began. The packets are older by now, which counts where many
+        chassis are checked.
     """
-    command = ["ovs-ofctl", PATIENCE, "--no-names", "dump-flows", status["external_ids"].get("ovn-bridge", "br-int"), "table=0"]
+    command = [
+        "ovs-ofctl",
+        PATIENCE,
+        "--no-names",
+        "dump-flows",
+        status["external_ids"].get("ovn-bridge", "br-int"),
+        "table=0",
+    ]
     for dummy in range(2):
-        found = _tunnels.silent(module.run_command(command)[1], status["interfaces"], module.params["probed"] + time.monotonic() - began)
+        found = tunnels.silent(
+            module.run_command(command)[1], status["interfaces"], module.params["probed"] + time.monotonic() - began
+        )
         if not found:
             break
         module.run_command(["ovs-appctl", PATIENCE, "revalidator/wait"])  # until the last packets are counted
@@ -247,24 +272,26 @@ def main() -> None:
     """Run the module."""
     began = time.monotonic()
     needed = {name: {"type": "list", "elements": "str", "default": []} for name in ("ports", "peers", "networks")}
-    module = start({**TLS_SPEC, **LOCAL_SPEC, **needed, "wait": {"type": "bool", "default": False}, "probed": {"type": "int"}})
+    module = start(
+        {**TLS_SPEC, **LOCAL_SPEC, **needed, "wait": {"type": "bool", "default": False}, "probed": {"type": "int"}}
+    )
     params = module.params
 
     def work() -> dict[str, Any]:
         deadline = time.monotonic() + params["timeout"]
         while True:
-            status = _controller_state.read(module.run_command, params, tls(params), release)
-            if not params["wait"] or not _controller_state.problems(status) or time.monotonic() + PAUSE > deadline:
+            status = controller_state.read(module.run_command, params, tls(params), release)
+            if not params["wait"] or not controller_state.problems(status) or time.monotonic() + PAUSE > deadline:
                 break
             time.sleep(PAUSE)
         result: dict[str, Any] = {"changed": False}
         if params["probed"] is not None:
             result["silent"] = silent(module, status, began) if status["flows"] else []
-        findings, checked = _controller_state.examine(
+        findings, checked = controller_state.examine(
             module.run_command, status, {name: dict.fromkeys(params[name]) for name in needed}, result.get("silent", ())
         )
-        problems = _finding.problems(findings)
-        chassis = {**_controller_status.to_result(status), "mtu": _controller_state.mtu(module.run_command, status)}
+        problems = finding.problems(findings)
+        chassis = {**controller_status.to_result(status), "mtu": controller_state.mtu(module.run_command, status)}
         result.update(chassis=chassis, findings=[one._asdict() for one in findings], checked=checked, problems=problems)
         return {**result, "msg": " ".join(problems)} if problems else result
 

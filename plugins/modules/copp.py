@@ -12,10 +12,11 @@ short_description: Manage control plane protection
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Copp) of the OVN Northbound database.
-  - OVN sends some packets, such as ARP packets and DNS queries, to C(ovn-controller). A control plane protection policy limits their rate with a meter for
-    each protocol. It applies to the switches and routers that refer to it in O(northbound.ovn.logical_switch#module:copp) and
-    O(northbound.ovn.logical_router#module:copp).
-  - The name is unique in the whole database. Removing a policy also removes it from its switches and routers, which then have no rate limits.
+  - OVN sends some packets, such as ARP packets and DNS queries, to C(ovn-controller). A control plane protection policy
+    limits their rate with a meter for each protocol. It applies to the switches and routers that refer to it in
+    O(northbound.ovn.logical_switch#module:copp) and O(northbound.ovn.logical_router#module:copp).
+  - The name is unique in the whole database. Removing a policy also removes it from its switches and routers, which
+    then have no rate limits.
   - A policy stays when its last protocol is removed. C(ovn-nbctl copp-del) would remove it.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -33,10 +34,11 @@ options:
     type: str
   meters:
     description:
-      - Protocols and the name of the meter that limits each. Without an existing meter of this name, the protocol is not limited, see
-        M(northbound.ovn.meter).
-      - The protocols are V(arp), V(arp-resolve), V(bfd), V(dhcpv4-opts), V(dhcpv4-relay) (needs OVN 25.09), V(dhcpv6-opts), V(dns), V(event-elb),
-        V(icmp4-error), V(icmp6-error), V(igmp), V(nd-na), V(nd-ns), V(nd-ns-resolve), V(nd-ra-opts), V(reject), V(svc-monitor) and V(tcp-reset).
+      - Protocols and the name of the meter that limits each. Without an existing meter of this name, the protocol is
+        not limited, see M(northbound.ovn.meter).
+      - The protocols are V(arp), V(arp-resolve), V(bfd), V(dhcpv4-opts), V(dhcpv4-relay) (needs OVN 25.09),
+        V(dhcpv6-opts), V(dns), V(event-elb), V(icmp4-error), V(icmp6-error), V(igmp), V(nd-na), V(nd-ns),
+        V(nd-ns-resolve), V(nd-ra-opts), V(reject), V(svc-monitor) and V(tcp-reset).
       - Protocols that are not given stay unchanged. The value V(null) removes a protocol.
     type: dict
   external_ids:
@@ -113,8 +115,8 @@ uuid:
   sample: 98064511-313a-4752-af6a-f23941afa8d4
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._copp import COPP
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.copp import COPP
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -10,16 +10,16 @@ module: daemon_info
 short_description: "Internal: Show the OVN daemons of a host"
 version_added: 1.0.0
 description:
-  - Reads the release and state of C(ovn-northd), C(ovn-ic), C(ovn-controller), C(ovn-controller-vtep) and C(ovs-vswitchd) on this host, and checks
-    the clock and the free disk space.
+  - Reads the release and state of C(ovn-northd), C(ovn-ic), C(ovn-controller), C(ovn-controller-vtep) and
+    C(ovs-vswitchd) on this host, and checks the clock and the free disk space.
   - The module takes a moment and reads only the host's local database, so it can run on a thousand chassis every night.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   commands:
     description:
-      - Command lines, each as a list, to compare running daemons with. The keys are the names of the daemons' pidfiles in C(/run/ovn), for instance
-        V(ovn-northd) or V(ovnnb_db).
+      - Command lines, each as a list, to compare running daemons with. The keys are the names of the daemons' pidfiles
+        in C(/run/ovn), for instance V(ovn-northd) or V(ovnnb_db).
     type: dict
     default: {}
   db:
@@ -35,8 +35,8 @@ options:
     type: str
   probe_tunnels:
     description:
-      - Whether to send a small packet through each tunnel to another chassis, which drops it. The option O(northbound.ovn.controller_info#module:probed)
-        then shows on the other chassis whether it arrived.
+      - Whether to send a small packet through each tunnel to another chassis, which drops it. The option
+        O(northbound.ovn.controller_info#module:probed) then shows on the other chassis whether it arrived.
     type: bool
     default: false
 extends_documentation_fragment:
@@ -71,18 +71,28 @@ daemons:
       type: dict
       contains:
         running: {description: Whether the daemon responds., type: bool, sample: true}
-        disconnected: {description: The databases to which it has no connection., returned: for a running ovn-northd, type: list, elements: str}
+        disconnected:
+          description: The databases to which it has no connection.
+          returned: for a running ovn-northd
+          type: list
+          elements: str
         fault:
-          description: Why a daemon that has a process does not respond. It is V(suspended) by a signal, V(frozen), V(busy), or V(stopped) without a socket.
+          description: Why a daemon that has a process does not respond. It is V(suspended) by a signal, V(frozen),
+            V(busy), or V(stopped) without a socket.
           returned: if the daemon has a process, but does not respond
           type: str
         release: {description: Release of the daemon., type: str, sample: 25.03.0}
-        replaced: {description: Whether the program was replaced after the start. The daemon runs the old one until it is restarted., type: bool, sample: false}
+        replaced:
+          description: Whether the program was replaced after the start. The daemon runs the old one until it is
+            restarted.
+          type: bool
+          sample: false
         status:
           description:
             - Output of C(status) for ovn-northd and ovn-ic, and of C(connection-status) for ovn-controller.
             - C(ovn-ic) is V(not connected) if it has no connection to the interconnection databases.
-            - C(ovn-controller-vtep) is V(connected), or V(not connected) if it has no connection to the Southbound or to the switch.
+            - C(ovn-controller-vtep) is V(connected), or V(not connected) if it has no connection to the Southbound or
+              to the switch.
           type: str
           sample: active
 others:
@@ -94,8 +104,8 @@ others:
   sample: {ovn-northd: ["--n-threads=4"]}
 waiting:
   description: >-
-    systemd unit settings that take effect when their daemon restarts, by the name of the unit. Only for units that start the daemon itself, as those of
-    the collection's roles do.
+    systemd unit settings that take effect when their daemon restarts, by the name of the unit. Only for units that
+    start the daemon itself, as those of the collection's roles do.
   returned: success
   type: dict
   contains:
@@ -147,13 +157,15 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._firewall._guard import FILE, loaded, stored
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _daemons, _tunnels
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import DB
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.guard import FILE, loaded, stored
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import tunnels as _tunnels
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import DB
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
-# The variable and the default for the directory of a daemon's pidfile, and the commands that return its state: the first one with something to report counts.
+# The variable and the default for the directory of a daemon's pidfile, and the commands that return its state: the
+# first one with something to report counts.
 DAEMONS = {
     "ovn-northd": ("OVN_RUNDIR", "/var/run/ovn", ["status"]),
     "ovn-ic": ("OVN_RUNDIR", "/var/run/ovn", ["ic-nb-connection-status", "ic-sb-connection-status", "status"]),
@@ -166,23 +178,35 @@ CONNECTIONS = {"nb": "OVN_Northbound", "sb": "OVN_Southbound"}
 
 def ask(module: AnsibleModule, name: str, command: str) -> str:
     """The answer of a daemon; empty if there is none."""
-    return str(module.run_command(["ovn-appctl", "--timeout=5", "-t", name, command])[1]).strip().rpartition("Status: ")[2]
+    return (
+        str(module.run_command(["ovn-appctl", "--timeout=5", "-t", name, command])[1]).strip().rpartition("Status: ")[2]
+    )
 
 
 def daemon(module: AnsibleModule, name: str) -> dict[str, Any]:
     """The state of one daemon."""
     variable, directory, commands = DAEMONS[name]
     directory = os.environ.get(variable, directory)
-    found = _daemons.daemon(module.run_command, directory, name)
+    found = daemons.daemon(module.run_command, directory, name)
     if not found.get("release"):
-        return {"running": False, "release": None, "replaced": False, "status": None, **({"fault": found["fault"]} if "fault" in found else {})}
+        return {
+            "running": False,
+            "release": None,
+            "replaced": False,
+            "status": None,
+            **({"fault": found["fault"]} if "fault" in found else {}),
+        }
     status = None
     for command in commands:
         status = ask(module, name, command)
         if status not in ("", "connected"):  # an older release does not have every command
             break
     if name == "ovn-northd":  # its status does not show them
-        found["disconnected"] = [database for short, database in CONNECTIONS.items() if ask(module, name, f"{short}-connection-status") == "not connected"]
+        found["disconnected"] = [
+            database
+            for short, database in CONNECTIONS.items()
+            if ask(module, name, f"{short}-connection-status") == "not connected"
+        ]
     return {"running": True, **found, "status": status}
 
 
@@ -190,7 +214,15 @@ def rows(module: AnsibleModule, table: str, *columns: str) -> list[list[Any]]:
     """The rows of a table in the host's local database, each as a list of values; empty without Open vSwitch."""
     if module.get_bin_path("ovs-vsctl") is None:
         return []
-    command = ["ovs-vsctl", "--timeout=5", f"--db={module.params['db']}", "--format=json", f"--columns={','.join(columns)}", "list", table]
+    command = [
+        "ovs-vsctl",
+        "--timeout=5",
+        f"--db={module.params['db']}",
+        "--format=json",
+        f"--columns={','.join(columns)}",
+        "list",
+        table,
+    ]
     code, text, dummy = module.run_command(command)
     return list(json.loads(text)["data"]) if code == 0 else []
 
@@ -213,7 +245,12 @@ def ahead(now: str) -> float:
         other = datetime.datetime.fromisoformat(now)
     except ValueError as error:
         raise InvalidValue(f"now: {error}; write it as 2026-12-17T06:02:10") from error
-    return round((datetime.datetime.now(datetime.timezone.utc).replace(tzinfo=None) - other.replace(tzinfo=None)).total_seconds(), 2)
+    return round(
+        (
+            datetime.datetime.now(datetime.timezone.utc).replace(tzinfo=None) - other.replace(tzinfo=None)
+        ).total_seconds(),
+        2,
+    )
 
 
 def host(module: AnsibleModule) -> dict[str, Any]:
@@ -221,7 +258,10 @@ def host(module: AnsibleModule) -> dict[str, Any]:
     clock = ahead(module.params["now"]) if module.params["now"] else None
     keys = chassis(module)
     directory = os.environ.get("OVN_RUNDIR", "/var/run/ovn")
-    others = [(name, _daemons.other_options(f"{directory}/{name}.pid", map(str, command))) for name, command in module.params["commands"].items()]
+    others = [
+        (name, daemons.other_options(f"{directory}/{name}.pid", map(str, command)))
+        for name, command in module.params["commands"].items()
+    ]
     disk = os.statvfs(module.params["directory"]) if os.path.isdir(module.params["directory"]) else None
 
     def probe() -> bool:
@@ -234,7 +274,10 @@ def host(module: AnsibleModule) -> dict[str, Any]:
         "changed": False,
         "daemons": {name: daemon(module, name) for name in DAEMONS},
         "others": {name: options for name, options in others if options},
-        "waiting": _daemons.waiting(module.run_command, [os.environ.get(name, path) for name, path in dict(entry[:2] for entry in DAEMONS.values()).items()]),
+        "waiting": daemons.waiting(
+            module.run_command,
+            [os.environ.get(name, path) for name, path in dict(entry[:2] for entry in DAEMONS.values()).items()],
+        ),
         "unguarded": unguarded(module),
         "system_id": keys.get("system-id"),
         "hostname": keys.get("hostname"),

@@ -10,8 +10,9 @@ module: deployment_info
 short_description: "Internal: Compare a chassis with its settings"
 version_added: 1.0.0
 description:
-  - Reads in one task everything about a host that the role P(northbound.ovn.ovn_controller#role) would change, and returns how it differs from the settings.
-    A host without differences needs no other task, which makes C(northbound.ovn.deploy) fast for many chassis.
+  - Reads in one task everything about a host that the role P(northbound.ovn.ovn_controller#role) would change, and
+    returns how it differs from the settings. A host without differences needs no other task, which makes
+    C(northbound.ovn.deploy) fast for many chassis.
   - Fails if the settings contradict each other, do not fit the host, or would disconnect the running chassis.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -19,7 +20,8 @@ requirements:
   - the Python packages C(ovs) and C(netaddr) on the host, to compare the configuration of Open vSwitch
 options:
   settings:
-    description: Variables of the role, without the prefix C(ovn_controller_), and the facts C(default_ipv4) and C(default_ipv6) of the host.
+    description: Variables of the role, without the prefix C(ovn_controller_), and the facts C(default_ipv4) and
+      C(default_ipv6) of the host.
     type: dict
     required: true
   packages:
@@ -37,7 +39,8 @@ options:
     type: dict
     default: {}
   drop_ins:
-    description: Drop-ins for units of other programs, with their SHA-256 checksums. Each is compared only if the host has its unit.
+    description: Drop-ins for units of other programs, with their SHA-256 checksums. Each is compared only if the host
+      has its unit.
     type: dict
     default: {}
   host_certificate:
@@ -88,10 +91,15 @@ differences:
   type: dict
   contains:
     certificate: {description: Reasons to issue another certificate., type: list, elements: str}
-    firewall: {description: The firewall that is active on the host., type: list, elements: str, sample: [ufw is active]}
+    firewall:
+      description: The firewall that is active on the host.
+      type: list
+      elements: str
+      sample: [ufw is active]
     chassis: {description: Reasons to run the role., type: list, elements: str, sample: [ovn-controller is not running]}
 complete:
-  description: Whether the host has the Python package C(netaddr). Without it, Open vSwitch is not compared, and the controller checks the settings.
+  description: Whether the host has the Python package C(netaddr). Without it, Open vSwitch is not compared, and the
+    controller checks the settings.
   returned: success
   type: bool
 new:
@@ -107,7 +115,8 @@ options:
   returned: success
   type: dict
 plan:
-  description: The settings of the host, derived from its variables and its state, with reasons why it cannot be deployed.
+  description: The settings of the host, derived from its variables and its state, with reasons why it cannot be
+    deployed.
   returned: success
   type: dict
 """
@@ -117,13 +126,19 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._deployment import _chassis, _host
-from ansible_collections.northbound.ovn.plugins.module_utils._module import TLS_SPEC, start, tls, warn
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import printable
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _chassis_plan, _uplink_findings
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemons import other_options
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, PID_FILE, controller_runs
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import chassis_plan
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import chassis as _chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import host
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import uplink_findings
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import other_options
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import (
+    LOCAL_SPEC,
+    PID_FILE,
+    controller_runs,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls, warn
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 DROP_IN = "/etc/systemd/system/ovn-controller.service.d/northbound.conf"
 DEFAULTS: dict[str, Any] = {
@@ -143,8 +158,8 @@ def differences(module: AnsibleModule) -> dict[str, Any]:
     """Compare the host with the options of the module."""
     params, run = module.params, module.run_command
     settings = {**DEFAULTS, **params["settings"]}
-    settings.update(_host.readings(run, settings, params["packages"]))
-    plan = _chassis_plan.plan(_host.facts(run, settings), settings)
+    settings.update(host.readings(run, settings, params["packages"]))
+    plan = chassis_plan.plan(host.facts(run, settings), settings)
     running = controller_runs(params)
     result: dict[str, Any] = {
         "changed": False,
@@ -157,26 +172,38 @@ def differences(module: AnsibleModule) -> dict[str, Any]:
     if settings["state"] == "absent":
         return {**result, "differences": {"chassis": ["the chassis is to be removed"]}}
     units = dict.fromkeys(params["units"], True)
-    chassis = [*_host.packages(run, params["packages"]), *_host.units(run, units, units), *_host.files(params["files"])]
-    chassis += _host.drop_ins(params["drop_ins"])
+    chassis = [*host.packages(run, params["packages"]), *host.units(run, units, units), *host.files(params["files"])]
+    chassis += host.drop_ins(params["drop_ins"])
     chassis += plan["underlay_differences"]
-    chassis += _host.uplinks(run, plan["uplinks"])
+    chassis += host.uplinks(run, plan["uplinks"])
     chassis += ["only the role compares the DPDK settings"] if plan["dpdk"] else []
     chassis += ["only the role ovn_ipsec compares the IPsec settings"] if settings["ipsec"] else []
     if result["complete"] and importlib.util.find_spec("ovs"):
-        wanted = [f"--{name.replace('_', '-')}={params[name]}" for name in ("private_key", "certificate", "ca_cert") if params[name]]
-        refused, changed, warnings = _chassis.compare(run, params, result["options"], plan["needed"], tls(params), running)
+        wanted = [
+            f"--{name.replace('_', '-')}={params[name]}"
+            for name in ("private_key", "certificate", "ca_cert")
+            if params[name]
+        ]
+        refused, changed, warnings = _chassis.compare(
+            run, params, result["options"], plan["needed"], tls(params), running
+        )
         # An interrupted run may have written files without restarting the daemon.
         others = other_options(PID_FILE, wanted, "--(private-key|certificate|ca-cert)=")
-        chassis += [f"the running ovn-controller {'lacks' if option in wanted else 'has'} {option}" for option in others] + changed
+        chassis += [
+            f"the running ovn-controller {'lacks' if option in wanted else 'has'} {option}" for option in others
+        ] + changed
         plan["problems"] += refused
         plan["warnings"] += warnings
     if plan["problems"]:
         module.fail_json(msg=printable(" ".join(plan["problems"])))
-    for device in _uplink_findings.vlan_devices(run, plan["uplinks"]):
+    for device in uplink_findings.vlan_devices(run, plan["uplinks"]):
         plan["warnings"].append(f"ovn_controller_bridge_mappings: {device.warning}")
     warn(module, plan["warnings"])
-    found = {"certificate": _host.certificate(run, params["host_certificate"]), "firewall": _host.firewalls(run), "chassis": chassis}
+    found = {
+        "certificate": host.certificate(run, params["host_certificate"]),
+        "firewall": host.firewalls(run),
+        "chassis": chassis,
+    }
     return {**result, "differences": {part: reasons for part, reasons in found.items() if reasons}}
 
 

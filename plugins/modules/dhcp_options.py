@@ -14,9 +14,10 @@ description:
   - Creates, changes and removes rows of the table C(DHCP_Options) of the OVN Northbound database.
   - DHCP options are the content of OVN's replies to DHCP requests. Ports refer to them by name, see
     O(northbound.ovn.logical_switch_port#module:dhcpv4_options).
-  - The table has no column for a name. This module stores the name in C(external_ids) as the key C(northbound.ovn:name). To name a row that was created
-    otherwise, give O(uuid) and O(name).
-  - Removing DHCP options also removes them from the ports. The ports do not get them back when the options are created again.
+  - The table has no column for a name. This module stores the name in C(external_ids) as the key
+    C(northbound.ovn:name). To name a row that was created otherwise, give O(uuid) and O(name).
+  - Removing DHCP options also removes them from the ports. The ports do not get them back when the options are created
+    again.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -38,12 +39,15 @@ options:
     type: str
   options:
     description:
-      - Options to send. DHCPv4 needs C(server_id) (an IPv4 address), C(server_mac) and C(lease_time). DHCPv6 needs C(server_id) (a MAC address).
+      - Options to send. DHCPv4 needs C(server_id) (an IPv4 address), C(server_mac) and C(lease_time). DHCPv6 needs
+        C(server_id) (a MAC address).
       - Other options are for instance C(router), C(netmask), C(dns_server), C(mtu) and C(domain_name).
-      - Write several values as a list, or as V("10.1.0.2, 10.1.0.3"). The module adds the braces that OVN needs around them.
-      - ovn-nb(5) describes all options. OVN does not answer requests if it cannot read one of them, so wrong values are errors, and unknown names are warnings.
-      - OVN needs double quotes around text, as in V('"example.com"'). The module adds missing quotes. It also converts booleans to V(0) and V(1), as OVN
-        needs them.
+      - Write several values as a list, or as V("10.1.0.2, 10.1.0.3"). The module adds the braces that OVN needs around
+        them.
+      - ovn-nb(5) describes all options. OVN does not answer requests if it cannot read one of them, so wrong values are
+        errors, and unknown names are warnings.
+      - OVN needs double quotes around text, as in V('"example.com"'). The module adds missing quotes. It also converts
+        booleans to V(0) and V(1), as OVN needs them.
     type: dict
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -134,8 +138,8 @@ uuid:
   sample: 3c1e8e7f-40d6-4fd0-9d1c-1a3c5f5d3c77
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._dhcp_options import DHCP_OPTIONS
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.dhcp_options import DHCP_OPTIONS
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

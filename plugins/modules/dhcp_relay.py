@@ -11,11 +11,14 @@ module: dhcp_relay
 short_description: Manage DHCP relays
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(DHCP_Relay) of the OVN Northbound database. The table needs OVN 24.09.
-  - A relay forwards DHCP requests that arrive at a router port to a DHCP server in another network. Router ports refer to it by name, see
-    O(northbound.ovn.logical_router_port#module:dhcp_relay). The switch of the requesting ports needs the key C(dhcp_relay_port) in
-    O(northbound.ovn.logical_switch#module:other_config), with the name of its port towards the router.
-  - Names of relays need not be unique in OVN. If several relays have the same name, the task fails and lists their UUIDs. Give one of them as O(uuid).
+  - Creates, changes and removes rows of the table C(DHCP_Relay) of the OVN Northbound database. The table needs OVN
+    24.09.
+  - A relay forwards DHCP requests that arrive at a router port to a DHCP server in another network. Router ports refer
+    to it by name, see O(northbound.ovn.logical_router_port#module:dhcp_relay). The switch of the requesting ports needs
+    the key C(dhcp_relay_port) in O(northbound.ovn.logical_switch#module:other_config), with the name of its port
+    towards the router.
+  - Names of relays need not be unique in OVN. If several relays have the same name, the task fails and lists their
+    UUIDs. Give one of them as O(uuid).
   - A relay cannot be removed while router ports use it.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -133,8 +136,8 @@ uuid:
   sample: 7c2d9e14-6a3b-4d0f-b1c8-5e4f3a2b1c04
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._dhcp_relay import DHCP_RELAY
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.dhcp_relay import DHCP_RELAY
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

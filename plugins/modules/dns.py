@@ -12,9 +12,10 @@ short_description: Manage DNS records
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(DNS) of the OVN Northbound database, and attaches them to switches.
-  - OVN itself answers queries for O(records) that the ports of these switches send, whatever DNS server they address. It forwards all other queries.
-  - The table has no column for a name. This module stores the name in C(external_ids) as the key C(northbound.ovn:name). To name a row that was created
-    otherwise, give O(uuid) and O(name).
+  - OVN itself answers queries for O(records) that the ports of these switches send, whatever DNS server they address.
+    It forwards all other queries.
+  - The table has no column for a name. This module stores the name in C(external_ids) as the key
+    C(northbound.ovn:name). To name a row that was created otherwise, give O(uuid) and O(name).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -31,17 +32,19 @@ options:
     type: str
   records:
     description:
-      - Domain names and the addresses of each, IPv4 for queries of type A and IPv6 for AAAA. Separate several addresses with spaces or commas.
-      - For queries of type PTR, give the reversed address, for instance V(11.0.1.10.in-addr.arpa), with one domain name. Reversed IPv6 addresses end in
-        C(ip6.arpa).
-      - OVN only finds names in lower case without a trailing dot, and only reads addresses that are separated by spaces. The module writes records in this
-        form. It also corrects a given record that the database contains in another form.
+      - Domain names and the addresses of each, IPv4 for queries of type A and IPv6 for AAAA. Separate several addresses
+        with spaces or commas.
+      - For queries of type PTR, give the reversed address, for instance V(11.0.1.10.in-addr.arpa), with one domain
+        name. Reversed IPv6 addresses end in C(ip6.arpa).
+      - OVN only finds names in lower case without a trailing dot, and only reads addresses that are separated by
+        spaces. The module writes records in this form. It also corrects a given record that the database contains in
+        another form.
       - Records that are not given stay unchanged. The value V(null) removes a record.
     type: dict
   options:
     description:
-      - Additional settings. With C(ovn-owned) V(true), OVN refuses queries for a name in O(records) if the name has no record of the requested type. Otherwise
-        it forwards such queries.
+      - Additional settings. With C(ovn-owned) V(true), OVN refuses queries for a name in O(records) if the name has no
+        record of the requested type. Otherwise it forwards such queries.
       - Needs OVN 24.03.
     type: dict
   switches:
@@ -131,8 +134,8 @@ uuid:
   sample: d1a6c8f3-0b52-4f39-8a55-3f2e1b0c9d03
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._dns import DNS
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.dns import DNS
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

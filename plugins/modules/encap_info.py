@@ -11,12 +11,13 @@ module: encap_info
 short_description: "Internal: Check a tunnel type change"
 version_added: 1.0.0
 description:
-  - Reads the tunnels of the chassis, and reports the problems that other tunnel types would cause. The playbook C(northbound.ovn.migrate_encap) starts with
-    this check.
-  - Two chassis use the first of V(geneve), V(stt) and V(vxlan) that both have, and never two types at once. Chassis without a common type cannot reach each
-    other.
-  - VXLAN between chassis has limits that OVN does not report. It supports 4095 switches and routers, and 2047 ports on each of them. Packets for greater
-    numbers arrive at a wrong destination. VXLAN does not carry the port that a packet came from, so ACLs for V(to-lport) with C(inport) no longer match.
+  - Reads the tunnels of the chassis, and reports the problems that other tunnel types would cause. The playbook
+    C(northbound.ovn.migrate_encap) starts with this check.
+  - Two chassis use the first of V(geneve), V(stt) and V(vxlan) that both have, and never two types at once. Chassis
+    without a common type cannot reach each other.
+  - VXLAN between chassis has limits that OVN does not report. It supports 4095 switches and routers, and 2047 ports on
+    each of them. Packets for greater numbers arrive at a wrong destination. VXLAN does not carry the port that a packet
+    came from, so ACLs for V(to-lport) with C(inport) no longer match.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -75,10 +76,16 @@ gateways:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, SB_REMOTES_SPEC, northbound, southbound, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._southbound._encaps import encap_info
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._controller_keys import BY_OPTION
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.controller_keys import BY_OPTION
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.encaps import encap_info
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    SB_REMOTES_SPEC,
+    northbound,
+    southbound,
+    start,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:

@@ -11,8 +11,8 @@ module: evidence_archive
 short_description: "Internal: Write the archive of a deployment"
 version_added: 1.0.0
 description:
-  - Packs the health report and the files of M(northbound.ovn.evidence_fetch) into a ZIP file, with a table of contents that lists what is missing and why.
-    Only the playbook C(northbound.ovn.collect) needs this module.
+  - Packs the health report and the files of M(northbound.ovn.evidence_fetch) into a ZIP file, with a table of contents
+    that lists what is missing and why. Only the playbook C(northbound.ovn.collect) needs this module.
   - Runs on the controller and contacts no host. Use C(run_once=true).
 author:
   - The northbound.ovn authors (@northbound-ovn)

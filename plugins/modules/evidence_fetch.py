@@ -11,9 +11,10 @@ module: evidence_fetch
 short_description: "Internal: Fetch logs and state for an archive"
 version_added: 1.0.0
 description:
-  - Reads the logs of a host and the state of its daemons, or one of its databases, and removes keys and passwords from them. Only the playbook
-    C(northbound.ovn.collect) needs this module.
-  - The controller keeps the files in its temporary directory for M(northbound.ovn.evidence_archive). For a file that cannot be read, it keeps the reason.
+  - Reads the logs of a host and the state of its daemons, or one of its databases, and removes keys and passwords from
+    them. Only the playbook C(northbound.ovn.collect) needs this module.
+  - The controller keeps the files in its temporary directory for M(northbound.ovn.evidence_archive). For a file that
+    cannot be read, it keeps the reason.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -53,12 +54,12 @@ databases:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._archive import DATABASES
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._catalog import CENTRAL, CHASSIS
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._host_state import host_state
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._limits import ARCHIVE, MIB, limited
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._snapshot import snapshot, standing
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import DATABASES
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.catalog import CENTRAL, CHASSIS
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.host_state import host_state
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.limits import ARCHIVE, MIB, limited
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.snapshot import snapshot, standing
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 SPEC: dict[str, Any] = {
     "roles": {"type": "list", "elements": "str", "choices": [CENTRAL, CHASSIS], "default": []},
@@ -74,7 +75,11 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     if params["database"]:
         return {"changed": False, "databases": {}, **snapshot(run, params["database"]).packed(size, can_cut=False)}
     files = host_state(module.run_command, params["roles"], size).packed(size)
-    return {"changed": False, "databases": {name: standing(run, name) for name in DATABASES if CENTRAL in params["roles"]}, **files}
+    return {
+        "changed": False,
+        "databases": {name: standing(run, name) for name in DATABASES if CENTRAL in params["roles"]},
+        **files,
+    }
 
 
 def main() -> None:

@@ -11,12 +11,14 @@ module: failure_test
 short_description: Test which services survive a failure
 version_added: 1.0.0
 description:
-  - Fails each gateway chassis of a network and each of its physical network connections, one at a time. Measures which services still respond, their downtime
-    in seconds, and their gateway.
-  - This happens in a copy of the network in a temporary directory. C(ovn-northd), C(ovn-controller) and Open vSwitch run it there, and the module acts as the
-    hosts. It needs no root privileges, opens no network port, and sends and changes nothing in the network itself.
-  - The module finds the services by itself. These are the floating IPs and load balancers of routers with a port in a physical network, and each path from
-    the workloads behind these routers to the outside, for each switch and IP version.
+  - Fails each gateway chassis of a network and each of its physical network connections, one at a time. Measures which
+    services still respond, their downtime in seconds, and their gateway.
+  - This happens in a copy of the network in a temporary directory. C(ovn-northd), C(ovn-controller) and Open vSwitch
+    run it there, and the module acts as the hosts. It needs no root privileges, opens no network port, and sends and
+    changes nothing in the network itself.
+  - The module finds the services by itself. These are the floating IPs and load balancers of routers with a port in a
+    physical network, and each path from the workloads behind these routers to the outside, for each switch and IP
+    version.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -27,8 +29,9 @@ extends_documentation_fragment:
   - northbound.ovn._connection.sb
   - northbound.ovn._connection.copy
 requirements:
-  - "On the host that runs the module: C(ovn-northd) and C(ovsdb-server) from the package C(ovn-central), C(ovn-controller) from C(ovn-host), and
-    C(ovs-vswitchd) from C(openvswitch-switch) (Debian, Ubuntu) or C(openvswitch) (Fedora, RHEL). The daemons of these packages need not run."
+  - "On the host that runs the module: C(ovn-northd) and C(ovsdb-server) from the package C(ovn-central),
+    C(ovn-controller) from C(ovn-host), and C(ovs-vswitchd) from C(openvswitch-switch) (Debian, Ubuntu) or
+    C(openvswitch) (Fedora, RHEL). The daemons of these packages need not run."
 options:
   nb_remotes:
     description:
@@ -39,8 +42,10 @@ options:
     default: ["unix:/var/run/ovn/ovnnb_db.sock"]
   only:
     description:
-      - Names of routers and workloads, and addresses of floating IPs and load balancers, whose services to test. By default all.
-      - Networks, workloads and load balancers of M(northbound.ovn.network) have their short names, or V(NETWORK/NAME) if several networks have the name.
+      - Names of routers and workloads, and addresses of floating IPs and load balancers, whose services to test. By
+        default all.
+      - Networks, workloads and load balancers of M(northbound.ovn.network) have their short names, or V(NETWORK/NAME)
+        if several networks have the name.
     type: list
     elements: str
     default: []
@@ -54,13 +59,15 @@ options:
     type: int
     default: 100
   interruption:
-    description: Seconds after a failure. A service that does not respond by then, although the other gateways have noticed the failure, is down.
+    description: Seconds after a failure. A service that does not respond by then, although the other gateways have
+      noticed the failure, is down.
     type: int
     default: 10
   fail_on:
     description:
       - Fail if a service goes down, except those in O(allowed).
-      - V(chassis) is for chassis that fail, V(network) for those that only lose a physical network, and V(silent) for services that never answer.
+      - V(chassis) is for chassis that fail, V(network) for those that only lose a physical network, and V(silent) for
+        services that never answer.
     type: list
     elements: str
     choices: [chassis, network, silent]
@@ -72,14 +79,17 @@ options:
     default: []
   timeout:
     description:
-      - Seconds for the whole test. Each failure takes about 10 seconds, and a chassis that takes a service down takes O(interruption) more.
+      - Seconds for the whole test. Each failure takes about 10 seconds, and a chassis that takes a service down takes
+        O(interruption) more.
       - If the time runs out before all failures are tested, the task fails, and RV(untested) lists the others.
     type: int
     default: 600
 notes:
   - Workloads on chassis that are not gateways share one chassis in the copy. Their own chassis do not fail.
-  - With O(src) and without O(placement), all chassis are connected to all physical networks, and workloads without C(requested-chassis) are not on a gateway.
-  - Services are probed with ICMP. If they do not respond, the module tries TCP port 80 and up to 20 ports that the ACLs of their workloads allow.
+  - With O(src) and without O(placement), all chassis are connected to all physical networks, and workloads without
+    C(requested-chassis) are not on a gateway.
+  - Services are probed with ICMP. If they do not respond, the module tries TCP port 80 and up to 20 ports that the ACLs
+    of their workloads allow.
 seealso:
   - module: northbound.ovn.reachability
     description: Tests any connection, also after the failure of several chassis.
@@ -126,9 +136,14 @@ services:
     kind: {description: "V(floating_ip), V(load_balancer) or V(outbound).", type: str}
     router: {description: Router with the port in the physical network., type: str}
     address: {description: "Address that is probed from outside, or V(null).", type: str}
-    workloads: {description: "Ports that serve the address, or that send the outbound probes.", type: list, elements: str}
+    workloads:
+      description: "Ports that serve the address, or that send the outbound probes."
+      type: list
+      elements: str
     answers: {description: Whether the service works., type: bool}
-    seconds: {description: "Downtime in seconds after the failure, V(0) without an interruption, or V(null) if it stays down.", type: float}
+    seconds:
+      description: "Downtime in seconds after the failure, V(0) without an interruption, or V(null) if it stays down."
+      type: float
     gateway: {description: Chassis through which it answers., type: str}
     reason: {description: "Why it does not answer, or what has changed for it.", type: str}
 failures:
@@ -160,13 +175,23 @@ untested:
 import time
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._copied_network import copy_site, find_programs, schema
-from ansible_collections.northbound.ovn.plugins.module_utils._failures._report import Scope, as_data, problems, run_failure_test
-from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, NB_SPEC, SB_SPEC, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import printable
-from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons
-from ansible_collections.northbound.ovn.plugins.module_utils._twin import _chassis, _site
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network import (
+    copy_site,
+    find_programs,
+    schema,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import COPY_SPEC, NB_SPEC, SB_SPEC, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import site as _site
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.report import (
+    FailureScope,
+    as_data,
+    problems,
+    run_failure_test,
+)
 
 NAMES: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
 SPEC: dict[str, Any] = {
@@ -188,13 +213,15 @@ def main() -> None:
     params = module.params
 
     def work() -> dict[str, Any]:
-        scope = Scope(params["only"], params["chassis"], params["limit"], params["interruption"])
+        scope = FailureScope(params["only"], params["chassis"], params["limit"], params["interruption"])
         with Daemons(module.run_command, time.monotonic() + params["timeout"]) as daemons:
             params["timeout"] = min(params["timeout"], DATABASES)
-            programs = find_programs(module, [*_site.PROGRAMS, *_chassis.PROGRAMS, "ovsdb-client"])
+            programs = find_programs(module, [*_site.PROGRAMS, *chassis.PROGRAMS, "ovsdb-client"])
             site, bindings, dummy = copy_site(module, daemons, programs)
             site.start()
-            report = run_failure_test(daemons, programs, schema(programs, "ovs-vswitchd", "vswitch"), site, bindings, scope)
+            report = run_failure_test(
+                daemons, programs, schema(programs, "ovs-vswitchd", "vswitch"), site, bindings, scope
+            )
         result = {"changed": False, **as_data(report)}
         found = problems(report, params["fail_on"], params["allowed"])
         if found:

@@ -10,9 +10,10 @@ module: firewall
 short_description: "Internal: Open ports in firewalld or ufw"
 version_added: 1.0.0
 description:
-  - Admits packets to ports from the given sources, if C(firewalld) or C(ufw) is active on the host. Otherwise it changes nothing.
-  - Rules of the administrator stay as they are. The module's own rules are in the policy C(northbound-ovn) of C(firewalld), or have the comment
-    C(northbound.ovn) in C(ufw).
+  - Admits packets to ports from the given sources, if C(firewalld) or C(ufw) is active on the host. Otherwise it
+    changes nothing.
+  - Rules of the administrator stay as they are. The module's own rules are in the policy C(northbound-ovn) of
+    C(firewalld), or have the comment C(northbound.ovn) in C(ufw).
   - The first change reloads C(firewalld), which discards rules that are not permanent.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -65,7 +66,8 @@ firewall:
   type: str
   sample: firewalld
 closed:
-  description: Ports that were closed for some sources before the task, also by the administrator's rules. In check mode they still are.
+  description: Ports that were closed for some sources before the task, also by the administrator's rules. In check mode
+    they still are.
   returned: success
   type: list
   elements: str
@@ -75,20 +77,23 @@ closed:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._firewall import _firewalld, _ufw
-from ansible_collections.northbound.ovn.plugins.module_utils._firewall._rules import Rules, closed, desired
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall import firewalld, ufw
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.rules import Rules, closed, desired
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def lines(rules: Rules) -> str:
     """The rules as a text for the diff."""
-    return "".join(f"{','.join(map(str, sorted(ports)))}/{protocol} from {source}\n" for (protocol, source), ports in sorted(rules.items()))
+    return "".join(
+        f"{','.join(map(str, sorted(ports)))}/{protocol} from {source}\n"
+        for (protocol, source), ports in sorted(rules.items())
+    )
 
 
 def manage(module: AnsibleModule) -> dict[str, Any]:
     """Compare the rules of the active firewall, and change them."""
     wanted = desired(module.params["rules"])
-    tool = _firewalld if _firewalld.active(module.run_command) else _ufw if _ufw.active() else None
+    tool = firewalld if firewalld.active(module.run_command) else ufw if ufw.active() else None
     if not tool:
         return {"changed": False, "firewall": None, "closed": []}
     stores, others = tool.read(module.run_command)
@@ -99,7 +104,11 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
     before = next((rules for rules in stores if rules != after), after)
     if after != before and not module.check_mode:
         tool.change(module.run_command, after)
-    result: dict[str, Any] = {"changed": after != before, "firewall": tool.NAME, "closed": closed(wanted, stores[-1], others)}
+    result: dict[str, Any] = {
+        "changed": after != before,
+        "firewall": tool.NAME,
+        "closed": closed(wanted, stores[-1], others),
+    }
     if module._diff:
         result["diff"] = {"before": lines(before), "after": lines(after)}
     return result
@@ -112,7 +121,10 @@ def main() -> None:
         "sources": {"type": "list", "elements": "str", "required": True},
     }
     module = AnsibleModule(
-        argument_spec={"rules": {"type": "list", "elements": "dict", "required": True, "options": rule}, "prune": {"type": "bool", "default": False}},
+        argument_spec={
+            "rules": {"type": "list", "elements": "dict", "required": True, "options": rule},
+            "prune": {"type": "bool", "default": False},
+        },
         supports_check_mode=True,
     )
     module.run_command_environ_update = {"LC_ALL": "C"}

@@ -12,10 +12,11 @@ short_description: Manage forwarding groups
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Forwarding_Group) of the OVN Northbound database.
-  - A forwarding group distributes the packets for one virtual address among several ports of a switch. The switch answers ARP requests for O(vip) with
-    O(vmac), and sends each packet for O(vmac) to one of the ports in O(child_port).
-  - Use it for ports that lead to the same network, such as the ports of several gateways. To distribute connections among servers, use
-    M(northbound.ovn.load_balancer).
+  - A forwarding group distributes the packets for one virtual address among several ports of a switch. The switch
+    answers ARP requests for O(vip) with O(vmac), and sends each packet for O(vmac) to one of the ports in
+    O(child_port).
+  - Use it for ports that lead to the same network, such as the ports of several gateways. To distribute connections
+    among servers, use M(northbound.ovn.load_balancer).
   - A group is identified by its switch and its name.
   - Before OVN 24.09, C(ovn-northd) may use only one of the forwarding groups of a switch.
 author:
@@ -45,12 +46,13 @@ options:
     description:
       - Names of the switch ports that get the packets. This is the whole list. Required to create a group.
       - OVN stores the names as text, and does not check whether the ports exist.
-      - Because of a bug in OVN, packets reach only ports whose tunnel key is at most 9. These are the first ports of a switch. For others, set
-        C(requested-tnl-key) in O(northbound.ovn.logical_switch_port#module:options).
+      - Because of a bug in OVN, packets reach only ports whose tunnel key is at most 9. These are the first ports of a
+        switch. For others, set C(requested-tnl-key) in O(northbound.ovn.logical_switch_port#module:options).
     type: list
     elements: str
   liveness:
-    description: Whether a port gets packets only while its chassis is reachable according to BFD. If not given, a new group gets V(false).
+    description: Whether a port gets packets only while its chassis is reachable according to BFD. If not given, a new
+      group gets V(false).
     type: bool
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -145,8 +147,8 @@ uuid:
   sample: 5b8f2f0c-8d0a-4c63-9e6a-7a3c1d9b4e02
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._forwarding_group import FORWARDING_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forwarding_group import FORWARDING_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

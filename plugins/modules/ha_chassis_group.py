@@ -11,9 +11,11 @@ module: ha_chassis_group
 short_description: Manage HA chassis groups
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(HA_Chassis_Group) of the OVN Northbound database, with their chassis.
-  - An HA chassis group provides high availability by failover between its chassis. The running chassis with the highest priority serves the router ports and
-    the external switch ports that refer to the group in O(northbound.ovn.logical_router_port#module:ha_chassis_group) and
+  - Creates, changes and removes rows of the table C(HA_Chassis_Group) of the OVN Northbound database, with their
+    chassis.
+  - An HA chassis group provides high availability by failover between its chassis. The running chassis with the highest
+    priority serves the router ports and the external switch ports that refer to the group in
+    O(northbound.ovn.logical_router_port#module:ha_chassis_group) and
     O(northbound.ovn.logical_switch_port#module:ha_chassis_group).
   - The name is unique in the whole database. A group cannot be removed while a port refers to it.
 author:
@@ -46,8 +48,8 @@ options:
         required: true
       priority:
         description:
-          - Priority of the chassis, V(0) to V(32767). The highest one is preferred. A new chassis without it gets V(0). Give each chassis a different
-            priority.
+          - Priority of the chassis, V(0) to V(32767). The highest one is preferred. A new chassis without it gets V(0).
+            Give each chassis a different priority.
         type: int
       external_ids:
         description: Keys and values for other programs.
@@ -145,8 +147,8 @@ uuid:
   sample: 2f1c2b64-19a5-4f2c-8a3a-40c4f0a0f6e2
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._ha_chassis_group import HA_CHASSIS_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.ha_chassis_group import HA_CHASSIS_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,8 +11,10 @@ module: ic_nb_global
 short_description: Manage interconnection settings
 version_added: 1.0.0
 description:
-  - Changes the only row of the table C(IC_NB_Global) of the OVN Interconnection Northbound database, and creates it in an empty database.
-  - Options that are not given stay unchanged. An empty dictionary clears the value. Dictionaries are merged key by key. The value V(null) removes a key.
+  - Changes the only row of the table C(IC_NB_Global) of the OVN Interconnection Northbound database, and creates it in
+    an empty database.
+  - Options that are not given stay unchanged. An empty dictionary clears the value. Dictionaries are merged key by key.
+    The value V(null) removes a key.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -25,8 +27,8 @@ options:
   options:
     description:
       - Settings for every C(ovn-ic), for instance C(ic_probe_interval).
-      - C(vxlan_mode), V(true) or V(false), specifies whether VXLAN carries the traffic between deployments. Needs OVN 25.03. VXLAN supports fewer networks
-        and ports, so set it before you create the first transit switch.
+      - C(vxlan_mode), V(true) or V(false), specifies whether VXLAN carries the traffic between deployments. Needs OVN
+        25.03. VXLAN supports fewer networks and ports, so set it before you create the first transit switch.
     type: dict
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -80,8 +82,8 @@ uuid:
   sample: 4f2d5c53-8a53-44b0-b9ee-1c9e0a7f3d15
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._ic_nb_global import IC_NB_GLOBAL
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.ic_nb_global import IC_NB_GLOBAL
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,12 +11,12 @@ module: load_balancer
 short_description: Manage load balancers
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(Load_Balancer) of the OVN Northbound database, with their health checks, and attaches them to switches
-    and routers.
-  - A load balancer distributes the connections to a virtual address among its backends. It handles packets that the ports of O(switches) send, and packets
-    that pass through O(routers).
-  - Names of load balancers need not be unique in OVN. If several load balancers have the same name, the task fails and lists their UUIDs. Give one of them
-    as O(uuid).
+  - Creates, changes and removes rows of the table C(Load_Balancer) of the OVN Northbound database, with their health
+    checks, and attaches them to switches and routers.
+  - A load balancer distributes the connections to a virtual address among its backends. It handles packets that the
+    ports of O(switches) send, and packets that pass through O(routers).
+  - Names of load balancers need not be unique in OVN. If several load balancers have the same name, the task fails and
+    lists their UUIDs. Give one of them as O(uuid).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -33,9 +33,11 @@ options:
     type: str
   vips:
     description:
-      - Virtual addresses and the backends of each, separated by commas, for instance V("192.0.2.80:443") with V("10.1.0.11:8443,10.1.0.12:8443"). Either
-        the virtual address and all its backends have a port, or none of them has one. Write IPv6 addresses with a port in brackets.
-      - Virtual addresses that are not given stay unchanged. The value V(null) removes a virtual address. An empty string removes its backends.
+      - Virtual addresses and the backends of each, separated by commas, for instance V("192.0.2.80:443") with
+        V("10.1.0.11:8443,10.1.0.12:8443"). Either the virtual address and all its backends have a port, or none of them
+        has one. Write IPv6 addresses with a port in brackets.
+      - Virtual addresses that are not given stay unchanged. The value V(null) removes a virtual address. An empty
+        string removes its backends.
       - The virtual address must not be in the network of a switch that the load balancer is attached to.
       - Before OVN 22.09, a router's own address only works as a virtual address if a rule for source NAT has it too.
       - With C(template=true) in O(options), addresses and ports can be template variables, for instance V(^VIP).
@@ -48,25 +50,29 @@ options:
     choices: [tcp, udp, sctp]
   ip_port_mappings:
     description:
-      - Backends to check, by IP address. The value is the name of the backend's switch port and a source address for the health checks in the same network,
-        separated by a colon, for instance V("10.1.0.11") with V("web-1:10.1.0.2"). Write IPv6 source addresses in brackets.
+      - Backends to check, by IP address. The value is the name of the backend's switch port and a source address for
+        the health checks in the same network, separated by a colon, for instance V("10.1.0.11") with
+        V("web-1:10.1.0.2"). Write IPv6 source addresses in brackets.
       - Backends that are not listed here are not checked. IPv6 backends need OVN 23.03.
       - For a backend in another availability zone, add a colon and the name of the zone. Needs OVN 25.09.
       - If C(distributed) in O(options) is V(true), the name of the switch port is enough. Needs OVN 26.03.
     type: dict
   selection_fields:
     description:
-      - Packet fields that decide which backend a connection gets. If empty, Open vSwitch decides by a hash of the datapath, which is faster.
+      - Packet fields that decide which backend a connection gets. If empty, Open vSwitch decides by a hash of the
+        datapath, which is faster.
       - V(ipv6_src) and V(ipv6_dst) need OVN 25.03.
     type: list
     elements: str
     choices: [eth_src, eth_dst, ip_src, ip_dst, ipv6_src, ipv6_dst, tp_src, tp_dst]
   options:
     description:
-      - Additional settings, for instance C(reject), C(affinity_timeout), C(skip_snat), C(hairpin_snat_ip), C(neighbor_responder) or C(add_route).
-      - Since OVN 25.09, C(ovn-northd) crashes once after C(hairpin_snat_ip) with a single IPv4 address was removed. Remove and create the load balancer
-        instead.
-      - Before OVN 25.03, a router may not drop packets to an address without working backends, with C(skip_snat) or forced source NAT.
+      - Additional settings, for instance C(reject), C(affinity_timeout), C(skip_snat), C(hairpin_snat_ip),
+        C(neighbor_responder) or C(add_route).
+      - Since OVN 25.09, C(ovn-northd) crashes once after C(hairpin_snat_ip) with a single IPv4 address was removed.
+        Remove and create the load balancer instead.
+      - Before OVN 25.03, a router may not drop packets to an address without working backends, with C(skip_snat) or
+        forced source NAT.
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
     type: dict
   external_ids:
@@ -74,8 +80,10 @@ options:
     type: dict
   health_checks:
     description:
-      - Virtual addresses whose backends are checked. Backends that do not respond get no connections. O(ip_port_mappings) must list the backends.
-      - This is the whole list. Other health checks are removed. For the listed health checks, only the given options are changed.
+      - Virtual addresses whose backends are checked. Backends that do not respond get no connections.
+        O(ip_port_mappings) must list the backends.
+      - This is the whole list. Other health checks are removed. For the listed health checks, only the given options
+        are changed.
     type: list
     elements: dict
     suboptions:
@@ -84,7 +92,8 @@ options:
         type: str
         required: true
       options:
-        description: Settings of the health check. C(interval) and C(timeout) are in seconds, C(success_count) and C(failure_count) are numbers of probes.
+        description: Settings of the health check. C(interval) and C(timeout) are in seconds, C(success_count) and
+          C(failure_count) are numbers of probes.
         type: dict
       external_ids:
         description: Keys and values for other programs.
@@ -241,8 +250,8 @@ uuid:
   sample: 9f4d0d1c-52f5-4f2a-8f16-3b7f0b6b8b7e
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._load_balancer import LOAD_BALANCER
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.load_balancer import LOAD_BALANCER
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

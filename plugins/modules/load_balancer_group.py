@@ -13,8 +13,8 @@ version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Load_Balancer_Group) of the OVN Northbound database.
   - A group contains load balancers that many switches and routers use. They refer to the group in
-    O(northbound.ovn.logical_switch#module:load_balancer_group) and O(northbound.ovn.logical_router#module:load_balancer_group), and use all load balancers
-    in it.
+    O(northbound.ovn.logical_switch#module:load_balancer_group) and
+    O(northbound.ovn.logical_router#module:load_balancer_group), and use all load balancers in it.
   - A group cannot be removed while switches or routers use it.
   - The name is unique in the whole database.
 author:
@@ -105,8 +105,8 @@ uuid:
   sample: 0e9d8c7b-5a49-4837-a6b5-c4d3e2f1a005
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._load_balancer_group import LOAD_BALANCER_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.load_balancer_group import LOAD_BALANCER_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

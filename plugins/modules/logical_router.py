@@ -12,9 +12,11 @@ short_description: Manage logical routers
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Logical_Router) of the OVN Northbound database.
-  - A logical router connects logical switches. Other modules manage its ports (M(northbound.ovn.logical_router_port)), static routes
-    (M(northbound.ovn.logical_router_static_route)), NAT rules (M(northbound.ovn.nat)) and load balancers (M(northbound.ovn.load_balancer)).
-  - Names of routers need not be unique in OVN. If several routers have the same name, the task fails and lists their UUIDs. Give one of them as O(uuid).
+  - A logical router connects logical switches. Other modules manage its ports (M(northbound.ovn.logical_router_port)),
+    static routes (M(northbound.ovn.logical_router_static_route)), NAT rules (M(northbound.ovn.nat)) and load balancers
+    (M(northbound.ovn.load_balancer)).
+  - Names of routers need not be unique in OVN. If several routers have the same name, the task fails and lists their
+    UUIDs. Give one of them as O(uuid).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -35,8 +37,8 @@ options:
   options:
     description:
       - Additional settings, for instance C(dynamic_neigh_routers), C(mac_binding_age_threshold) or C(mcast_relay).
-      - C(chassis) makes the router a gateway router, which runs only on this chassis. For failover of external traffic, leave out C(chassis) and use a
-        gateway port, see O(northbound.ovn.logical_router_port#module:gateway_chassis).
+      - C(chassis) makes the router a gateway router, which runs only on this chassis. For failover of external traffic,
+        leave out C(chassis) and use a gateway port, see O(northbound.ovn.logical_router_port#module:gateway_chassis).
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
       - C(interconn-tr) belongs to C(ovn-ic) and cannot be set.
     type: dict
@@ -45,7 +47,8 @@ options:
     type: list
     elements: str
   copp:
-    description: Name or UUID of the control plane protection policy, see M(northbound.ovn.copp). An empty string removes it.
+    description: Name or UUID of the control plane protection policy, see M(northbound.ovn.copp). An empty string
+      removes it.
     type: str
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -126,8 +129,8 @@ uuid:
   sample: 0a0c1b5e-64f4-4b0e-8a55-2a3d7fd6c1ab
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._logical_router import LOGICAL_ROUTER
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router import LOGICAL_ROUTER
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

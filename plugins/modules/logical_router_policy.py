@@ -12,12 +12,13 @@ short_description: Manage routing policies
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Logical_Router_Policy) of the OVN Northbound database.
-  - After the route lookup, a routing policy decides what the router does with packets that match O(match). The matching policy with the highest priority
-    applies. Packets that match no policy follow their route.
-  - A policy is identified by its router, O(priority), O(match) and O(chain). To change one of these options, remove the policy and create another one, or
-    give O(uuid). With O(uuid) they are set like all other options.
-  - OVN stores any text as O(match), but C(ovn-controller) ignores a policy whose match is not a valid expression. The module therefore rejects invalid
-    expressions, see O(check_match). To test what a policy does, use M(northbound.ovn.trace_info).
+  - After the route lookup, a routing policy decides what the router does with packets that match O(match). The matching
+    policy with the highest priority applies. Packets that match no policy follow their route.
+  - A policy is identified by its router, O(priority), O(match) and O(chain). To change one of these options, remove the
+    policy and create another one, or give O(uuid). With O(uuid) they are set like all other options.
+  - OVN stores any text as O(match), but C(ovn-controller) ignores a policy whose match is not a valid expression. The
+    module therefore rejects invalid expressions, see O(check_match). To test what a policy does, use
+    M(northbound.ovn.trace_info).
   - The module does not write the obsolete column C(nexthop). Use O(nexthops).
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -35,56 +36,63 @@ options:
     description: Name or UUID of the logical router. Required unless O(uuid) is given.
     type: str
   priority:
-    description: Priority of the policy, V(0) to V(32767). The matching policy with the highest priority applies. Required unless O(uuid) is given.
+    description: Priority of the policy, V(0) to V(32767). The matching policy with the highest priority applies.
+      Required unless O(uuid) is given.
     type: int
   match:
     description:
-      - Expression of ovn-sb(5) that packets must match, for instance V(ip4.src == 10.1.0.0/24). Required unless O(uuid) is given.
-      - The text is compared literally, except for leading and trailing spaces. A different spelling of the same expression is another policy.
+      - Expression of ovn-sb(5) that packets must match, for instance V(ip4.src == 10.1.0.0/24). Required unless O(uuid)
+        is given.
+      - The text is compared literally, except for leading and trailing spaces. A different spelling of the same
+        expression is another policy.
     type: str
   chain:
     description:
-      - Name of the chain that contains the policy. A policy with the action V(jump) sends packets to the chain. If not given or empty, the policy applies
-        to all packets.
+      - Name of the chain that contains the policy. A policy with the action V(jump) sends packets to the chain. If not
+        given or empty, the policy applies to all packets.
       - Needs OVN 25.03.
     type: str
   action:
     description:
       - Action for matching packets. Required to create a policy.
-      - V(allow) lets them follow their route. V(reroute) sends them to one of O(nexthops). V(jump) continues with the policies of O(jump_chain) (needs OVN
-        25.03).
+      - V(allow) lets them follow their route. V(reroute) sends them to one of O(nexthops). V(jump) continues with the
+        policies of O(jump_chain) (needs OVN 25.03).
     type: str
     choices: [allow, drop, reroute, jump]
   jump_chain:
     description:
-      - Name of the chain to continue with. Required for the action V(jump), and only allowed with it. OVN ignores the policy while the chain has no policies.
+      - Name of the chain to continue with. Required for the action V(jump), and only allowed with it. OVN ignores the
+        policy while the chain has no policies.
       - Needs OVN 25.03.
     type: str
   nexthops:
     description:
-      - IP addresses of the next hops, either all IPv4 or all IPv6. OVN distributes connections among them. Required for the action V(reroute), and only
-        allowed with it. This is the whole list.
-      - A policy in a O(chain) can only have one next hop. With several next hops, OVN applies the policy to packets outside the chain as well.
+      - IP addresses of the next hops, either all IPv4 or all IPv6. OVN distributes connections among them. Required for
+        the action V(reroute), and only allowed with it. This is the whole list.
+      - A policy in a O(chain) can only have one next hop. With several next hops, OVN applies the policy to packets
+        outside the chain as well.
     type: list
     elements: str
   output_port:
     description:
-      - Name or UUID of the outgoing router port, for a policy with one next hop. If not set, OVN uses the port whose network contains the next hop. An
-        empty string removes it.
+      - Name or UUID of the outgoing router port, for a policy with one next hop. If not set, OVN uses the port whose
+        network contains the next hop. An empty string removes it.
       - Needs OVN 26.03.
     type: str
   bfd_sessions:
     description:
-      - BFD sessions that check O(nexthops). OVN uses a next hop only while its session is up, and always uses a next hop without a session. This is the
-        whole list.
-      - Give each session as the router port and the address of the next hop separated by a space, for instance V(edge-outside 192.0.2.1), or as a
-        UUID. The port is the one that reaches the next hop.
-      - The sessions must exist, see M(northbound.ovn.bfd). C(ovn-nbctl lr-policy-add --bfd) would create them implicitly.
+      - BFD sessions that check O(nexthops). OVN uses a next hop only while its session is up, and always uses a next
+        hop without a session. This is the whole list.
+      - Give each session as the router port and the address of the next hop separated by a space, for instance
+        V(edge-outside 192.0.2.1), or as a UUID. The port is the one that reaches the next hop.
+      - The sessions must exist, see M(northbound.ovn.bfd). C(ovn-nbctl lr-policy-add --bfd) would create them
+        implicitly.
       - Needs OVN 24.03.
     type: list
     elements: str
   options:
-    description: Additional settings. C(pkt_mark), V(0) to V(4294967295), marks matching packets. Only for the actions V(allow) and V(reroute).
+    description: Additional settings. C(pkt_mark), V(0) to V(4294967295), marks matching packets. Only for the actions
+      V(allow) and V(reroute).
     type: dict
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -241,8 +249,10 @@ uuid:
   sample: 7631f8f0-8bad-488a-ad50-450ed370cbc6
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._logical_router_policy import LOGICAL_ROUTER_POLICY
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router_policy import (
+    LOGICAL_ROUTER_POLICY,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -12,7 +12,8 @@ short_description: Manage logical router ports
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Logical_Router_Port) of the OVN Northbound database.
-  - A router port connects to a switch through a switch port of the type V(router), or to another router through O(peer).
+  - A router port connects to a switch through a switch port of the type V(router), or to another router through
+    O(peer).
   - The name is unique in the whole database. To move a port to another router, remove it and create it again.
   - OVN writes the column C(status). M(northbound.ovn.nb_info) reads it.
 author:
@@ -40,14 +41,16 @@ options:
     type: str
   networks:
     description:
-      - IP addresses of the port, with the prefix length of their network, for instance V(10.1.0.1/24). Before OVN 25.03, at least one is required.
+      - IP addresses of the port, with the prefix length of their network, for instance V(10.1.0.1/24). Before OVN
+        25.03, at least one is required.
       - OVN itself adds the IPv6 link-local address that belongs to O(mac).
     type: list
     elements: str
   peer:
     description:
       - Name of the port of another router, to connect two routers directly. Both ports must refer to each other.
-      - Between a gateway router and a distributed router, this needs OVN 25.03. With earlier releases, connect them through a switch.
+      - Between a gateway router and a distributed router, this needs OVN 25.03. With earlier releases, connect them
+        through a switch.
       - Ports that connect to a switch have no peer. An empty string removes it.
     type: str
   enabled:
@@ -55,14 +58,16 @@ options:
     type: bool
   options:
     description:
-      - Additional settings, for instance C(gateway_mtu), C(redirect-type), C(reside-on-redirect-chassis) or C(requested-chassis).
+      - Additional settings, for instance C(gateway_mtu), C(redirect-type), C(reside-on-redirect-chassis) or
+        C(requested-chassis).
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
       - C(interconn-tr) belongs to C(ovn-ic) and cannot be set.
     type: dict
   ipv6_ra_configs:
     description:
       - Settings of the IPv6 router advertisements, for instance C(address_mode), C(send_periodic), C(mtu) or C(rdnss).
-      - Periodic ones reach a physical network from a gateway router since OVN 25.03, and from a gateway port since OVN 26.09.
+      - Periodic ones reach a physical network from a gateway router since OVN 25.03, and from a gateway port since OVN
+        26.09.
     type: dict
   ipv6_prefix:
     description:
@@ -72,17 +77,19 @@ options:
     elements: str
   ha_chassis_group:
     description:
-      - Name or UUID of the HA chassis group that makes the port a gateway port. OVN uses either this option or O(gateway_chassis), so only one of them can
-        be set.
+      - Name or UUID of the HA chassis group that makes the port a gateway port. OVN uses either this option or
+        O(gateway_chassis), so only one of them can be set.
       - An empty string removes it.
     type: str
   dhcp_relay:
     description:
       - Name or UUID of the DHCP relay. Needs OVN 24.09. An empty string removes it.
-      - Every port of a workload in the switch then needs a MAC address in its C(addresses). Without one, C(ovn-northd) can crash, so the task fails.
+      - Every port of a workload in the switch then needs a MAC address in its C(addresses). Without one, C(ovn-northd)
+        can crash, so the task fails.
     type: str
   external_ids:
-    description: Keys and values for other programs. OVN copies them to the Southbound database, where every chassis sees them.
+    description: Keys and values for other programs. OVN copies them to the Southbound database, where every chassis
+      sees them.
     type: dict
   gateway_chassis:
     description:
@@ -97,8 +104,8 @@ options:
         required: true
       priority:
         description:
-          - Priority of the chassis, V(0) to V(32767). The highest one is preferred. A new chassis without it gets V(0). Give each chassis a different
-            priority.
+          - Priority of the chassis, V(0) to V(32767). The highest one is preferred. A new chassis without it gets V(0).
+            Give each chassis a different priority.
         type: int
       options:
         description: Additional settings.
@@ -273,8 +280,8 @@ uuid:
   sample: 7d8a58f0-6a1e-4a64-8a7b-58f0e7f5d3c2
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._logical_router_port import LOGICAL_ROUTER_PORT
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router_port import LOGICAL_ROUTER_PORT
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -12,10 +12,11 @@ short_description: Manage static routes of routers
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Logical_Router_Static_Route) of the OVN Northbound database.
-  - A route has no name. Within its router, it is identified by O(ip_prefix), O(policy) and O(route_table). O(nexthop) and O(output_port) are part of the
-    identity only if they are given. Routes that differ only in O(nexthop) or O(output_port) share the traffic (ECMP).
-  - A task with another O(nexthop) therefore adds a second route. To change the next hop of a route, give its O(uuid), or remove the old route as well. With
-    O(uuid) all options are set.
+  - A route has no name. Within its router, it is identified by O(ip_prefix), O(policy) and O(route_table). O(nexthop)
+    and O(output_port) are part of the identity only if they are given. Routes that differ only in O(nexthop) or
+    O(output_port) share the traffic (ECMP).
+  - A task with another O(nexthop) therefore adds a second route. To change the next hop of a route, give its O(uuid),
+    or remove the old route as well. With O(uuid) all options are set.
   - If several routes match the given options, the task fails and lists their UUIDs.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -37,10 +38,12 @@ options:
   nexthop:
     description:
       - IP address of the next hop, or V(discard) to drop the packets.
-      - Required to create a route, unless O(output_port) is given. A next hop of another IP version than O(ip_prefix) needs OVN 25.03.
+      - Required to create a route, unless O(output_port) is given. A next hop of another IP version than O(ip_prefix)
+        needs OVN 25.03.
     type: str
   policy:
-    description: V(dst-ip) compares O(ip_prefix) with the destination address of packets, V(src-ip) with the source address. If not given, it is V(dst-ip).
+    description: V(dst-ip) compares O(ip_prefix) with the destination address of packets, V(src-ip) with the source
+      address. If not given, it is V(dst-ip).
     type: str
     choices: [dst-ip, src-ip]
   route_table:
@@ -50,7 +53,8 @@ options:
     type: str
   output_port:
     description:
-      - Name of the outgoing router port. An empty string means a route without one. OVN then uses the port whose network contains O(nexthop).
+      - Name of the outgoing router port. An empty string means a route without one. OVN then uses the port whose
+        network contains O(nexthop).
       - If not given, the route is found whatever its outgoing port is.
     type: str
   selection_fields:
@@ -60,14 +64,17 @@ options:
     choices: [eth_src, eth_dst, ip_proto, ip_src, ip_dst, ipv6_src, ipv6_dst, tp_src, tp_dst]
   bfd:
     description:
-      - BFD session that checks the next hop. OVN uses the route only while the session is up. An empty string removes it.
-      - Give the router port and the address of the peer separated by a space, for instance V(edge-outside 192.0.2.1), or a UUID. The peer is
-        O(nexthop).
-      - The session must exist, see M(northbound.ovn.bfd), and stays when the route is removed. C(ovn-nbctl lr-route-add --bfd) would create it implicitly.
+      - BFD session that checks the next hop. OVN uses the route only while the session is up. An empty string removes
+        it.
+      - Give the router port and the address of the peer separated by a space, for instance V(edge-outside 192.0.2.1),
+        or a UUID. The peer is O(nexthop).
+      - The session must exist, see M(northbound.ovn.bfd), and stays when the route is removed.
+        C(ovn-nbctl lr-route-add --bfd) would create it implicitly.
     type: str
   options:
     description:
-      - Additional settings. With C(ecmp_symmetric_reply), a gateway router sends replies back on the path of the first packet.
+      - Additional settings. With C(ecmp_symmetric_reply), a gateway router sends replies back on the path of the first
+        packet.
       - C(origin) belongs to C(ovn-ic) and cannot be set.
     type: dict
   external_ids:
@@ -162,7 +169,8 @@ row:
       type: str
       sample: 192.0.2.1
     policy:
-      description: Whether the network is compared with the destination or the source of packets; C(null) if not set, which means V(dst-ip).
+      description: Whether the network is compared with the destination or the source of packets; C(null) if not set,
+        which means V(dst-ip).
       returned: when the row exists
       type: str
       sample: src-ip
@@ -204,8 +212,10 @@ uuid:
   sample: e6b0f5f4-1b1a-4fd2-8d6e-7a4ab4ed2c11
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._logical_router_static_route import LOGICAL_ROUTER_STATIC_ROUTE
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router_static_route import (
+    LOGICAL_ROUTER_STATIC_ROUTE,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

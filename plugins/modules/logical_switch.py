@@ -12,9 +12,10 @@ short_description: Manage logical switches
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Logical_Switch) of the OVN Northbound database.
-  - A logical switch is one layer 2 network. Other modules manage its ports (M(northbound.ovn.logical_switch_port)), ACLs (M(northbound.ovn.acl)) and load
-    balancers (M(northbound.ovn.load_balancer)).
-  - Names of switches need not be unique in OVN. If several switches have the same name, the task fails and lists their UUIDs. Give one of them as O(uuid).
+  - A logical switch is one layer 2 network. Other modules manage its ports (M(northbound.ovn.logical_switch_port)),
+    ACLs (M(northbound.ovn.acl)) and load balancers (M(northbound.ovn.load_balancer)).
+  - Names of switches need not be unique in OVN. If several switches have the same name, the task fails and lists their
+    UUIDs. Give one of them as O(uuid).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -31,7 +32,8 @@ options:
     type: str
   other_config:
     description:
-      - Additional settings, for instance C(subnet), C(exclude_ips) and C(ipv6_prefix) for dynamic IP addresses from OVN, or C(mcast_snoop).
+      - Additional settings, for instance C(subnet), C(exclude_ips) and C(ipv6_prefix) for dynamic IP addresses from
+        OVN, or C(mcast_snoop).
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
       - C(interconn-ts) belongs to C(ovn-ic) and cannot be set.
     type: dict
@@ -40,7 +42,8 @@ options:
     type: list
     elements: str
   copp:
-    description: Name or UUID of the control plane protection policy, see M(northbound.ovn.copp). An empty string removes it.
+    description: Name or UUID of the control plane protection policy, see M(northbound.ovn.copp). An empty string
+      removes it.
     type: str
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -118,8 +121,8 @@ uuid:
   sample: 5e3c58ca-2a53-44e7-9b7a-7f8d1a6c7f5e
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._logical_switch import LOGICAL_SWITCH
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_switch import LOGICAL_SWITCH
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -12,11 +12,12 @@ short_description: Manage logical switch ports
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Logical_Switch_Port) of the OVN Northbound database.
-  - A switch port connects a virtual machine, a container, a router or a physical network to a logical switch. It comes up on the chassis where an Open
-    vSwitch interface has the name of the port as C(external_ids:iface-id). M(northbound.ovn.vif) creates such interfaces.
+  - A switch port connects a virtual machine, a container, a router or a physical network to a logical switch. It comes
+    up on the chassis where an Open vSwitch interface has the name of the port as C(external_ids:iface-id).
+    M(northbound.ovn.vif) creates such interfaces.
   - The name is unique in the whole database. To move a port to another switch, remove it and create it again.
-  - OVN removes a deleted port from its port groups, and does not add it again when the port is created again. A port cannot be removed while a network
-    function uses it.
+  - OVN removes a deleted port from its port groups, and does not add it again when the port is created again. A port
+    cannot be removed while a network function uses it.
   - OVN writes the columns C(up), C(tag) and C(dynamic_addresses). M(northbound.ovn.nb_info) reads them.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -41,34 +42,38 @@ options:
     description:
       - What the port connects to. The empty string, the default, is an interface of a virtual machine or container.
       - V(router) is a router port. Give its name as C(router-port) in O(options).
-      - V(localnet) is a physical (provider) network. Give its name as C(network_name) in O(options). Each chassis maps this name to a bridge.
+      - V(localnet) is a physical (provider) network. Give its name as C(network_name) in O(options). Each chassis maps
+        this name to a bridge.
       - V(switch) needs OVN 25.03. Ports of type V(remote) are usually created by C(ovn-ic).
     type: str
     choices: ["", router, switch, localnet, localport, l2gateway, vtep, external, virtual, remote]
   addresses:
     description:
-      - Addresses of the port. Each element has one of the forms V(MAC), V(MAC IP IP ...), V(MAC dynamic), V(dynamic), V(dynamic IPv4 IPv6), V(unknown) or
-        V(router). IP addresses can have a prefix length, which OVN ignores.
-      - With V(dynamic), OVN assigns the missing addresses from C(subnet) or C(ipv6_prefix) of the switch. Only one element can contain it.
+      - Addresses of the port. Each element has one of the forms V(MAC), V(MAC IP IP ...), V(MAC dynamic), V(dynamic),
+        V(dynamic IPv4 IPv6), V(unknown) or V(router). IP addresses can have a prefix length, which OVN ignores.
+      - With V(dynamic), OVN assigns the missing addresses from C(subnet) or C(ipv6_prefix) of the switch. Only one
+        element can contain it.
       - With V(router), a port of type V(router) uses the addresses of the router port.
-      - With V(unknown), the port also receives packets for addresses that no other port of the switch has. This is usual on ports of type V(localnet).
+      - With V(unknown), the port also receives packets for addresses that no other port of the switch has. This is
+        usual on ports of type V(localnet).
       - Without any address, the port receives only multicast and broadcast packets.
     type: list
     elements: str
   port_security:
     description:
-      - Addresses that the port can send from and receive packets for, each element in the form V(MAC IP/PREFIX ...). All other packets are dropped, which
-        prevents spoofing.
+      - Addresses that the port can send from and receive packets for, each element in the form V(MAC IP/PREFIX ...).
+        All other packets are dropped, which prevents spoofing.
       - Without IP addresses, only the MAC address is checked. Without any element, nothing is checked.
     type: list
     elements: str
   options:
     description:
-      - Additional settings, for instance C(router-port) for the type V(router), C(network_name) for V(localnet), C(virtual-ip) and C(virtual-parents) for
-        V(virtual), or C(requested-chassis).
-      - For DHCP, OVN needs double quotes around the value of C(hostname), as in V('"web-1"'). The module adds missing quotes.
-      - Addresses in C(nat-addresses) need OVN 22.06 for a gateway port. QoS values of more than 32 bits need OVN 23.06. C(requested-chassis) needs OVN 23.09
-        for the type V(remote).
+      - Additional settings, for instance C(router-port) for the type V(router), C(network_name) for V(localnet),
+        C(virtual-ip) and C(virtual-parents) for V(virtual), or C(requested-chassis).
+      - For DHCP, OVN needs double quotes around the value of C(hostname), as in V('"web-1"'). The module adds missing
+        quotes.
+      - Addresses in C(nat-addresses) need OVN 22.06 for a gateway port. QoS values of more than 32 bits need OVN 23.06.
+        C(requested-chassis) needs OVN 23.09 for the type V(remote).
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
       - C(interconn-tsp) belongs to C(ovn-ic) and cannot be set.
     type: dict
@@ -78,34 +83,39 @@ options:
   parent_name:
     description:
       - Name of the port of the virtual machine that runs the container of this port. An empty string removes it.
-      - If that port has C(iface-id-ver) in O(options), the interface of the virtual machine must have the same version before the port of the container is
-        created. Otherwise C(ovn-controller) crashes there.
+      - If that port has C(iface-id-ver) in O(options), the interface of the virtual machine must have the same version
+        before the port of the container is created. Otherwise C(ovn-controller) crashes there.
     type: str
   tag_request:
     description:
-      - VLAN tag of the container's packets on the parent port, or of the network behind a port of type V(localnet). OVN writes the tag in use to the column
-        C(tag).
+      - VLAN tag of the container's packets on the parent port, or of the network behind a port of type V(localnet). OVN
+        writes the tag in use to the column C(tag).
       - With V(0), OVN chooses the tag of a port with O(parent_name). Other ports become untagged.
     type: int
   tag:
     description:
-      - VLAN tag in use, as in exports of networks whose ports have a tag without O(tag_request), such as those of OpenStack. A port that already has this tag
-        is not changed; otherwise, O(tag_request) is set. With O(tag_request=0) and O(parent_name), it replaces the tag that OVN would choose.
+      - VLAN tag in use, as in exports of networks whose ports have a tag without O(tag_request), such as those of
+        OpenStack. A port that already has this tag is not changed; otherwise, O(tag_request) is set. With
+        O(tag_request=0) and O(parent_name), it replaces the tag that OVN would choose.
       - Use O(tag_request) in playbooks. Since OVN 26.03.2, C(ovn-northd) removes tags that were not requested.
     type: int
   peer:
-    description: Name of the port at the other end, for ports of type V(switch). Needs OVN 25.03. An empty string removes it.
+    description: Name of the port at the other end, for ports of type V(switch). Needs OVN 25.03. An empty string
+      removes it.
     type: str
   dhcpv4_options:
     description:
-      - Name or UUID of the DHCPv4 options for this port, see M(northbound.ovn.dhcp_options). An empty string removes them.
+      - Name or UUID of the DHCPv4 options for this port, see M(northbound.ovn.dhcp_options). An empty string removes
+        them.
       - OVN replies only if O(addresses) contains an IPv4 address in the network of the DHCP options.
     type: str
   dhcpv6_options:
-    description: Name or UUID of the DHCPv6 options for this port. An empty string removes them. The same condition applies to IPv6 addresses.
+    description: Name or UUID of the DHCPv6 options for this port. An empty string removes them. The same condition
+      applies to IPv6 addresses.
     type: str
   ha_chassis_group:
-    description: Name or UUID of the HA chassis group that serves a port of type V(external). An empty string removes it.
+    description: Name or UUID of the HA chassis group that serves a port of type V(external). An empty string removes
+      it.
     type: str
   mirror_rules:
     description: Names or UUIDs of the mirrors that copy the packets of the port. This is the whole list.
@@ -113,9 +123,11 @@ options:
     elements: str
   health_checks:
     description:
-      - Probes that OVN sends to the workload. The column C(status) of the table C(Logical_Switch_Port_Health_Check) shows whether the workload responds.
-        OVN takes no action if it does not. Only for ports with an empty O(type). Needs OVN 26.03.
-      - This is the whole list. Other health checks are removed. For the listed health checks, only the given options are changed.
+      - Probes that OVN sends to the workload. The column C(status) of the table C(Logical_Switch_Port_Health_Check)
+        shows whether the workload responds. OVN takes no action if it does not. Only for ports with an empty O(type).
+        Needs OVN 26.03.
+      - This is the whole list. Other health checks are removed. For the listed health checks, only the given options
+        are changed.
     type: list
     elements: dict
     suboptions:
@@ -136,10 +148,12 @@ options:
         type: str
         required: true
       options:
-        description: Settings of the health check. C(interval) and C(timeout) are in seconds, C(success_count) and C(failure_count) are numbers of probes.
+        description: Settings of the health check. C(interval) and C(timeout) are in seconds, C(success_count) and
+          C(failure_count) are numbers of probes.
         type: dict
   external_ids:
-    description: Keys and values for other programs. OVN copies them to the Southbound database, where every chassis sees them.
+    description: Keys and values for other programs. OVN copies them to the Southbound database, where every chassis
+      sees them.
     type: dict
 seealso:
   - module: northbound.ovn.logical_switch
@@ -346,8 +360,8 @@ uuid:
   sample: 1c4b3f0e-7a63-4f0e-9d0a-4b1f3f6f0d11
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._logical_switch_port import LOGICAL_SWITCH_PORT
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_switch_port import LOGICAL_SWITCH_PORT
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -12,8 +12,9 @@ short_description: Manage meters for rate limits
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Meter) of the OVN Northbound database, with their bands.
-  - A meter limits a rate. ACLs refer to it in O(northbound.ovn.acl#module:meter) to limit their log messages. Control plane protection refers to it in
-    O(northbound.ovn.copp#module:meters) to limit the packets that C(ovn-controller) has to process. The name is unique in the whole database.
+  - A meter limits a rate. ACLs refer to it in O(northbound.ovn.acl#module:meter) to limit their log messages. Control
+    plane protection refers to it in O(northbound.ovn.copp#module:meters) to limit the packets that C(ovn-controller)
+    has to process. The name is unique in the whole database.
   - A meter can be removed while other rows refer to it. They have no rate limit then.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -27,22 +28,27 @@ extends_documentation_fragment:
   - northbound.ovn._state
 options:
   name:
-    description: Name of the meter. Names that begin with two underscores are reserved for OVN. Required unless O(uuid) is given.
+    description: Name of the meter. Names that begin with two underscores are reserved for OVN. Required unless O(uuid)
+      is given.
     type: str
   unit:
-    description: Unit of the rates, V(kbps) for kilobits per second or V(pktps) for packets per second. Required to create a meter.
+    description: Unit of the rates, V(kbps) for kilobits per second or V(pktps) for packets per second. Required to
+      create a meter.
     type: str
     choices: [kbps, pktps]
   fair:
-    description: Whether each user of the meter has the full rate for itself. Otherwise all users share the rate. If not set, OVN uses V(false).
+    description: Whether each user of the meter has the full rate for itself. Otherwise all users share the rate. If not
+      set, OVN uses V(false).
     type: bool
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
     type: dict
   bands:
     description:
-      - Rate limits. If the rate exceeds several of them, the highest one applies. Normally there is one. Required to create a meter.
-      - This is the whole list. Bands have no name. Existing bands that are in the list stay. The others are changed into the missing ones, or removed.
+      - Rate limits. If the rate exceeds several of them, the highest one applies. Normally there is one. Required to
+        create a meter.
+      - This is the whole list. Bands have no name. Existing bands that are in the list stay. The others are changed
+        into the missing ones, or removed.
     type: list
     elements: dict
     suboptions:
@@ -52,7 +58,8 @@ options:
         required: true
       burst_size:
         description:
-          - Number of kilobits or packets that can exceed the rate at once. With V(0), Open vSwitch chooses the number. A new band without it gets V(0).
+          - Number of kilobits or packets that can exceed the rate at once. With V(0), Open vSwitch chooses the number.
+            A new band without it gets V(0).
         type: int
       action:
         description: Action for packets that exceed the rate. V(drop) is the only one, so this can be left out.
@@ -112,7 +119,8 @@ row:
       type: str
       sample: pktps
     fair:
-      description: Whether each user of the meter has the full rate for itself; C(null) if not set, which means V(false).
+      description: Whether each user of the meter has the full rate for itself; C(null) if not set, which means
+        V(false).
       returned: when the row exists
       type: bool
       sample: true
@@ -154,8 +162,8 @@ uuid:
   sample: f986fb03-9e01-4640-b538-758703267aeb
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._meter import METER
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.meter import METER
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

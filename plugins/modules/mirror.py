@@ -12,7 +12,8 @@ short_description: Manage port mirrors
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Mirror) of the OVN Northbound database, with their rules.
-  - A mirror sends copies of the packets of every switch port that lists it in O(northbound.ovn.logical_switch_port#module:mirror_rules).
+  - A mirror sends copies of the packets of every switch port that lists it in
+    O(northbound.ovn.logical_switch_port#module:mirror_rules).
   - The name is unique in the whole database. Removing a mirror also removes it from the ports.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -32,25 +33,27 @@ options:
   type:
     description:
       - How copies are sent. Required to create a mirror.
-      - V(gre) and V(erspan) use a tunnel. V(local) uses an interface on the same chassis (needs OVN 23.06). V(lport) uses a switch port (needs OVN 25.09).
+      - V(gre) and V(erspan) use a tunnel. V(local) uses an interface on the same chassis (needs OVN 23.06). V(lport)
+        uses a switch port (needs OVN 25.09).
     type: str
     choices: [gre, erspan, local, lport]
   filter:
     description:
-      - Which packets are copied. V(to-lport) copies what the port receives, V(from-lport) what it sends, and V(both) everything (needs OVN 23.06).
+      - Which packets are copied. V(to-lport) copies what the port receives, V(from-lport) what it sends, and V(both)
+        everything (needs OVN 23.06).
       - Required to create a mirror.
     type: str
     choices: [from-lport, to-lport, both]
   sink:
     description:
       - Destination of the copies. Required to create a mirror.
-      - An IP address for the types V(gre) and V(erspan), the C(external_ids:mirror-id) of an Open vSwitch interface for V(local), the name of a switch port
-        for V(lport).
+      - An IP address for the types V(gre) and V(erspan), the C(external_ids:mirror-id) of an Open vSwitch interface for
+        V(local), the name of a switch port for V(lport).
     type: str
   index:
     description:
-      - Tunnel key for the type V(gre), V(0) to V(4294967295), or ERSPAN index for the type V(erspan), V(0) to V(99999). Open vSwitch reads the digits of the
-        ERSPAN index as hexadecimal. If not given, a new mirror gets V(0).
+      - Tunnel key for the type V(gre), V(0) to V(4294967295), or ERSPAN index for the type V(erspan), V(0) to V(99999).
+        Open vSwitch reads the digits of the ERSPAN index as hexadecimal. If not given, a new mirror gets V(0).
       - The types V(local) and V(lport) have no index. The database stores V(-1) for them.
     type: int
   external_ids:
@@ -58,8 +61,8 @@ options:
     type: dict
   mirror_rules:
     description:
-      - Selects the packets that a mirror of type V(lport) copies. The matching rule with the highest priority decides. Packets that match no rule are copied.
-        Needs OVN 25.09.
+      - Selects the packets that a mirror of type V(lport) copies. The matching rule with the highest priority decides.
+        Packets that match no rule are copied. Needs OVN 25.09.
       - This is the whole list. Rules that are not in it are removed.
     type: list
     elements: dict
@@ -201,8 +204,8 @@ uuid:
   sample: e072a0c7-2531-448a-be89-7f1dcaeb39bd
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._mirror import MIRROR
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.mirror import MIRROR
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

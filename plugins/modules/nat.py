@@ -12,14 +12,16 @@ short_description: Manage NAT rules of routers
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(NAT) of the OVN Northbound database.
-  - A NAT rule has no name. Within its router, it is identified by O(type), O(external_ip), O(logical_ip), O(external_port_range) and, if the server has this
-    column, O(match). A rule without O(external_port_range) or O(match) is different from a rule with them. O(gateway_port) is part of the identity only if it
-    is given.
-  - To change one of these options, remove the rule and create another one, or give O(uuid). With O(uuid) they are set like all other options.
-  - A second rule that differs from an existing one only in O(logical_ip) (for V(snat) only in O(external_ip)) is rejected, as by C(ovn-nbctl), because OVN
-    could apply either of them.
-  - OVN applies NAT rules only on a gateway router or at a gateway port, and ignores them elsewhere. For a gateway router, set C(chassis) in
-    O(northbound.ovn.logical_router#module:options). For a gateway port, set O(northbound.ovn.logical_router_port#module:gateway_chassis).
+  - A NAT rule has no name. Within its router, it is identified by O(type), O(external_ip), O(logical_ip),
+    O(external_port_range) and, if the server has this column, O(match). A rule without O(external_port_range) or
+    O(match) is different from a rule with them. O(gateway_port) is part of the identity only if it is given.
+  - To change one of these options, remove the rule and create another one, or give O(uuid). With O(uuid) they are set
+    like all other options.
+  - A second rule that differs from an existing one only in O(logical_ip) (for V(snat) only in O(external_ip)) is
+    rejected, as by C(ovn-nbctl), because OVN could apply either of them.
+  - OVN applies NAT rules only on a gateway router or at a gateway port, and ignores them elsewhere. For a gateway
+    router, set C(chassis) in O(northbound.ovn.logical_router#module:options). For a gateway port, set
+    O(northbound.ovn.logical_router_port#module:gateway_chassis).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -47,38 +49,44 @@ options:
     description: External IP address. Required unless O(uuid) is given.
     type: str
   logical_ip:
-    description: Internal IP address. For the type V(snat) also a network in CIDR notation. Required unless O(uuid) is given.
+    description: Internal IP address. For the type V(snat) also a network in CIDR notation. Required unless O(uuid) is
+      given.
     type: str
   external_port_range:
     description:
-      - Range of ports after the translation, for instance V(20000-30000). It does not select the packets to which the rule applies. If not given or empty, OVN
-        does not restrict the ports.
+      - Range of ports after the translation, for instance V(20000-30000). It does not select the packets to which the
+        rule applies. If not given or empty, OVN does not restrict the ports.
       - With V(snat), outgoing connections get a source port in this range.
-      - With V(dnat), incoming connections to B(all) ports of O(external_ip) get a destination port in this range. V(dnat_and_snat) does both. The module warns
-        about these two types. To forward one port, use M(northbound.ovn.load_balancer).
+      - With V(dnat), incoming connections to B(all) ports of O(external_ip) get a destination port in this range.
+        V(dnat_and_snat) does both. The module warns about these two types. To forward one port, use
+        M(northbound.ovn.load_balancer).
       - It has no effect with C(stateless) in O(options).
     type: str
   gateway_port:
     description:
-      - Name or UUID of the gateway port that translates, for a router with several gateway ports. An empty string removes it. Without it, OVN uses the gateway
-        port whose network contains O(external_ip); OVN 22.06 ignores the rule.
+      - Name or UUID of the gateway port that translates, for a router with several gateway ports. An empty string
+        removes it. Without it, OVN uses the gateway port whose network contains O(external_ip); OVN 22.06 ignores the
+        rule.
       - If not given, the rule is found whatever its gateway port is. Give it if rules differ in nothing else.
     type: str
   match:
-    description: Expression of ovn-sb(5) that packets must also match to be translated. If not given or empty, all packets match. Needs OVN 24.09.
+    description: Expression of ovn-sb(5) that packets must also match to be translated. If not given or empty, all
+      packets match. Needs OVN 24.09.
     type: str
   priority:
-    description: Priority among the rules with O(match), at most V(32767). The highest one decides. Only for rules with O(match). Needs OVN 24.09.
+    description: Priority among the rules with O(match), at most V(32767). The highest one decides. Only for rules with
+      O(match). Needs OVN 24.09.
     type: int
   logical_port:
     description:
-      - Name of the switch port that has O(logical_ip). With it and O(external_mac), the chassis of this port translates instead of the chassis of the gateway
-        port (distributed NAT).
-      - Only for the type V(dnat_and_snat). Without O(external_mac), it has no effect. An empty string in both options turns distributed NAT off.
+      - Name of the switch port that has O(logical_ip). With it and O(external_mac), the chassis of this port translates
+        instead of the chassis of the gateway port (distributed NAT).
+      - Only for the type V(dnat_and_snat). Without O(external_mac), it has no effect. An empty string in both options
+        turns distributed NAT off.
     type: str
   external_mac:
-    description: MAC address with which the chassis of O(logical_port) answers ARP requests for O(external_ip). No other port of the external switch may have
-      it.
+    description: MAC address with which the chassis of O(logical_port) answers ARP requests for O(external_ip). No other
+      port of the external switch may have it.
     type: str
   allowed_ext_ips:
     description:
@@ -86,13 +94,15 @@ options:
       - Mutually exclusive with O(exempted_ext_ips).
     type: str
   exempted_ext_ips:
-    description: Name or UUID of the address set of external peers to which the rule does not apply. An empty string removes it.
+    description: Name or UUID of the address set of external peers to which the rule does not apply. An empty string
+      removes it.
     type: str
   options:
     description:
-      - Additional settings. C(stateless) translates without connection tracking, for the type V(dnat_and_snat). C(add_route) announces the address to
-        neighboring routers.
-      - A new rule gets C(stateless=false) unless C(stateless) is given, as with C(ovn-nbctl), which cannot handle rules without this key.
+      - Additional settings. C(stateless) translates without connection tracking, for the type V(dnat_and_snat).
+        C(add_route) announces the address to neighboring routers.
+      - A new rule gets C(stateless=false) unless C(stateless) is given, as with C(ovn-nbctl), which cannot handle rules
+        without this key.
     type: dict
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -235,8 +245,8 @@ uuid:
   sample: b2a40bb0-6b0c-4df3-8c44-9b1f0c7be6f1
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._nat import NAT
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.nat import NAT
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,9 +11,10 @@ module: nb_global
 short_description: Manage global OVN settings
 version_added: 1.0.0
 description:
-  - Changes the only row of the table C(NB_Global) of the OVN Northbound database. If the database is still empty, the row is created.
-  - Options that are not given stay unchanged. An empty dictionary or string clears an option. Dictionaries are merged key by key; a key with the value V(null)
-    is removed.
+  - Changes the only row of the table C(NB_Global) of the OVN Northbound database. If the database is still empty, the
+    row is created.
+  - Options that are not given stay unchanged. An empty dictionary or string clears an option. Dictionaries are merged
+    key by key; a key with the value V(null) is removed.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -29,14 +30,16 @@ options:
     type: str
   options:
     description:
-      - Settings for C(ovn-northd) and all chassis, for instance C(default_acl_drop), C(ignore_lsp_down), C(northd_probe_interval) or C(vxlan_mode).
-      - C(ovn-northd) generates C(mac_prefix) and C(svc_monitor_mac) if they are not set. Removing C(mac_prefix) changes the MAC address of every port with a
-        dynamic MAC address.
+      - Settings for C(ovn-northd) and all chassis, for instance C(default_acl_drop), C(ignore_lsp_down),
+        C(northd_probe_interval) or C(vxlan_mode).
+      - C(ovn-northd) generates C(mac_prefix) and C(svc_monitor_mac) if they are not set. Removing C(mac_prefix) changes
+        the MAC address of every port with a dynamic MAC address.
       - ovn-nb(5) describes all settings. Values that OVN cannot read are errors, and unknown names are warnings.
       - C(max_tunid) and C(northd_internal_version) are managed by C(ovn-northd) and cannot be set.
     type: dict
   ipsec:
-    description: Whether tunnels between chassis are encrypted. Each chassis needs C(ovs-monitor-ipsec) and an IPsec certificate.
+    description: Whether tunnels between chassis are encrypted. Each chassis needs C(ovs-monitor-ipsec) and an IPsec
+      certificate.
     type: bool
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -94,8 +97,8 @@ uuid:
   sample: 0b0b6f7c-1c0e-4a0d-8f55-5d1f0f0c9f0e
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._nb_global import NB_GLOBAL
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.nb_global import NB_GLOBAL
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,8 +11,10 @@ module: nb_info
 short_description: Read Northbound tables
 version_added: 1.0.0
 description:
-  - Reads any tables of the Northbound database in one consistent snapshot. The server evaluates the conditions and sends only the requested rows and columns.
-  - Values have native types. Numbers are numbers, sets are lists, maps are dictionaries. An optional column has its value or V(null).
+  - Reads any tables of the Northbound database in one consistent snapshot. The server evaluates the conditions and
+    sends only the requested rows and columns.
+  - Values have native types. Numbers are numbers, sets are lists, maps are dictionaries. An optional column has its
+    value or V(null).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -65,8 +67,8 @@ tables:
         other_config: {subnet: 10.1.0.0/24}
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, NORTHBOUND
-from ansible_collections.northbound.ovn.plugins.module_utils._run_query import run_query
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, NORTHBOUND
+from ansible_collections.northbound.ovn.plugins.module_utils._task.run_query import run_query
 
 
 def main() -> None:

@@ -11,14 +11,17 @@ module: network
 short_description: Manage subnets, workloads and groups
 version_added: 1.0.0
 description:
-  - Creates a virtual network from its subnets, workloads, load balancers and security groups, in one transaction. It chooses MAC and IP addresses once, and
-    keeps them. Check mode shows the addresses that the run will give.
-  - Workloads get DHCP, router advertisements, DNS names and port security. The uplink gets SNAT, anti-spoofing and several gateways.
-  - The options describe the whole network. The module generates a document from them, and applies it as M(northbound.ovn.topology) does with
-    O(northbound.ovn.topology#module:exact), so it removes what the options no longer have. A warning names what the network loses, such as workloads,
-    subnets and protections, and the command that undoes the change.
+  - Creates a virtual network from its subnets, workloads, load balancers and security groups, in one transaction. It
+    chooses MAC and IP addresses once, and keeps them. Check mode shows the addresses that the run will give.
+  - Workloads get DHCP, router advertisements, DNS names and port security. The uplink gets SNAT, anti-spoofing and
+    several gateways.
+  - The options describe the whole network. The module generates a document from them, and applies it as
+    M(northbound.ovn.topology) does with O(northbound.ovn.topology#module:exact), so it removes what the options no
+    longer have. A warning names what the network loses, such as workloads, subnets and protections, and the command
+    that undoes the change.
   - It reads the gateways and the tunnel types from the Southbound.
-  - Wherever a key takes a list, it also takes a single value. Names consist of letters, digits, hyphens, underscores and dots.
+  - Wherever a key takes a list, it also takes a single value. Names consist of letters, digits, hyphens, underscores
+    and dots.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -32,7 +35,8 @@ extends_documentation_fragment:
   - northbound.ovn._record
 options:
   name:
-    description: Name of the network. It is also the owner of its rows, the name of its router, and the name prefix of its other rows.
+    description: Name of the network. It is also the owner of its rows, the name of its router, and the name prefix of
+      its other rows.
     type: str
     required: true
   state:
@@ -43,84 +47,101 @@ options:
   uplink:
     description:
       - The connection of the router to a physical (provider) network. Without it, the subnets reach only each other.
-      - C(network) is the name of the physical network in the bridge mappings of the chassis, and C(vlan) a VLAN in it. The module uses a switch that leads
-        there, or else creates one, which all networks share.
-      - C(gateway) is the physical router with its prefix length, such as V(192.0.2.254/24), for each IP version. An IPv6 router can be link-local.
-      - C(addresses) lists the free addresses for the router, floating IPs and load balancers, as ranges such as V(192.0.2.10-192.0.2.99), single addresses or
-        subnets. Several networks can have the same ranges. Addresses outside of the subnet of C(gateway) must be routed to the router's address.
+      - C(network) is the name of the physical network in the bridge mappings of the chassis, and C(vlan) a VLAN in it.
+        The module uses a switch that leads there, or else creates one, which all networks share.
+      - C(gateway) is the physical router with its prefix length, such as V(192.0.2.254/24), for each IP version. An
+        IPv6 router can be link-local.
+      - C(addresses) lists the free addresses for the router, floating IPs and load balancers, as ranges such as
+        V(192.0.2.10-192.0.2.99), single addresses or subnets. Several networks can have the same ranges. Addresses
+        outside of the subnet of C(gateway) must be routed to the router's address.
       - C(dns) lists the DNS servers for the workloads.
       - C(address) pins the router's own addresses.
-      - C(chassis) pins the gateways, the preferred one first. By default, the router gets up to five gateway chassis that have the physical network, or any
-        chassis that have it if none is a gateway.
-      - C(mtu) is that of the physical network, by default 1500. The router answers packets that are too large for it, or for the subnets, with an ICMP error.
+      - C(chassis) pins the gateways, the preferred one first. By default, the router gets up to five gateway chassis
+        that have the physical network, or any chassis that have it if none is a gateway.
+      - C(mtu) is that of the physical network, by default 1500. The router answers packets that are too large for it,
+        or for the subnets, with an ICMP error.
     type: dict
   subnets:
     description:
-      - The subnets by name. For a network that has some, the task fails without this option, unless O(prune_limit=100%).
+      - The subnets by name. For a network that has some, the task fails without this option, unless
+        O(prune_limit=100%).
       - C(cidr) is an IPv4 subnet, an IPv6 subnet, or a list of both.
       - C(gateway) is the address of the router, by default the first one.
-      - C(addresses) lists the ranges from which workloads get addresses. The default is the whole subnet, and for IPv6 its first 65,535 addresses.
-      - "C(outside) is V(nat) for SNAT, which is the default, V(routed) if the physical network has a route to the subnet, or V(none) if only workloads with a
-        floating IP may open connections to the outside. It can differ by IP version, as in V({ipv4: nat, ipv6: routed})."
-      - C(isolated=true) connects the subnet to no other one, and gives its workloads no IPv4 default route. C(gateway) can then name a workload that is
-        their router.
-      - C(physical) names a physical network that the subnet is part of, and C(vlan) a VLAN in it. C(gateway) is then a physical router. Without C(vlan),
-        C(addresses) is required.
-      - C(dns) replaces the DNS servers of the uplink. C(domain) is the DNS domain, by default O(name) followed by V(.internal).
+      - C(addresses) lists the ranges from which workloads get addresses. The default is the whole subnet, and for IPv6
+        its first 65,535 addresses.
+      - "C(outside) is V(nat) for SNAT, which is the default, V(routed) if the physical network has a route to the
+        subnet, or V(none) if only workloads with a floating IP may open connections to the outside. It can differ by IP
+        version, as in V({ipv4: nat, ipv6: routed})."
+      - C(isolated=true) connects the subnet to no other one, and gives its workloads no IPv4 default route. C(gateway)
+        can then name a workload that is their router.
+      - C(physical) names a physical network that the subnet is part of, and C(vlan) a VLAN in it. C(gateway) is then a
+        physical router. Without C(vlan), C(addresses) is required.
+      - C(dns) replaces the DNS servers of the uplink. C(domain) is the DNS domain, by default O(name) followed by
+        V(.internal).
       - C(mtu) replaces the MTU that fits into the tunnels of the site, or 1500 in a physical subnet.
-      - C(link_local) tells which link-local IPv6 addresses port security permits. V(any) serves guests that choose a random one, such as dhcpcd and
-        NetworkManager, but lets a workload claim that of the router or of a neighbor. V(eui64) permits only the one that follows from the MAC address. The
-        default is V(any), and V(eui64) in a physical subnet.
+      - C(link_local) tells which link-local IPv6 addresses port security permits. V(any) serves guests that choose a
+        random one, such as dhcpcd and NetworkManager, but lets a workload claim that of the router or of a neighbor.
+        V(eui64) permits only the one that follows from the MAC address. The default is V(any), and V(eui64) in a
+        physical subnet.
     type: dict
   workloads:
     description:
       - The virtual machines and containers by name. One with several interfaces has an entry for each.
       - C(subnet) is the name of its subnet. It is optional if there is only one.
       - C(groups) lists its security groups. A workload without a group is not filtered.
-      - C(floating_ip) lists the addresses in the uplink at which it is reachable. V(auto) chooses one for each IP version that its subnet and the uplink have,
-        but if only one of two is V(routed), that version gets none.
-      - "C(forward) maps ports of the router's address in the uplink to its own, as in V({2222: 22, 10000-10010/udp: 10000-10010})."
+      - C(floating_ip) lists the addresses in the uplink at which it is reachable. V(auto) chooses one for each IP
+        version that its subnet and the uplink have, but if only one of two is V(routed), that version gets none.
+      - "C(forward) maps ports of the router's address in the uplink to its own, as in
+        V({2222: 22, 10000-10010/udp: 10000-10010})."
       - C(address) and C(mac) pin its addresses.
       - C(port) is the name of its logical switch port, by default the name of the workload. Port names are global.
       - C(chassis) lists the only hosts that may run it. Omit it for a virtual machine that migrates.
-      - C(port_security) lists additional IP addresses or subnets that it may use, as for VRRP or routing. V(false) permits all MAC and IP addresses.
+      - C(port_security) lists additional IP addresses or subnets that it may use, as for VRRP or routing. V(false)
+        permits all MAC and IP addresses.
       - C(on_demand=true) means that it runs only at times. The playbook C(health) does not report its port as unused.
       - C(was) is its previous name, whose addresses it takes over.
     type: dict
   load_balancers:
     description:
       - The load balancers by name.
-      - C(port) lists its ports and ranges such as V(8000-8010), at most 1,000 ports, and C(protocol) is V(tcp), which is the default, V(udp) or V(sctp).
-      - C(to) has the backends as C(group), a list of security groups, or C(workloads). Its key C(port) has their port if it is another one.
-      - It gets an address in the uplink, or in the subnet that C(subnet) names. C(address) pins it; V(router) is the router's address in the uplink. Load
-        balancers with different ports can share a pinned address.
-      - C(health_check=false) sends connections also to backends that do not respond. Before OVN 23.03, only IPv4 backends are checked.
-        Before OVN 26.09, a backend that has never started gets connections too.
+      - C(port) lists its ports and ranges such as V(8000-8010), at most 1,000 ports, and C(protocol) is V(tcp), which
+        is the default, V(udp) or V(sctp).
+      - C(to) has the backends as C(group), a list of security groups, or C(workloads). Its key C(port) has their port
+        if it is another one.
+      - It gets an address in the uplink, or in the subnet that C(subnet) names. C(address) pins it; V(router) is the
+        router's address in the uplink. Load balancers with different ports can share a pinned address.
+      - C(health_check=false) sends connections also to backends that do not respond. Before OVN 23.03, only IPv4
+        backends are checked. Before OVN 26.09, a backend that has never started gets connections too.
       - C(was) is its previous name, whose addresses it takes over.
     type: dict
   security_groups:
     description:
-      - The list of rules of each group, as for the filter P(northbound.ovn.security_groups#filter). Traffic that no rule allows is dropped (default deny).
+      - The list of rules of each group, as for the filter P(northbound.ovn.security_groups#filter). Traffic that no
+        rule allows is dropped (default deny).
       - "C(from) and C(to) can also be V({subnet: NAME})."
     type: dict
   document:
     description:
-      - Additional rows, as in M(northbound.ovn.topology). A row with the name of a row of the network adds its values to this row.
+      - Additional rows, as in M(northbound.ovn.topology). A row with the name of a row of the network adds its values
+        to this row.
     type: dict
   addresses:
     description:
-      - RV(addresses) of an earlier run. Entries that the Northbound does not have get these addresses again, for instance after the database was lost.
+      - RV(addresses) of an earlier run. Entries that the Northbound does not have get these addresses again, for
+        instance after the database was lost.
     type: dict
   managed_elsewhere:
     description:
-      - Columns and keys that stay as they are in existing rows, such as V(options:requested-chassis). See O(northbound.ovn.topology#module:managed_elsewhere).
+      - Columns and keys that stay as they are in existing rows, such as V(options:requested-chassis). See
+        O(northbound.ovn.topology#module:managed_elsewhere).
     type: list
     elements: str
   prune_limit:
     description:
       - Maximum number of rows that the task may remove, or a percentage of the network's rows.
-      - Without it, the task refuses to remove most rows if more than ten workloads and most of them would be removed, whatever it adds. If
-        M(northbound.ovn.topology) has made the rows, it always refuses that, also with O(state=absent).
+      - Without it, the task refuses to remove most rows if more than ten workloads and most of them would be removed,
+        whatever it adds. If M(northbound.ovn.topology) has made the rows, it always refuses that, also with
+        O(state=absent).
     type: str
 seealso:
   - module: northbound.ovn.topology
@@ -173,11 +194,13 @@ RETURN = r"""
 workloads:
   description:
     - The workloads by name. C(floating_ip) is the first of C(floating_ips), or V(null). IPv4 comes first in all lists.
-    - C(libvirt) has the interface of a virtual machine, as the element C(xml) of its definition, and as C(virt_install) for C(virt-install --network). The
-      chassis needs C(ovn_controller_libvirt).
+    - C(libvirt) has the interface of a virtual machine, as the element C(xml) of its definition, and as C(virt_install)
+      for C(virt-install --network). The chassis needs C(ovn_controller_libvirt).
   returned: success
   type: dict
-  sample: {web-1: {port: web-1, mac: "02:5e:1c:7a:90:3b", addresses: [10.1.0.117], floating_ip: 192.0.2.41, floating_ips: [192.0.2.41]}}
+  sample:
+    web-1: {port: web-1, mac: "02:5e:1c:7a:90:3b", addresses: [10.1.0.117], floating_ip: 192.0.2.41, floating_ips:
+    [192.0.2.41]}
 load_balancers:
   description: The addresses of the load balancers by name.
   returned: success
@@ -192,9 +215,13 @@ addresses:
   description: All addresses of the network, in the form that O(addresses) takes.
   returned: success
   type: dict
-  sample: {uplink: [192.0.2.28], workloads: {web-1: ["02:5e:1c:7a:90:3b", 10.1.0.117]}, floating_ips: {web-1: [192.0.2.41]}}
+  sample:
+    uplink: [192.0.2.28]
+    workloads: {web-1: ["02:5e:1c:7a:90:3b", 10.1.0.117]}
+    floating_ips: {web-1: [192.0.2.41]}
 document:
-  description: The rows of the network, as a document for M(northbound.ovn.topology) or the filter P(northbound.ovn.diagram#filter).
+  description: The rows of the network, as a document for M(northbound.ovn.topology) or the filter
+    P(northbound.ovn.diagram#filter).
   returned: success
   type: dict
 counts:
@@ -226,18 +253,35 @@ unowned:
 
 import gc
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import REFUSE_SPEC
-from ansible_collections.northbound.ovn.plugins.module_utils._manage_network import manage_network
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, OWNER_SPEC, RECORD_SPEC, STATE_SPEC, WAIT_SPEC, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._short_form._options import KEYS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import KEYS
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import REFUSE_SPEC
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage_network import manage_network
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    OWNER_SPEC,
+    RECORD_SPEC,
+    STATE_SPEC,
+    WAIT_SPEC,
+    start,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
     """Run the module."""
     gc.disable()  # the process is short and keeps its objects to the end
     network = {**{key: {"type": "dict"} for key in KEYS}, "name": {"type": "str", "required": True}}
-    module = start({**NB_SPEC, **WAIT_SPEC, **STATE_SPEC, **RECORD_SPEC, **REFUSE_SPEC, **network, "managed_elsewhere": OWNER_SPEC["managed_elsewhere"]})
+    module = start(
+        {
+            **NB_SPEC,
+            **WAIT_SPEC,
+            **STATE_SPEC,
+            **RECORD_SPEC,
+            **REFUSE_SPEC,
+            **network,
+            "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
+        }
+    )
     try:
         guarded(module, lambda: manage_network(module))
     finally:

@@ -11,14 +11,17 @@ module: network_function
 short_description: Manage network functions
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(Network_Function) of the OVN Northbound database, with their health checks. Needs OVN 26.03.
-  - A network function is an appliance, for instance a firewall, through which OVN redirects packets. They enter at one of its two ports and leave at the
-    other. M(northbound.ovn.network_function_group) groups network functions, and M(northbound.ovn.acl) selects the packets to redirect.
-  - Both ports need C(is-nf=true) and C(nf-linked-port), set to the name of the other port, in C(options) of M(northbound.ovn.logical_switch_port).
+  - Creates, changes and removes rows of the table C(Network_Function) of the OVN Northbound database, with their health
+    checks. Needs OVN 26.03.
+  - A network function is an appliance, for instance a firewall, through which OVN redirects packets. They enter at one
+    of its two ports and leave at the other. M(northbound.ovn.network_function_group) groups network functions, and
+    M(northbound.ovn.acl) selects the packets to redirect.
+  - Both ports need C(is-nf=true) and C(nf-linked-port), set to the name of the other port, in C(options) of
+    M(northbound.ovn.logical_switch_port).
   - The appliance must not change packet headers. OVN does not support network functions together with load balancers.
   - O(name) and O(id) are unique in the whole database.
-  - A network function that is in a group cannot be removed. After it has left its groups, C(ovn-northd) needs a moment to process the change;
-    O(northbound.ovn.network_function_group#module:wait=sb) waits for that.
+  - A network function that is in a group cannot be removed. After it has left its groups, C(ovn-northd) needs a moment
+    to process the change; O(northbound.ovn.network_function_group#module:wait=sb) waits for that.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -34,28 +37,32 @@ options:
     description: Name of the network function. Required unless O(uuid) is given.
     type: str
   id:
-    description: Number that identifies the network function in OVN's flows, V(1) to V(255). Required to create a network function.
+    description: Number that identifies the network function in OVN's flows, V(1) to V(255). Required to create a
+      network function.
     type: int
   inport:
     description:
-      - Name or UUID of the switch port where packets of C(from-lport) ACLs enter the network function, and replies to packets of C(to-lport) ACLs.
+      - Name or UUID of the switch port where packets of C(from-lport) ACLs enter the network function, and replies to
+        packets of C(to-lport) ACLs.
       - Required to create a network function.
     type: str
   outport:
     description:
-      - Name or UUID of the switch port where packets of C(to-lport) ACLs enter the network function, and replies to packets of C(from-lport) ACLs.
+      - Name or UUID of the switch port where packets of C(to-lport) ACLs enter the network function, and replies to
+        packets of C(from-lport) ACLs.
       - Required to create a network function. Since OVN 26.09, a network function that only receives copies
         (O(northbound.ovn.network_function_group#module:mode=vtap)) has no O(outport); an empty string removes it.
     type: str
   health_check:
     description:
-      - Health check that sends probes through the network function, from one port to the other. Without it, OVN assumes that the network function works. An
-        empty dictionary removes it.
+      - Health check that sends probes through the network function, from one port to the other. Without it, OVN assumes
+        that the network function works. An empty dictionary removes it.
       - The probes need C(svc_monitor_ip) and C(svc_monitor_ip_dst) in C(options) of M(northbound.ovn.nb_global).
     type: dict
     suboptions:
       name:
-        description: Name of the health check, unique in the whole database. If not given, a new health check gets the name of the network function.
+        description: Name of the health check, unique in the whole database. If not given, a new health check gets the
+          name of the network function.
         type: str
       options:
         description: Settings; C(interval) and C(timeout) in seconds, C(success_count), C(failure_count).
@@ -175,8 +182,8 @@ uuid:
   sample: c5e8b1d7-04f9-4d3a-b6a2-1f7c9e5d8036
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._network_function import NETWORK_FUNCTION
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.network_function import NETWORK_FUNCTION
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

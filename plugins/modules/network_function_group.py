@@ -11,10 +11,13 @@ module: network_function_group
 short_description: Manage network function groups
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(Network_Function_Group) of the OVN Northbound database. Needs OVN 26.03.
-  - OVN uses one network function of the group, which must pass its health check. All packets that M(northbound.ovn.acl) redirects to the group go through it.
+  - Creates, changes and removes rows of the table C(Network_Function_Group) of the OVN Northbound database. Needs OVN
+    26.03.
+  - OVN uses one network function of the group, which must pass its health check. All packets that M(northbound.ovn.acl)
+    redirects to the group go through it.
   - O(name) and O(id) are unique in the whole database. A group that an ACL uses cannot be removed.
-  - C(ovn-northd) writes the active network function to the column C(network_function_active). It is not an option; read it with M(northbound.ovn.nb_info).
+  - C(ovn-northd) writes the active network function to the column C(network_function_active). It is not an option; read
+    it with M(northbound.ovn.nb_info).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -44,8 +47,8 @@ options:
     elements: str
   fallback:
     description:
-      - What happens to packets while no network function of the group works. V(fail-open) lets them pass, V(fail-close) drops them. If not set, OVN uses
-        V(fail-close).
+      - What happens to packets while no network function of the group works. V(fail-open) lets them pass, V(fail-close)
+        drops them. If not set, OVN uses V(fail-close).
     type: str
     choices: [fail-open, fail-close]
   external_ids:
@@ -134,7 +137,8 @@ row:
       elements: str
       sample: [fw1, fw2]
     fallback:
-      description: What happens to packets while no network function works; C(null), which means V(fail-close), if not set.
+      description: What happens to packets while no network function works; C(null), which means V(fail-close), if not
+        set.
       returned: when the row exists
       type: str
       sample: fail-open
@@ -150,8 +154,10 @@ uuid:
   sample: e1f6a3b9-7c24-4e58-a0d7-6b3f9c2d5184
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._network_function_group import NETWORK_FUNCTION_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.network_function_group import (
+    NETWORK_FUNCTION_GROUP,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

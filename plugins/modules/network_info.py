@@ -10,10 +10,13 @@ module: network_info
 short_description: Show subnets and workloads
 version_added: 1.0.0
 description:
-  - Returns subnets with their used and free addresses, workloads with their chassis and state, routers, gateways, NAT rules, load balancers and ACLs.
-  - Reads any Northbound, including one managed by OpenStack Neutron or Incus, and uses the display names of those systems. If several rows of a kind have the
-    same name, their owner or their name in OVN follows in parentheses. A chassis that is named by a UUID appears with its hostname.
-  - The filter P(northbound.ovn.overview#filter) and the playbook C(northbound.ovn.overview) turn the result into a page or a table.
+  - Returns subnets with their used and free addresses, workloads with their chassis and state, routers, gateways, NAT
+    rules, load balancers and ACLs.
+  - Reads any Northbound, including one managed by OpenStack Neutron or Incus, and uses the display names of those
+    systems. If several rows of a kind have the same name, their owner or their name in OVN follows in parentheses. A
+    chassis that is named by a UUID appears with its hostname.
+  - The filter P(northbound.ovn.overview#filter) and the playbook C(northbound.ovn.overview) turn the result into a page
+    or a table.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -25,7 +28,8 @@ options:
     type: str
   sb_remotes:
     description:
-      - Addresses of the Southbound database, which has the chassis and states. If it is unreachable, the module warns, and the states are V(unknown).
+      - Addresses of the Southbound database, which has the chassis and states. If it is unreachable, the module warns,
+        and the states are V(unknown).
       - With an empty list, the module does not read it.
       - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as C(ovn-sbctl) does.
     type: list
@@ -80,24 +84,29 @@ subnets:
       elements: dict
       sample: [{network: public, vlan: 100}]
     other_hosts:
-      description: Whether hosts can have addresses that OVN does not know, as in a physical network. Free addresses may then be in use.
+      description: Whether hosts can have addresses that OVN does not know, as in a physical network. Free addresses may
+        then be in use.
       type: bool
     cidrs:
       description:
         - The subnets that its router ports, DHCP options and other rows name.
-        - Used are the addresses of ports, NAT rules, load balancers, health checks and next hops, and those in C(exclude_ips).
+        - Used are the addresses of ports, NAT rules, load balancers, health checks and next hops, and those in
+          C(exclude_ips).
       type: list
       elements: dict
-      sample: [{cidr: 10.1.0.0/24, used: 3, free: 251, used_ranges: [10.1.0.1-10.1.0.3], free_ranges: [10.1.0.4-10.1.0.254]}]
+      sample:
+        - {cidr: 10.1.0.0/24, used: 3, free: 251, used_ranges: [10.1.0.1-10.1.0.3], free_ranges: [10.1.0.4-10.1.0.254]}
 workloads:
-  description: The ports of workloads, each with C(name), its name in OVN as C(port), C(owner), C(subnet), C(mac), C(addresses), C(floating_ips) and C(chassis).
+  description: The ports of workloads, each with C(name), its name in OVN as C(port), C(owner), C(subnet), C(mac),
+    C(addresses), C(floating_ips) and C(chassis).
   returned: success
   type: list
   elements: dict
   contains:
     state:
       description:
-        - V(up) or V(down), as its chassis has last reported; V(unbound) if no chassis has claimed the port; V(unknown) without the Southbound.
+        - V(up) or V(down), as its chassis has last reported; V(unbound) if no chassis has claimed the port; V(unknown)
+          without the Southbound.
         - V(disabled) if the port is disabled; V(remote) if it belongs to another availability zone.
       type: str
     groups:
@@ -105,7 +114,8 @@ workloads:
       type: list
       elements: str
     unfiltered:
-      description: The directions, V(ingress) and V(egress), in which no ACL that drops or rejects packets concerns this port.
+      description: The directions, V(ingress) and V(egress), in which no ACL that drops or rejects packets concerns this
+        port.
       type: list
       elements: str
 routers:
@@ -115,10 +125,17 @@ routers:
   elements: dict
   contains:
     ports:
-      description: Its ports. Each leads to a C(subnet), or to another router as C(peer). C(default_via) has the next hops of default routes.
+      description: Its ports. Each leads to a C(subnet), or to another router as C(peer). C(default_via) has the next
+        hops of default routes.
       type: list
       elements: dict
-      sample: [{port: shop-to-uplink, addresses: [192.0.2.10/24], subnet: public, peer: null, enabled: true, default_via: [192.0.2.254]}]
+      sample:
+        - port: shop-to-uplink
+          addresses: [192.0.2.10/24]
+          subnet: public
+          peer: null
+          enabled: true
+          default_via: [192.0.2.254]
     policies:
       description: Its routing policies, each with C(priority), C(match) and C(action).
       type: list
@@ -126,19 +143,29 @@ routers:
 gateways:
   description:
     - The router ports that work on one chassis at a time. For a router that is bound as a whole, C(port) is V(null).
-    - C(chassis) has the candidates, the preferred one first. C(state) is V(active), V(unbound), V(disabled) or V(unknown).
+    - C(chassis) has the candidates, the preferred one first. C(state) is V(active), V(unbound), V(disabled) or
+      V(unknown).
   returned: success
   type: list
   elements: dict
-  sample: [{router: shop, port: shop-to-uplink, addresses: [192.0.2.10/24], chassis: [gw1, gw2], active: gw1, state: active}]
+  sample:
+    - {router: shop, port: shop-to-uplink, addresses: [192.0.2.10/24], chassis: [gw1, gw2], active: gw1, state: active}
 nat:
-  description: The NAT rules. Floating IPs have the type V(dnat_and_snat). A C(conditional) rule applies only to some packets.
+  description: The NAT rules. Floating IPs have the type V(dnat_and_snat). A C(conditional) rule applies only to some
+    packets.
   returned: success
   type: list
   elements: dict
-  sample: [{router: shop, type: dnat_and_snat, external_ip: 192.0.2.20, logical_ip: 10.1.0.2, workload: web-1, conditional: false}]
+  sample:
+    - router: shop
+      type: dnat_and_snat
+      external_ip: 192.0.2.20
+      logical_ip: 10.1.0.2
+      workload: web-1
+      conditional: false
 load_balancers:
-  description: Each virtual address of the load balancers that a switch or router uses. C(forward) is V(true) for a forwarded port.
+  description: Each virtual address of the load balancers that a switch or router uses. C(forward) is V(true) for a
+    forwarded port.
   returned: success
   type: list
   elements: dict
@@ -156,9 +183,11 @@ acls:
       type: str
     rules:
       description:
-        - The ACLs, each with C(direction) (V(ingress) for C(to-lport), V(egress) for C(from-lport)), C(tier), C(priority), C(action) and C(match).
+        - The ACLs, each with C(direction) (V(ingress) for C(to-lport), V(egress) for C(from-lport)), C(tier),
+          C(priority), C(action) and C(match).
         - C(after_lb) is V(true) for an egress rule that applies after load balancing.
-        - C(traffic) lists C(services) such as V(tcp 5432) with their C(peers), such as V(group web). It is empty if this form cannot express the whole match.
+        - C(traffic) lists C(services) such as V(tcp 5432) with their C(peers), such as V(group web). It is empty if
+          this form cannot express the whole match.
       type: list
       elements: dict
 default_drop:
@@ -171,11 +200,21 @@ import gc
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, SB_REMOTES_SPEC, northbound, southbound, start, warn
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._overview._overview import overview
-from ansible_collections.northbound.ovn.plugins.module_utils._overview._read import Bindings, Northbound
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.overview import overview
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.read import (
+    BindingStates,
+    NorthboundRows,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    SB_REMOTES_SPEC,
+    northbound,
+    southbound,
+    start,
+    warn,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
@@ -184,20 +223,23 @@ def main() -> None:
     params = module.params
     gc.disable()  # it would scan all rows again and again
 
-    def bindings() -> Bindings:
+    def bindings() -> BindingStates:
         try:
             with closing(southbound(params)) as client:
-                return Bindings(client)
+                return BindingStates(client)
         except InvalidValue:
             raise
         except OvsdbError as e:
-            warn(module, [f"sb_remotes: chassis and states are unknown, because the Southbound cannot be read: {e.message}"])
-            return Bindings()
+            warn(
+                module,
+                [f"sb_remotes: chassis and states are unknown, because the Southbound cannot be read: {e.message}"],
+            )
+            return BindingStates()
 
     def work() -> dict[str, Any]:
-        bound = bindings() if params["sb_remotes"] else Bindings()
+        bound = bindings() if params["sb_remotes"] else BindingStates()
         with closing(northbound(params)) as client:
-            return {"changed": False, **overview(Northbound(client), bound, params["network"] or None)}
+            return {"changed": False, **overview(NorthboundRows(client), bound, params["network"] or None)}
 
     guarded(module, work)
 

@@ -10,12 +10,13 @@ module: ovsdb_backup
 short_description: Back up OVSDB databases
 version_added: 1.0.0
 description:
-  - Dumps from the running server a consistent copy of its database, compresses it, reads it back, and stores a checksum beside it. Works with a standalone
-    database and on any member of a Raft cluster. The database stays in service.
-  - No new backup is made if the newest one has the same schema and the same rows. Sync state that daemons write to the Northbound is not compared. See
-    O(force).
+  - Dumps from the running server a consistent copy of its database, compresses it, reads it back, and stores a checksum
+    beside it. Works with a standalone database and on any member of a Raft cluster. The database stays in service.
+  - No new backup is made if the newest one has the same schema and the same rows. Sync state that daemons write to the
+    Northbound is not compared. See O(force).
   - Do not copy the database file instead. The file of a Raft member can only be used by that member.
-  - A backup contains the UUIDs of all rows. To restore it with them, create a new database from it with O(northbound.ovn.ovsdb_member#module:backup).
+  - A backup contains the UUIDs of all rows. To restore it with them, create a new database from it with
+    O(northbound.ovn.ovsdb_member#module:backup).
   - Only the user who runs the module can read the backup. The file gets its final name only when it is complete.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -23,12 +24,14 @@ options:
   directory:
     description:
       - Directory of the backups. It is created if it does not exist.
-      - A backup is named C(DATABASE-YYYYMMDDTHHMMSSZ.db.gz). Its checksum file, for C(sha256sum --check), is named C(DATABASE-YYYYMMDDTHHMMSSZ.db.gz.sha256).
+      - A backup is named C(DATABASE-YYYYMMDDTHHMMSSZ.db.gz). Its checksum file, for C(sha256sum --check), is named
+        C(DATABASE-YYYYMMDDTHHMMSSZ.db.gz.sha256).
     type: path
     default: /var/backups/ovn
   keep:
     description:
-      - Number of backups of this database to keep. Older ones are removed after the new backup is complete. V(0) keeps all.
+      - Number of backups of this database to keep. Older ones are removed after the new backup is complete. V(0) keeps
+        all.
       - Damaged backups are not counted and not removed.
     type: int
     default: 7
@@ -119,14 +122,28 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._backup import Backup, backups, compress, fetch, remove, store
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._content import read_content
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import SERVER_SPEC, ask_server
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._workspace import remove_abandoned, workspace
-from ansible_collections.northbound.ovn.plugins.module_utils._disk import sync_directory
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.disk import sync_directory
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import (
+    Backup,
+    backups,
+    compress,
+    fetch,
+    remove,
+    store,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.content import read_content
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
+    ClusterError,
+    Database,
+    database,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import SERVER_SPEC, ask_server
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.workspace import (
+    remove_abandoned,
+    workspace,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def is_same(newest: Backup, digest: str) -> bool:
@@ -142,7 +159,10 @@ def back_up(module: AnsibleModule, db: Database, work: str) -> dict[str, Any]:
     params, directory = module.params, module.params["directory"]
     server = ask_server(module.run_command, f"unix:{db.socket}", db.name, params["timeout"])
     if not server["connected"]:
-        raise ClusterError(f"{db.name}: this member is disconnected from its cluster, so its data may be out of date. Make the backup on another member.")
+        raise ClusterError(
+            f"{db.name}: this member is disconnected from its cluster, so its data may be out of date. "
+            "Make the backup on another member."
+        )
     there = backups(db, directory)
     whole = [backup for backup in there if not backup.damage]
     fetch(module.run_command, db, f"{work}/plain", params["timeout"])
@@ -162,7 +182,10 @@ def back_up(module: AnsibleModule, db: Database, work: str) -> dict[str, Any]:
         if not module.check_mode:
             result["checksum"] = compress(f"{work}/plain", f"{work}/packed")
             if read_content(f"{work}/packed") != content:
-                raise ClusterError(f"{db.name}: the backup in {directory} differs from the database when it is read back. Check the disk.")
+                raise ClusterError(
+                    f"{db.name}: the backup in {directory} differs from the database when it is read back. "
+                    "Check the disk."
+                )
             result["file"] = store(f"{work}/packed", result["checksum"], db, directory)
     made = 1 if result["action"] == "made" else 0
     old = whole[: max(0, len(whole) + made - params["keep"])] if params["keep"] else []

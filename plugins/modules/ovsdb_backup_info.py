@@ -10,8 +10,9 @@ module: ovsdb_backup_info
 short_description: Find the newest OVSDB backups
 version_added: 1.0.0
 description:
-  - Searches a directory for backups made by M(northbound.ovn.ovsdb_backup) or by the timer of the role P(northbound.ovn.ovn_databases#role), and reads the
-    newest one completely to verify it. Damaged backups are skipped with a warning.
+  - Searches a directory for backups made by M(northbound.ovn.ovsdb_backup) or by the timer of the role
+    P(northbound.ovn.ovn_databases#role), and reads the newest one completely to verify it. Damaged backups are skipped
+    with a warning.
   - Needs none of OVN's programs, so it also runs on the controller.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -28,8 +29,8 @@ options:
     default: /var/backups/ovn
   not_after:
     description:
-      - Consider only backups made at or before this time. It is in UTC and has the format of the backup names, for instance V(20260102T030405Z). It can be
-        shortened. V(20260102T03) means 03:00.
+      - Consider only backups made at or before this time. It is in UTC and has the format of the backup names, for
+        instance V(20260102T030405Z). It can be shortened. V(20260102T03) means 03:00.
     type: str
 extends_documentation_fragment:
   - northbound.ovn._attributes.info
@@ -73,10 +74,10 @@ import time
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._backup import backup_files, read_backup
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import DATABASES, ClusterError
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import backup_files, read_backup
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import DATABASES, ClusterError
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def newest(module: AnsibleModule, name: str) -> Optional[dict[str, Any]]:
@@ -99,7 +100,10 @@ def search(module: AnsibleModule) -> dict[str, Any]:
     """The newest intact backup of each database."""
     until = module.params["not_after"]
     if until and not re.fullmatch(r"\d{8}(T\d\d(\d\d(\d\dZ?)?)?)?", until):
-        raise InvalidValue(f"not_after: {until} is not a valid time; write it as in the names of the backups, 20260102T030405Z, or the beginning of it")
+        raise InvalidValue(
+            f"not_after: {until} is not a valid time; write it as in the names of the backups, 20260102T030405Z, "
+            "or the beginning of it"
+        )
     try:
         return {name: newest(module, name) for name in module.params["databases"]}
     except OSError as error:
@@ -109,7 +113,12 @@ def search(module: AnsibleModule) -> dict[str, Any]:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "databases": {"type": "list", "elements": "str", "choices": list(DATABASES), "default": ["OVN_Northbound", "OVN_Southbound"]},
+            "databases": {
+                "type": "list",
+                "elements": "str",
+                "choices": list(DATABASES),
+                "default": ["OVN_Northbound", "OVN_Southbound"],
+            },
             "directory": {"type": "path", "default": "/var/backups/ovn"},
             "not_after": {"type": "str"},
         },

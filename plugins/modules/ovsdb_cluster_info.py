@@ -10,11 +10,12 @@ module: ovsdb_cluster_info
 short_description: Show OVSDB cluster state
 version_added: 1.0.0
 description:
-  - Reads from the server on this host the members of its Raft cluster, which of them are alive, the leader, the election timer, the log, the state of its
-    storage and the schema version. A standalone database has no cluster status; all other values are returned.
+  - Reads from the server on this host the members of its Raft cluster, which of them are alive, the leader, the
+    election timer, the log, the state of its storage and the schema version. A standalone database has no cluster
+    status; all other values are returned.
   - With O(remotes), the other members are queried as well, and RV(problems) reports differences between them.
-  - The leader receives messages from every running member. A follower receives them only from the leader; of the other members it only knows whether they are
-    connected. Prefer the leader's result.
+  - The leader receives messages from every running member. A follower receives them only from the leader; of the other
+    members it only knows whether they are connected. Prefer the leader's result.
   - M(northbound.ovn.ovsdb_member_info) also reads the database files of a host, and works while no server is running.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -34,7 +35,8 @@ options:
       - Schema file to compare the database with. By default the one that the OVN packages install, if it exists.
     type: path
   remotes:
-    description: Client addresses of the members, in the form V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Each of them is queried.
+    description: Client addresses of the members, in the form V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Each of them is
+      queried.
     type: list
     elements: str
     default: []
@@ -90,13 +92,19 @@ cluster:
   returned: success
   type: dict
   contains:
-    running: {description: "Whether the server responds. If not, all other values are missing.", type: bool, sample: true}
+    running:
+      description: "Whether the server responds. If not, all other values are missing."
+      type: bool
+      sample: true
     model: {description: "V(clustered), V(standalone), or V(relay).", type: str, sample: clustered}
-    role: {description: "V(leader), V(follower) or V(candidate); C(null) for a database that is not clustered.", type: str, sample: leader}
+    role:
+      description: "V(leader), V(follower) or V(candidate); C(null) for a database that is not clustered."
+      type: str
+      sample: leader
     replication:
       description:
-        - V(active) if the server of a standalone database accepts writes. A backup server is V(disconnected) until it has the
-          data of the active one, and then V(replicating), also while the active one is unreachable.
+        - V(active) if the server of a standalone database accepts writes. A backup server is V(disconnected) until it
+          has the data of the active one, and then V(replicating), also while the active one is unreachable.
         - C(null) for other databases.
       type: str
       sample: active
@@ -104,10 +112,13 @@ cluster:
     cid: {description: Cluster ID., type: str, sample: 87c89a2c-e694-4340-b958-c4b90e6f0529}
     sid: {description: Server ID of this member., type: str, sample: ac8f877d-9797-477d-a0e1-f62a9814cb93}
     storage: {description: "V(ok), or the reason why the server cannot write its file.", type: str, sample: ok}
-    clients: {description: "Number of client connections of the server, without those of other members.", type: int, sample: 12}
+    clients:
+      description: "Number of client connections of the server, without those of other members."
+      type: int
+      sample: 12
     ghosts:
-      description: Server IDs of lost members, whose address another running server has taken over. They count for the quorum and never come
-        back.
+      description: Server IDs of lost members, whose address another running server has taken over. They count for the
+        quorum and never come back.
       type: list
       elements: str
       sample: []
@@ -116,9 +127,15 @@ cluster:
       type: dict
       contains:
         version: {description: Schema version of the database., type: str, sample: 7.0.0}
-        file: {description: Schema file that was compared; C(null) if there is none., type: str, sample: /usr/share/ovn/ovn-nb.ovsschema}
+        file:
+          description: Schema file that was compared; C(null) if there is none.
+          type: str
+          sample: /usr/share/ovn/ovn-nb.ovsschema
         wanted: {description: Schema version of the file., type: str, sample: 7.11.0}
-        needs_conversion: {description: Whether the database needs a conversion to the schema of the file., type: bool, sample: true}
+        needs_conversion:
+          description: Whether the database needs a conversion to the schema of the file.
+          type: bool
+          sample: true
     status:
       description: Output of C(cluster/status); C(null) for a database that is not clustered.
       type: dict
@@ -127,33 +144,45 @@ cluster:
         status: {description: Membership status., type: str, sample: cluster member}
         role: {description: Raft role., type: str, sample: leader}
         term: {description: Current Raft term., type: int, sample: 3}
-        leader: {description: "First four digits of the leader's server ID, V(self) or V(unknown).", type: str, sample: self}
+        leader:
+          description: "First four digits of the leader's server ID, V(self) or V(unknown)."
+          type: str
+          sample: self
         quorate: {description: Whether this server is a member and knows a leader., type: bool, sample: true}
         election_timer: {description: Election timer in milliseconds., type: int, sample: 10000}
-        election_timer_next: {description: "Election timer to which the leader is changing at the moment, or C(null).", type: int, sample: null}
+        election_timer_next:
+          description: "Election timer to which the leader is changing at the moment, or C(null)."
+          type: int
+          sample: null
         log: {description: First and next entry of the Raft log., type: str, sample: "[2, 8]"}
         not_committed: {description: Number of log entries that a majority has not accepted yet., type: int, sample: 0}
-        not_applied: {description: Number of log entries that are not applied to the database yet., type: int, sample: 0}
+        not_applied:
+          description: Number of log entries that are not applied to the database yet.
+          type: int
+          sample: 0
         disconnections: {description: Number of connections between members that were lost., type: int, sample: 0}
         cid: {description: Cluster ID., type: str, sample: 87c89a2c-e694-4340-b958-c4b90e6f0529}
         sid: {description: Server ID of this member., type: str, sample: ac8f877d-9797-477d-a0e1-f62a9814cb93}
         servers:
           description:
-            - "The members. Each has the first four digits of the server ID, the Raft address, whether it is this server (RV(ignore:self)), the milliseconds
-              since its last message (RV(ignore:silent_ms)), and whether it is alive (RV(ignore:alive)). C(null) means that this server cannot tell."
+            - "The members. Each has the first four digits of the server ID, the Raft address, whether it is this server
+              (RV(ignore:self)), the milliseconds since its last message (RV(ignore:silent_ms)), and whether it is alive
+              (RV(ignore:alive)). C(null) means that this server cannot tell."
           type: list
           elements: dict
           sample:
             - {sid: ac8f, address: "ssl:192.0.2.1:6643", self: true, silent_ms: null, alive: true}
             - {sid: 0db3, address: "ssl:192.0.2.2:6643", self: false, silent_ms: 1215, alive: true}
 fault:
-  description: Why the server does not respond. It is V(stopped), V(suspended) by a signal, V(frozen) or V(busy). V(null) if it responds.
+  description: Why the server does not respond. It is V(stopped), V(suspended) by a signal, V(frozen) or V(busy).
+    V(null) if it responds.
   returned: success
   type: str
   sample: stopped
 file:
   description:
-    - State of the database file, which is V(ok), V(missing) or V(damaged). A full disk can damage the file of a member, and no server starts with it.
+    - State of the database file, which is V(ok), V(missing) or V(damaged). A full disk can damage the file of a member,
+      and no server starts with it.
     - V(null) if the file was not read, because the server works with it or is only frozen.
   returned: success
   type: str
@@ -188,9 +217,20 @@ import re
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database, file_state, replication
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._problems import member_differences, member_problems
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import (
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import Run
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
+    ClusterError,
+    Database,
+    database,
+    file_state,
+    replication,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import (
+    member_differences,
+    member_problems,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import (
     SERVER_SPEC,
     appctl,
     ask_server,
@@ -198,11 +238,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server im
     member_status,
     served_schema,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._status import gave_up, ghosts, parse_status
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._program._run import Run
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _liveness
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import gave_up, ghosts, parse_status
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import liveness
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def look(run: Run, db: Database, params: dict[str, Any]) -> dict[str, Any]:
@@ -243,7 +281,9 @@ def gather(run: Run, db: Database, params: dict[str, Any]) -> dict[str, dict[str
     tls = [word for option, flag in options if params[option] for word in (flag, params[option])]
     members = {}
     for remote in params["remotes"]:
-        member: dict[str, Any] = dict.fromkeys(("error", "connected", "leader", "cid", "sid", "index", "schema_version"))
+        member: dict[str, Any] = dict.fromkeys(
+            ("error", "connected", "leader", "cid", "sid", "index", "schema_version")
+        )
         try:
             answer = ask_server(run, remote, db.name, params["timeout"], tls)
             member.update((key, answer[key]) for key in ("connected", "leader", "cid", "sid", "index"))
@@ -261,23 +301,34 @@ def report(module: AnsibleModule) -> dict[str, Any]:
     if params["schema"] and not os.path.exists(params["schema"]):
         raise InvalidValue(f"schema: the file {params['schema']} does not exist")
     cluster: dict[str, Any]
-    alive = _liveness.at_socket(module.run_command, f"{db.run_directory}/{db.stem}_db.pid", db.control, params["timeout"])
+    alive = liveness.at_socket(
+        module.run_command, f"{db.run_directory}/{db.stem}_db.pid", db.control, params["timeout"]
+    )
     try:
-        if alive.fault not in ("", _liveness.STOPPED):
+        if alive.fault not in ("", liveness.STOPPED):
             raise ClusterError(f"{db.name}: the server at unix:{db.socket} does not respond. {alive.text}")
         cluster = look(module.run_command, db, params)
         problems = member_problems(db.name, cluster)
     except ClusterError as error:
         cluster, problems = {"running": False, "status": None}, [str(error)]
     status, file = cluster["status"], None
-    suspect = not os.path.exists(db.file) if cluster["running"] else alive.fault == _liveness.STOPPED
+    suspect = not os.path.exists(db.file) if cluster["running"] else alive.fault == liveness.STOPPED
     if suspect or gave_up(status) or params["check_file"]:
         file, damage = file_state(module.run_command, db)
-        problems += [f"{db.name}: {db.file} is damaged: {damage}. Run northbound.ovn.replace_member, or restore a standalone database."] if damage else []
+        problems += (
+            [
+                (
+                    f"{db.name}: {db.file} is damaged: {damage}. Run northbound.ovn.replace_member, "
+                    "or restore a standalone database."
+                )
+            ]
+            if damage
+            else []
+        )
     members = gather(module.run_command, db, params)
     problems += member_differences(db.name, cluster["status"], members)
     result: dict[str, Any] = {"changed": False, "cluster": cluster, "members": members, "problems": problems}
-    result.update(fault=None if cluster["running"] else alive.fault or _liveness.FROZEN, file=file)
+    result.update(fault=None if cluster["running"] else alive.fault or liveness.FROZEN, file=file)
     if problems:
         result["msg"] = " ".join(problems)
     return result

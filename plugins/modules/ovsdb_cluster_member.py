@@ -10,15 +10,17 @@ module: ovsdb_cluster_member
 short_description: Remove OVSDB cluster members
 version_added: 1.0.0
 description:
-  - Removes a dead server from the Raft cluster of a database, or, with O(leave=true), lets the member on this host leave.
-  - A member is identified by its server ID. Two servers can have the same address after a disk was wiped and the host joined again; the old one
-    still counts for the majority. The module refuses an address that two servers have.
-  - A running server is never removed; it has to leave. A member cannot leave if the remaining members would have no majority. A leader hands over the
-    leadership first.
-  - To remove a server, run the module on all running members. The leader removes it, since only the leader knows which servers respond; the others
-    wait until it is removed.
-  - The database file of a member that has left cannot be used again. M(northbound.ovn.ovsdb_member) with V(state=absent) also leaves, then stops the
-    server and moves the file aside. To join a cluster, use M(northbound.ovn.ovsdb_member), too.
+  - Removes a dead server from the Raft cluster of a database, or, with O(leave=true), lets the member on this host
+    leave.
+  - A member is identified by its server ID. Two servers can have the same address after a disk was wiped and the host
+    joined again; the old one still counts for the majority. The module refuses an address that two servers have.
+  - A running server is never removed; it has to leave. A member cannot leave if the remaining members would have no
+    majority. A leader hands over the leadership first.
+  - To remove a server, run the module on all running members. The leader removes it, since only the leader knows which
+    servers respond; the others wait until it is removed.
+  - The database file of a member that has left cannot be used again. M(northbound.ovn.ovsdb_member) with
+    V(state=absent) also leaves, then stops the server and moves the file aside. To join a cluster, use
+    M(northbound.ovn.ovsdb_member), too.
 author:
   - The northbound.ovn authors (@northbound)
 options:
@@ -40,7 +42,8 @@ options:
     description: The Raft address of the dead server, such as V(ssl:192.0.2.3:6643), if only one server has it.
     type: str
   data_directory:
-    description: The directory of the database file. If it has no file of the database, there is no member that could leave.
+    description: The directory of the database file. If it has no file of the database, there is no member that could
+      leave.
     type: path
     default: /var/lib/ovn
   timeout:
@@ -106,12 +109,25 @@ import time
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._change import find_leader, leave
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database, observe
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._removal import Unsettled, find, refuse_to_remove
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import SERVER_SPEC, appctl, member_status
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.change import find_leader, leave
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
+    ClusterError,
+    Database,
+    database,
+    observe,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.removal import (
+    Unsettled,
+    find,
+    refuse_to_remove,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import (
+    SERVER_SPEC,
+    appctl,
+    member_status,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 PAUSE = 0.2  # seconds between two checks
 
@@ -124,7 +140,13 @@ def list_servers(status: dict[str, Any], without: Optional[str] = None) -> list[
 def result(action: str, status: dict[str, Any], sid: str) -> dict[str, Any]:
     """Return the module's result for a server that left or was removed."""
     before, after = list_servers(status), list_servers(status, sid[:4])
-    return {"action": action, "changed": True, "sid": sid, "servers": after, "diff": {"before": {"servers": before}, "after": {"servers": after}}}
+    return {
+        "action": action,
+        "changed": True,
+        "sid": sid,
+        "servers": after,
+        "diff": {"before": {"servers": before}, "after": {"servers": after}},
+    }
 
 
 def let_leave(module: AnsibleModule, db: Database) -> dict[str, Any]:
@@ -168,7 +190,10 @@ def remove(module: AnsibleModule, db: Database) -> dict[str, Any]:
         elif module.check_mode:
             return {"action": "none", "changed": False, "servers": list_servers(status)}
         if time.monotonic() >= deadline:
-            raise ClusterError(f"{db.name}: {server['sid']} at {server['address']} is still in the cluster after {params['timeout']} s. {why}")
+            raise ClusterError(
+                f"{db.name}: {server['sid']} at {server['address']} is still in the cluster after {params['timeout']} "
+                f"s. {why}"
+            )
         time.sleep(PAUSE)
 
 
@@ -176,7 +201,8 @@ def assert_other(db: Database, server: Any) -> None:
     """Refuse to remove the member on this host, which can leave instead."""
     if server["self"]:
         raise ClusterError(
-            f"{db.name}: {server['sid']} at {server['address']} is the member on this host; to let it leave, set leave: true instead of sid or address"
+            f"{db.name}: {server['sid']} at {server['address']} is the member on this host; to let it leave, "
+            "set leave: true instead of sid or address"
         )
 
 
@@ -191,8 +217,12 @@ def remove_or_leave(module: AnsibleModule) -> dict[str, Any]:
         raise InvalidValue(f"sid, address, leave: one of them is required; {remedy}")
     if "" in (params["sid"], params["address"]):
         raise InvalidValue(f"{named[0]}: must not be empty; {remedy}")
-    if params["sid"] and not re.fullmatch(r"[0-9a-fA-F]{4}([0-9a-fA-F]{4})?|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}", params["sid"]):
-        raise InvalidValue(f"sid: {params['sid']} is not a valid server id; give its UUID, or the first four or eight digits")
+    if params["sid"] and not re.fullmatch(
+        r"[0-9a-fA-F]{4}([0-9a-fA-F]{4})?|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}", params["sid"]
+    ):
+        raise InvalidValue(
+            f"sid: {params['sid']} is not a valid server id; give its UUID, or the first four or eight digits"
+        )
     db = database(params["database"], params["data_directory"], params["run_directory"])
     return let_leave(module, db) if params["leave"] else remove(module, db)
 

@@ -11,9 +11,10 @@ short_description: Set the Raft election timer
 version_added: 1.0.0
 description:
   - Sets how long the members of an OVSDB cluster wait for messages of the leader before they elect a new one.
-  - Only the leader can change the timer, and can at most double it in one step. The module makes as many steps as needed. A lower value takes one step.
-  - Run the module on all members. The leader makes the change. The others wait until they have received it, and fail with the leader's name if they do not.
-    If the leader changes in the meantime, the new leader continues.
+  - Only the leader can change the timer, and can at most double it in one step. The module makes as many steps as
+    needed. A lower value takes one step.
+  - Run the module on all members. The leader makes the change. The others wait until they have received it, and fail
+    with the leader's name if they do not. If the leader changes in the meantime, the new leader continues.
   - The default of 1 second is too short for a server with a large database, which can be busy for longer.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -34,7 +35,8 @@ attributes:
     details: Only the leader predicts a change.
 seealso:
   - module: northbound.ovn.ovsdb_member
-    description: Sets the election timer when it creates a cluster, and keeps it afterwards, as the role P(northbound.ovn.ovn_databases#role) needs it.
+    description: Sets the election timer when it creates a cluster, and keeps it afterwards, as the role
+      P(northbound.ovn.ovn_databases#role) needs it.
   - module: northbound.ovn.ovsdb_cluster_info
 """
 
@@ -62,11 +64,11 @@ steps:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._change import reach_election_timer
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import database
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import SERVER_SPEC, member_status
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.change import reach_election_timer
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import database
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import SERVER_SPEC, member_status
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def change(module: AnsibleModule) -> dict[str, Any]:

@@ -10,23 +10,27 @@ module: ovsdb_file
 short_description: "Internal: Replace an OVSDB database file"
 version_added: 1.0.0
 description:
-  - Stops the server on this host and replaces its database file with a standalone database, made from a backup or from the file of a cluster member. All rows
-    keep their UUIDs. Without O(contents), the host has no database file afterwards.
-  - Use it only for a cluster that is lost or that is to be recreated. This does not involve the other members. To leave a running cluster, use
-    M(northbound.ovn.ovsdb_member).
+  - Stops the server on this host and replaces its database file with a standalone database, made from a backup or from
+    the file of a cluster member. All rows keep their UUIDs. Without O(contents), the host has no database file
+    afterwards.
+  - Use it only for a cluster that is lost or that is to be recreated. This does not involve the other members. To leave
+    a running cluster, use M(northbound.ovn.ovsdb_member).
   - The old file is renamed, never deleted.
-  - The role P(northbound.ovn.ovn_databases#role) then creates a cluster from the standalone database, and hosts without a file join it. The playbooks
-    C(northbound.ovn.restore) and C(northbound.ovn.recover_quorum) do all of these steps.
+  - The role P(northbound.ovn.ovn_databases#role) then creates a cluster from the standalone database, and hosts without
+    a file join it. The playbooks C(northbound.ovn.restore) and C(northbound.ovn.recover_quorum) do all of these steps.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   contents:
     description:
-      - A backup made by M(northbound.ovn.ovsdb_backup) or C(ovsdb-client backup). It is first read completely. If it is damaged, nothing is changed.
-      - Or the file of a Raft member, which may be the current database file. All of its entries are used, also those that were not known to be committed.
+      - A backup made by M(northbound.ovn.ovsdb_backup) or C(ovsdb-client backup). It is first read completely. If it is
+        damaged, nothing is changed.
+      - Or the file of a Raft member, which may be the current database file. All of its entries are used, also those
+        that were not known to be committed.
     type: path
   unit:
-    description: Systemd unit of the server. Required if the server is running. The unit is stopped and not started again.
+    description: Systemd unit of the server. Required if the server is running. The unit is stopped and not started
+      again.
     type: str
   data_directory:
     description: Directory of the database files.
@@ -55,8 +59,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 action:
-  description: What was done, or would be done in check mode. V(kept) if the database already equals O(contents), or if there is neither a file nor
-    O(contents).
+  description: What was done, or would be done in check mode. V(kept) if the database already equals O(contents), or if
+    there is neither a file nor O(contents).
   returned: success
   type: str
   choices: [kept, replaced, removed]
@@ -72,15 +76,27 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._backup import read_backup, unpack
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._change import move_aside, stop_server
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._content import read_content
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._file_format import extract, is_member, read_log
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database, observe
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import SERVER_SPEC
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._workspace import remove_abandoned, workspace
-from ansible_collections.northbound.ovn.plugins.module_utils._disk import sync_directory
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._base.disk import sync_directory
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import read_backup, unpack
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.change import move_aside, stop_server
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.content import read_content
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.file_format import (
+    extract,
+    is_member,
+    read_log,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
+    ClusterError,
+    Database,
+    database,
+    observe,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import SERVER_SPEC
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.workspace import (
+    remove_abandoned,
+    workspace,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def is_there(db: Database, member: dict[str, Any], contents: str) -> bool:
@@ -102,7 +118,11 @@ def replace(module: AnsibleModule, db: Database) -> dict[str, Any]:
     if is_there(db, member, contents) if contents else not (there or member["running"]):
         return {"action": "kept", "changed": False}
     after = "standalone" if contents else "none"
-    result = {"action": "replaced" if contents else "removed", "changed": True, "diff": {"before": {"storage": member["storage"]}, "after": {"storage": after}}}
+    result = {
+        "action": "replaced" if contents else "removed",
+        "changed": True,
+        "diff": {"before": {"storage": member["storage"]}, "after": {"storage": after}},
+    }
     if module.check_mode:
         return result
     if member["running"]:

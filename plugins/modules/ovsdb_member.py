@@ -10,11 +10,13 @@ module: ovsdb_member
 short_description: "Internal: Create or join an OVSDB cluster"
 version_added: 1.0.0
 description:
-  - Creates the database file of a host, as a standalone database, as the first member of a new Raft cluster, or as a member that joins an existing cluster.
-    Also manages the election timer of the cluster and the addresses on which the server listens.
+  - Creates the database file of a host, as a standalone database, as the first member of a new Raft cluster, or as a
+    member that joins an existing cluster. Also manages the election timer of the cluster and the addresses on which the
+    server listens.
   - It never deletes a database file and never replaces the file of a cluster member. A conflicting file is renamed.
-  - The task must say whether to create a cluster (O(create)) or to join one (O(join)). The role P(northbound.ovn.ovn_databases#role) decides this from the
-    state of all hosts. A missing file alone must never lead to a second cluster.
+  - The task must say whether to create a cluster (O(create)) or to join one (O(join)). The role
+    P(northbound.ovn.ovn_databases#role) decides this from the state of all hosts. A missing file alone must never lead
+    to a second cluster.
   - The module does not start the server; the service manager does.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -33,18 +35,19 @@ options:
     required: true
   create:
     description:
-      - Create the file if there is none, as a standalone database or, with O(address), as the first member of a new cluster.
+      - Create the file if there is none, as a standalone database or, with O(address), as the first member of a new
+        cluster.
       - With O(address), an existing standalone database becomes the content of the new cluster.
     type: bool
     default: false
   backup:
     description:
-      - A backup made by M(northbound.ovn.ovsdb_backup) or C(ovsdb-client backup). With O(create=true), a new database is created from it, with all rows and
-        their UUIDs.
+      - A backup made by M(northbound.ovn.ovsdb_backup) or C(ovsdb-client backup). With O(create=true), a new database
+        is created from it, with all rows and their UUIDs.
       - The backup is first read completely and compared with its checksum. A damaged backup is rejected.
       - It never replaces an existing database.
-      - Clients of the old database may reject the new one as stale. Reset them with C(ovn-appctl -t DAEMON nb-cluster-state-reset) or
-        C(sb-cluster-state-reset).
+      - Clients of the old database may reject the new one as stale. Reset them with
+        C(ovn-appctl -t DAEMON nb-cluster-state-reset) or C(sb-cluster-state-reset).
     type: path
   address:
     description: Raft address of this member, for instance V(ssl:192.0.2.1:6643). Without it the database is standalone.
@@ -60,8 +63,8 @@ options:
     type: str
   election_timer:
     description:
-      - Election timer of the cluster in milliseconds. It is set when the cluster is created. Later changes are made by the leader, in as many steps as the
-        server requires.
+      - Election timer of the cluster in milliseconds. It is set when the cluster is created. Later changes are made by
+        the leader, in as many steps as the server requires.
     type: int
   listeners:
     description:
@@ -71,7 +74,8 @@ options:
     elements: dict
     suboptions:
       targets:
-        description: Passive OVSDB connection methods, for instance V(pssl:6641:192.0.2.1) or V(ptcp:6641:[2001:db8::1]).
+        description: Passive OVSDB connection methods, for instance V(pssl:6641:192.0.2.1) or
+          V(ptcp:6641:[2001:db8::1]).
         type: list
         elements: str
         required: true
@@ -85,7 +89,8 @@ options:
         default: 60000
   relay:
     description:
-      - The server is a relay, which copies the database of other servers and has no file of its own. Only O(listeners) applies to it.
+      - The server is a relay, which copies the database of other servers and has no file of its own. Only O(listeners)
+        applies to it.
     type: bool
     default: false
   unit:
@@ -149,10 +154,10 @@ moved:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import DATABASES, database, observe
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._membership import keep, retire
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._workspace import remove_abandoned
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import DATABASES, database, observe
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.membership import keep, retire
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.workspace import remove_abandoned
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
@@ -183,11 +188,18 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    db = database(module.params["database"], module.params["data_directory"], module.params["run_directory"], relay=module.params["relay"])
+    db = database(
+        module.params["database"],
+        module.params["data_directory"],
+        module.params["run_directory"],
+        relay=module.params["relay"],
+    )
     act = keep if module.params["state"] == "present" else retire
     if not module.check_mode:
         remove_abandoned(db.data_directory)
-    guarded(module, lambda: act(module.run_command, db, observe(module.run_command, db), module.params, module.check_mode))
+    guarded(
+        module, lambda: act(module.run_command, db, observe(module.run_command, db), module.params, module.check_mode)
+    )
 
 
 if __name__ == "__main__":

@@ -10,7 +10,8 @@ module: ovsdb_member_info
 short_description: "Internal: Show the OVSDB members of a host"
 version_added: 1.0.0
 description:
-  - Reads the state of a host's database files and running servers, with C(ovsdb-tool) and C(ovs-appctl cluster/status). Nothing is changed.
+  - Reads the state of a host's database files and running servers, with C(ovsdb-tool) and C(ovs-appctl cluster/status).
+    Nothing is changed.
   - A host without OVN's tools and without a database file is reported as a host without a member.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -23,7 +24,8 @@ options:
     default: [OVN_Northbound, OVN_Southbound]
   addresses:
     description:
-      - Addresses on which servers are to listen. Those that no interface of the host has are returned in RV(foreign_addresses).
+      - Addresses on which servers are to listen. Those that no interface of the host has are returned in
+        RV(foreign_addresses).
     type: list
     elements: str
     default: []
@@ -42,7 +44,8 @@ options:
     type: bool
     default: false
   files:
-    description: Also check the files with which each running server would restart. This takes seconds for a large database.
+    description: Also check the files with which each running server would restart. This takes seconds for a large
+      database.
     type: bool
     default: false
   data_directory:
@@ -78,7 +81,8 @@ members:
     storage:
       description:
         - Type of the database file. V(left) is the file of a member that has left its cluster and cannot return.
-        - V(broken) is a file that no server can open, for instance after the disk was full. RV(members.detail) has the reason.
+        - V(broken) is a file that no server can open, for instance after the disk was full. RV(members.detail) has the
+          reason.
       type: str
       sample: clustered
     detail: {description: Reason why the file cannot be read., type: str}
@@ -90,14 +94,19 @@ members:
     sid: {description: Server ID; C(null) for a standalone database., type: str}
     address: {description: Raft address of this member., type: str}
     stranded:
-      description: Whether no interface of the host has the Raft address any more. The other members can then never reach this one again.
+      description: Whether no interface of the host has the Raft address any more. The other members can then never
+        reach this one again.
       type: bool
     content: {description: Whether a standalone Northbound database contains rows that an operator created., type: bool}
     running: {description: Whether the server responds., type: bool}
-    failed: {description: "Whether the server is running but has stopped working after a disk error. Restart it to continue.", type: bool}
+    failed:
+      description: "Whether the server is running but has stopped working after a disk error. Restart it to continue."
+      type: bool
     unit: {description: The systemd unit that runs the server., type: str, sample: ovn-ovsdb-server-nb.service}
     file_state: {description: "V(ok), V(missing) or V(damaged); only with O(files), for a running server.", type: str}
-    tls_problem: {description: "Why the TLS files of its unit are unusable, or empty; only with O(files), for a running server.", type: str}
+    tls_problem:
+      description: "Why the TLS files of its unit are unusable, or empty; only with O(files), for a running server."
+      type: str
     status:
       description: Output of C(cluster/status); C(null) unless the server is running as a cluster member.
       type: dict
@@ -109,15 +118,15 @@ members:
         servers: [{sid: a1b2, address: "ssl:10.0.0.1:6643", self: true}]
     replication:
       description:
-        - V(active) if the server of a standalone database accepts writes. A backup server is V(disconnected) until it has the
-          data of the active one, and then V(replicating), also while the active one is unreachable.
+        - V(active) if the server of a standalone database accepts writes. A backup server is V(disconnected) until it
+          has the data of the active one, and then V(replicating), also while the active one is unreachable.
         - C(null) for a member of a cluster, and if the server is not running.
       type: str
       sample: active
     log:
       description:
-        - Term and index of the last log entry; only with O(logs). Of two members of a cluster, the one with the higher term, and then the higher index, has
-          all entries that both have.
+        - Term and index of the last log entry; only with O(logs). Of two members of a cluster, the one with the higher
+          term, and then the higher index, has all entries that both have.
       type: dict
       sample: {term: 3, index: 812}
 foreign_addresses:
@@ -130,12 +139,17 @@ foreign_addresses:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._addresses import split_remote
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._file_format import read_log
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._listeners import is_foreign
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import DATABASES, database, file_state, settle
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._unit import tls_problem
+from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import split_remote
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.file_format import read_log
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.listeners import is_foreign
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
+    DATABASES,
+    database,
+    file_state,
+    settle,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.unit import tls_problem
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def look(module: AnsibleModule) -> dict[str, Any]:
@@ -151,7 +165,11 @@ def look(module: AnsibleModule) -> dict[str, Any]:
             member["file_state"] = file_state(module.run_command, db)[0]
             member["tls_problem"] = tls_problem(module.run_command, member["unit"]) if member["unit"] else ""
         member["stranded"] = bool(member["address"]) and is_foreign(split_remote(member["address"])[0])
-    return {"changed": False, "members": members, "foreign_addresses": [address for address in params["addresses"] if is_foreign(address)]}
+    return {
+        "changed": False,
+        "members": members,
+        "foreign_addresses": [address for address in params["addresses"] if is_foreign(address)],
+    }
 
 
 def main() -> None:

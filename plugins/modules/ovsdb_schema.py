@@ -10,16 +10,19 @@ module: ovsdb_schema
 short_description: Convert databases between schemas
 version_added: 1.0.0
 description:
-  - Compares the schema of the running database with a schema file, such as the one that the packages of a new OVN release install, and converts the database
-    if they differ. All rows keep their UUIDs. Works with a standalone database and on any member of a Raft cluster; one run converts all members.
-  - First converts a copy of the database, on a temporary private server. If that fails, the database is not changed. Check mode stops after this test.
-    C(ovsdb-tool convert) is not used for the test because it does not check the rows against the indexes of the new schema.
-  - The task can run on several members at once. If another member converts the database during the test of the copy, the task reports no change.
-  - The conversion is one transaction. After it the server disconnects all clients, and they reconnect automatically. A large database can take longer than
-    the 30 seconds that C(ovn-ctl) allows, so the default of O(timeout) is higher.
+  - Compares the schema of the running database with a schema file, such as the one that the packages of a new OVN
+    release install, and converts the database if they differ. All rows keep their UUIDs. Works with a standalone
+    database and on any member of a Raft cluster; one run converts all members.
+  - First converts a copy of the database, on a temporary private server. If that fails, the database is not changed.
+    Check mode stops after this test. C(ovsdb-tool convert) is not used for the test because it does not check the rows
+    against the indexes of the new schema.
+  - The task can run on several members at once. If another member converts the database during the test of the copy,
+    the task reports no change.
+  - The conversion is one transaction. After it the server disconnects all clients, and they reconnect automatically. A
+    large database can take longer than the 30 seconds that C(ovn-ctl) allows, so the default of O(timeout) is higher.
   - Restart a standalone server afterwards. Until then, it announces the old schema to its clients.
-  - Convert the database only when all its clients run a release that supports the new schema. Make a backup with M(northbound.ovn.ovsdb_backup) first, so
-    that you can roll back.
+  - Convert the database only when all its clients run a release that supports the new schema. Make a backup with
+    M(northbound.ovn.ovsdb_backup) first, so that you can roll back.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -27,7 +30,8 @@ options:
     description: Path of the schema file. By default the one that the OVN packages install.
     type: path
   downgrade:
-    description: Also convert to an older schema version. Tables and columns that only the newer schema has are lost; RV(lost) lists them.
+    description: Also convert to an older schema version. Tables and columns that only the newer schema has are lost;
+      RV(lost) lists them.
     type: bool
     default: false
   timeout:
@@ -90,13 +94,24 @@ import time
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._backup import fetch
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._member import ClusterError, Database, database, patient, run_tool
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._rehearsal import rehearse
-from ansible_collections.northbound.ovn.plugins.module_utils._cluster._server import SERVER_SPEC, ask_server, compare_schema, served_schema
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._untrusted_files import read_text
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import read_text
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import fetch
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
+    ClusterError,
+    Database,
+    database,
+    patient,
+    run_tool,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.rehearsal import rehearse
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import (
+    SERVER_SPEC,
+    ask_server,
+    compare_schema,
+    served_schema,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def lost_columns(current: dict[str, Any], wanted: dict[str, Any]) -> list[str]:
@@ -121,9 +136,17 @@ def convert_a_copy(module: AnsibleModule, db: Database, file: str) -> None:
     folder = tempfile.mkdtemp(prefix="ovsdb-schema-", dir=module.tmpdir)
     try:
         fetch(module.run_command, db, f"{folder}/copy", module.params["timeout"])
-        rehearse(module.run_command, module.get_bin_path("ovsdb-server", required=True), folder, file, module.params["timeout"])
+        rehearse(
+            module.run_command,
+            module.get_bin_path("ovsdb-server", required=True),
+            folder,
+            file,
+            module.params["timeout"],
+        )
     except ClusterError as error:
-        raise ClusterError(f"{db.name}: the conversion of a copy failed, so the database is unchanged: {error}") from error
+        raise ClusterError(
+            f"{db.name}: the conversion of a copy failed, so the database is unchanged: {error}"
+        ) from error
     finally:
         shutil.rmtree(folder, ignore_errors=True)
 
@@ -143,19 +166,29 @@ def read_schema(db: Database, file: str) -> dict[str, Any]:
 
 
 def compare(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
-    """Compare the schemas, and return the result of the task. Fails if the conversion is needed but not possible or not allowed."""
+    """Compare the schemas, and return the result of the task.
+
+    Fails if the conversion is needed but not possible or not allowed.
+    """
     run, params = module.run_command, module.params
     schema = read_schema(db, file)
     server = ask_server(run, f"unix:{db.socket}", db.name, params["timeout"])
     if server["model"] == "relay":
-        raise ClusterError(f"{db.name}: the server on this host is a relay. Run the conversion on a host that has the database.")
+        raise ClusterError(
+            f"{db.name}: the server on this host is a relay. Run the conversion on a host that has the database."
+        )
     if not server["connected"]:
-        raise ClusterError(f"{db.name}: this member is disconnected from its cluster. A conversion needs a majority of the members.")
+        raise ClusterError(
+            f"{db.name}: this member is disconnected from its cluster. A conversion needs a majority of the members."
+        )
     found = compare_schema(run, db, file, params["timeout"])
     version, wanted = found["version"], found["wanted"]
     lost = lost_columns(served_schema(run, f"unix:{db.socket}", db.name, params["timeout"]), schema)
     result: dict[str, Any] = {"changed": found["needs_conversion"], "version": version, "wanted": wanted, "lost": lost}
-    result["diff"] = {"before": {"schema": version}, "after": {"schema": wanted if found["needs_conversion"] else version}}
+    result["diff"] = {
+        "before": {"schema": version},
+        "after": {"schema": wanted if found["needs_conversion"] else version},
+    }
     if found["needs_conversion"] and is_older(wanted, version) and not params["downgrade"]:
         raise ClusterError(
             f"{db.name}: the schema {wanted} in {file} is older than the schema {version} of the database."
@@ -170,10 +203,14 @@ def convert(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
     result = compare(module, db, file)
     if result["changed"]:
         convert_a_copy(module, db, file)
-        result = compare(module, db, file)  # another member may have converted the database meanwhile, even to a newer schema
+        # another member may have converted the database meanwhile, even to a newer schema
+        result = compare(module, db, file)
     if result["changed"] and not module.check_mode:
         begin = time.monotonic()
-        run_tool(patient(module.run_command), ["ovsdb-client", "-t", str(timeout), "--no-leader-only", "convert", f"unix:{db.socket}", file])
+        run_tool(
+            patient(module.run_command),
+            ["ovsdb-client", "-t", str(timeout), "--no-leader-only", "convert", f"unix:{db.socket}", file],
+        )
         wait_until_converted(module, db, file, begin + timeout)
         result["seconds"] = round(time.monotonic() - begin, 3)
     return result
@@ -186,7 +223,9 @@ def wait_until_converted(module: AnsibleModule, db: Database, file: str, deadlin
         if not found["needs_conversion"]:
             return
         if time.monotonic() >= deadline:
-            raise ClusterError(f"{db.name}: the server accepted the conversion but still has the schema {found['version']}.")
+            raise ClusterError(
+                f"{db.name}: the server accepted the conversion but still has the schema {found['version']}."
+            )
         time.sleep(0.1)
 
 

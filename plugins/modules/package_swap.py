@@ -10,9 +10,12 @@ module: package_swap
 short_description: "Internal: Replace RPMs while their daemons run"
 version_added: 1.0.0
 description:
-  - Replaces packages in one transaction of C(dnf), without their scriptlets. Daemons keep running their old programs, and units stay enabled.
-  - The playbook C(northbound.ovn.upgrade) uses it on Enterprise Linux, where the removal of a package such as C(ovn25.03-host) would stop and disable its unit.
-  - Fails without a change if other packages would be installed, updated or removed. Signatures are checked as C(dnf --assumeyes) does.
+  - Replaces packages in one transaction of C(dnf), without their scriptlets. Daemons keep running their old programs,
+    and units stay enabled.
+  - The playbook C(northbound.ovn.upgrade) uses it on Enterprise Linux, where the removal of a package such as
+    C(ovn25.03-host) would stop and disable its unit.
+  - Fails without a change if other packages would be installed, updated or removed. Signatures are checked as
+    C(dnf --assumeyes) does.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 requirements:
@@ -39,7 +42,8 @@ EXAMPLES = r"""
   northbound.ovn.package_swap:
     packages: "{{ dict(host.packages | map(attribute='name') | zip(successors)) }}"
   vars:
-    successors: "{{ host.packages | map(attribute='successor') | zip(host.packages | map(attribute='offered')) | map('join', '-') }}"
+    successors: "{{ host.packages | map(attribute='successor') | zip(host.packages | map(attribute='offered')) |
+      map('join', '-') }}"
 """
 
 RETURN = r"""
@@ -60,24 +64,34 @@ removed:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._module import start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._upgrade import _dnf
-from ansible_collections.northbound.ovn.plugins.module_utils._upgrade._packages import PackageError
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.upgrade import dnf
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.upgrade.packages import PackageError
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def swap(module: AnsibleModule) -> dict[str, Any]:
     """Replace the packages, unless this concerns others."""
-    with _dnf.opened() as base:
-        change = _dnf.resolve(base, {name: str(new) for name, new in module.params["packages"].items()})
+    with dnf.opened() as base:
+        change = dnf.resolve(base, {name: str(new) for name, new in module.params["packages"].items()})
         if change.removed:
-            raise PackageError(f"packages: dnf would also remove {', '.join(change.removed)}; update or remove these packages first")
+            raise PackageError(
+                f"packages: dnf would also remove {', '.join(change.removed)}; update or remove these packages first"
+            )
         if change.dependencies:
-            raise PackageError(f"packages: the new packages need {', '.join(change.dependencies)}; install these first, so that their scriptlets run")
+            raise PackageError(
+                f"packages: the new packages need {', '.join(change.dependencies)}; install these first, "
+                "so that their scriptlets run"
+            )
         changed = bool(change.old or change.new)
         if changed and not module.check_mode:
-            _dnf.commit(base)
-    return {"changed": changed, "installed": change.new, "removed": change.old, "diff": {"before": {"packages": change.old}, "after": {"packages": change.new}}}
+            dnf.commit(base)
+    return {
+        "changed": changed,
+        "installed": change.new,
+        "removed": change.old,
+        "diff": {"before": {"packages": change.old}, "after": {"packages": change.new}},
+    }
 
 
 def main() -> None:

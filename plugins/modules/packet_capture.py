@@ -11,9 +11,12 @@ module: packet_capture
 short_description: Capture packets into a pcap file
 version_added: 1.0.0
 description:
-  - Captures the packets of a logical port or a gateway on the chassis that runs the module, and writes them into a pcap file on the controller.
-  - The capture ends at the first of its three limits, or when the run is interrupted. It writes no file on the chassis, and changes no interface.
-  - Works with tap devices, veth pairs and internal interfaces, also in a network namespace. DPDK and AF_XDP interfaces are refused.
+  - Captures the packets of a logical port or a gateway on the chassis that runs the module, and writes them into a pcap
+    file on the controller.
+  - The capture ends at the first of its three limits, or when the run is interrupted. It writes no file on the chassis,
+    and changes no interface.
+  - Works with tap devices, veth pairs and internal interfaces, also in a network namespace. DPDK and AF_XDP interfaces
+    are refused.
   - The playbook C(northbound.ovn.capture) finds the chassis by the name of the port.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -113,16 +116,21 @@ from functools import partial
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._devices import CaptureFailed, devices
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._filter import program
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._limits import CAPTURE, MIB, limited
-from ansible_collections.northbound.ovn.plugins.module_utils._evidence._pcap import capture
-from ansible_collections.northbound.ovn.plugins.module_utils._module import start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, open_vswitch
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._interfaces import everything
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, open_vswitch
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.interfaces import everything
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.devices import CaptureFailed, devices
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.filter import program
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.limits import CAPTURE, MIB, limited
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.pcap import capture
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
-PLACE: dict[str, Any] = {"port": {"type": "str"}, "bridge": {"type": "str"}, "mac": {"type": "str"}, "vlan": {"type": "int"}}
+PLACE: dict[str, Any] = {
+    "port": {"type": "str"},
+    "bridge": {"type": "str"},
+    "mac": {"type": "str"},
+    "vlan": {"type": "int"},
+}
 SPEC: dict[str, Any] = {
     "place": {"type": "dict", "required": True, "options": PLACE, "required_one_of": [("port", "bridge")]},
     "dest": {"type": "path", "required": True},
@@ -141,12 +149,17 @@ def work(module: AnsibleModule) -> dict[str, Any]:
         found = devices(everything(client), params["place"])
     result: dict[str, Any] = {"changed": True, "interfaces": [device.name for device in found]}
     try:
-        programs = {device: program(run, module.get_bin_path("tcpdump"), device, params["filter"].strip()) for device in found}
+        programs = {
+            device: program(run, module.get_bin_path("tcpdump"), device, params["filter"].strip()) for device in found
+        }
         if not module.check_mode:
             result.update(capture(programs, seconds, size * MIB, packets))
             result["content"] = base64.b64encode(result["content"]).decode()
     except OSError as e:
-        raise CaptureFailed(f"cannot capture on {', '.join(result['interfaces'])}: {e}; a capture needs root privileges, and a device that stays") from e
+        raise CaptureFailed(
+            f"cannot capture on {', '.join(result['interfaces'])}: {e}; a capture needs root privileges, "
+            "and a device that stays"
+        ) from e
     return result
 
 

@@ -11,10 +11,10 @@ module: packet_test
 short_description: "Internal: Send test packets from a port"
 version_added: 1.0.0
 description:
-  - Sends packets through Open vSwitch as if the interface of a workload or of a physical network sent them. It shows which interfaces and tunnels of this
-    chassis they and their replies pass, and what Open vSwitch does with them.
-  - The packets open TCP or SCTP connections, or are pings or UDP datagrams. Once one has a reply, some follow that are as large as the interface allows.
-    The module resets the TCP connections.
+  - Sends packets through Open vSwitch as if the interface of a workload or of a physical network sent them. It shows
+    which interfaces and tunnels of this chassis they and their replies pass, and what Open vSwitch does with them.
+  - The packets open TCP or SCTP connections, or are pings or UDP datagrams. Once one has a reply, some follow that are
+    as large as the interface allows. The module resets the TCP connections.
   - It also resolves the addresses of workloads and next hops by ARP or neighbor discovery.
   - In check mode, it sends nothing, and only observes.
   - The playbook C(northbound.ovn.explain) runs the module on the chassis on the path, and evaluates the results.
@@ -29,12 +29,14 @@ options:
     type: str
     required: true
   packet:
-    description: The packet, as RV(northbound.ovn.path_info#module:trace) describes it in C(packet). Additional keys are ignored.
+    description: The packet, as RV(northbound.ovn.path_info#module:trace) describes it in C(packet). Additional keys are
+      ignored.
     type: dict
     required: true
   number:
     description:
-      - Chassis recognize the packets of a test by this number, so all of them need the same one, and each test another one.
+      - Chassis recognize the packets of a test by this number, so all of them need the same one, and each test another
+        one.
       - By default, it is random. RV(number) has it.
     type: int
   ports:
@@ -51,14 +53,17 @@ options:
     type: dict
     default: {}
   entrance:
-    description: Bridge in O(networks) through which the packets enter, if the sender is outside OVN. O(from) is then the port of type V(localnet).
+    description: Bridge in O(networks) through which the packets enter, if the sender is outside OVN. O(from) is then
+      the port of type V(localnet).
     type: str
   call_back:
-    description: With O(entrance), ping the sender from the address that it calls. The reply shows that it reaches this address.
+    description: With O(entrance), ping the sender from the address that it calls. The reply shows that it reaches this
+      address.
     type: bool
     default: false
   hosts:
-    description: The workloads as RV(northbound.ovn.path_info#module:hosts) describes them. If one seems to be silent, it is pinged to test its routes.
+    description: The workloads as RV(northbound.ovn.path_info#module:hosts) describes them. If one seems to be silent,
+      it is pinged to test its routes.
     type: dict
     default: {}
   look_inside:
@@ -68,18 +73,20 @@ options:
     type: bool
     default: false
   bind:
-    description: With O(look_inside), the sender connects from the source address of O(packet), and not from the one that its routes choose.
+    description: With O(look_inside), the sender connects from the source address of O(packet), and not from the one
+      that its routes choose.
     type: bool
     default: false
   count:
-    description: Additional small packets, which show loss and delay; at most 100. With them, pings show whether large replies pass.
+    description: Additional small packets, which show loss and delay; at most 100. With them, pings show whether large
+      replies pass.
     type: int
     default: 0
   step:
     description:
       - V(all) does everything in one task.
-      - To observe other chassis, run V(listen) on them before the sender's chassis runs V(all), and V(report) afterwards, all with the same O(number).
-        In between, a process keeps the sockets open, for 15 minutes at most.
+      - To observe other chassis, run V(listen) on them before the sender's chassis runs V(all), and V(report)
+        afterwards, all with the same O(number). In between, a process keeps the sockets open, for 15 minutes at most.
     type: str
     choices: [all, listen, report]
     default: all
@@ -88,7 +95,8 @@ options:
     type: int
     default: 2
   watch:
-    description: Seconds to wait afterwards until a packet of the sender itself to the same service has a reply; at most 600.
+    description: Seconds to wait afterwards until a packet of the sender itself to the same service has a reply; at most
+      600.
     type: int
     default: 0
   db:
@@ -144,21 +152,34 @@ places:
     interface: {description: Name of the interface., type: str, sample: tap1}
     type: {description: Its type in Open vSwitch., type: str}
     bridge: {description: Its bridge., type: str, sample: br-int}
-    port: {description: "Its logical port, or V(null) for the interface of a physical network.", type: str, sample: web-1}
+    port:
+      description: "Its logical port, or V(null) for the interface of a physical network."
+      type: str
+      sample: web-1
     mtu: {description: Its MTU., type: int, sample: 1442}
-    standby: {description: "Whether it is a member of a bond that uses another one, and ignores what this one receives.", type: bool}
-    observed: {description: "V(false) if this host has no such device, as with DPDK, or if frames were missed.", type: bool}
+    standby:
+      description: "Whether it is a member of a bond that uses another one, and ignores what this one receives."
+      type: bool
+    observed:
+      description: "V(false) if this host has no such device, as with DPDK, or if frames were missed."
+      type: bool
     requests:
-      description: Test packets that have passed, V(small) and V(large). Those of the sender do not pass its own interface.
+      description: Test packets that have passed, V(small) and V(large). Those of the sender do not pass its own
+        interface.
       type: list
       elements: str
     replies:
       description: Replies that have passed, by the size of the request.
       type: dict
       contains:
-        kind: {description: "V(answered), V(refused), or V(too_big) if a router cannot transport the packet.", type: str}
+        kind:
+          description: "V(answered), V(refused), or V(too_big) if a router cannot transport the packet."
+          type: str
         source: {description: Address that replied., type: str}
-        mtu: {description: "MTU of the host that replied; V(null) if the reply does not tell it, as with other protocols than TCP.", type: int}
+        mtu:
+          description: "MTU of the host that replied; V(null) if the reply does not tell it, as with other protocols
+            than TCP."
+          type: int
       sample: {small: {kind: answered, source: 10.2.0.11, mtu: 1442}}
     neighbors:
       description: Addresses that were resolved, with the MAC addresses in the replies, or V(null) without a reply.
@@ -166,29 +187,47 @@ places:
       sample: {10.1.0.11: "02:00:00:00:00:01"}
     packets:
       description:
-        - Each packet of the test that has passed, with its C(role) and C(number), its C(kind) (V(request), V(answered), V(refused), V(too_big), V(expired) or
-          V(reset)), whether it was C(inbound) to Open vSwitch, its C(time), C(count), addresses, C(vlan) and C(checksum) (V(right), V(wrong) or V(missing)).
+        - Each packet of the test that has passed, with its C(role) and C(number), its C(kind) (V(request), V(answered),
+          V(refused), V(too_big), V(expired) or V(reset)), whether it was C(inbound) to Open vSwitch, its C(time),
+          C(count), addresses, C(vlan) and C(checksum) (V(right), V(wrong) or V(missing)).
         - For a refusal, C(unreachable) is V(network) or V(host) if it says that the packet cannot get there.
       type: list
       elements: dict
-    resolutions: {description: The requests for MAC addresses that concern the test and their replies., type: list, elements: dict}
+    resolutions:
+      description: The requests for MAC addresses that concern the test and their replies.
+      type: list
+      elements: dict
     traces:
       description:
-        - What C(ofproto/trace) tells about a V(request) and a packet of the kind V(answered) that entered Open vSwitch here.
-        - C(untracked) is the connection tracking zone that lacks the connection of an answer, if the flows drop it for this reason.
+        - What C(ofproto/trace) tells about a V(request) and a packet of the kind V(answered) that entered Open vSwitch
+          here.
+        - C(untracked) is the connection tracking zone that lacks the connection of an answer, if the flows drop it for
+          this reason.
       type: dict
-      sample: {request: {bridge: br-int, table: 0, flow: "ip, priority 65535", drops: true, tunnel: null, workloads: {}, passes: [ct], remark: null}}
+      sample:
+        request:
+          bridge: br-int
+          table: 0
+          flow: "ip, priority 65535"
+          drops: true
+          tunnel: null
+          workloads: {}
+          passes: [ct]
+          remark: null
 tunnels:
-  description: Like RV(places), for the encapsulated packets on all devices (C(kind) is V(underlay)), and for the tunnel devices of the kernel (V(tunnel)).
+  description: Like RV(places), for the encapsulated packets on all devices (C(kind) is V(underlay)), and for the tunnel
+    devices of the kernel (V(tunnel)).
   returned: success
   type: list
   elements: dict
 workloads:
-  description: With O(look_inside), the C(device), C(mac), C(addresses), C(route) and the addresses on which it C(listens) of each examined workload, by port.
+  description: With O(look_inside), the C(device), C(mac), C(addresses), C(route) and the addresses on which it
+    C(listens) of each examined workload, by port.
   returned: success
   type: dict
 own:
-  description: With O(look_inside), the result of each own connection, V(answered), V(refused), V(silent), V(stalled) after the handshake, or an error.
+  description: With O(look_inside), the result of each own connection, V(answered), V(refused), V(silent), V(stalled)
+    after the handshake, or an error.
   returned: success
   type: list
   elements: str
@@ -221,7 +260,8 @@ ended:
   returned: success
   type: float
 connections:
-  description: How many connections Open vSwitch tracks on this chassis, and its C(limit). It is V(null) if they cannot be read.
+  description: How many connections Open vSwitch tracks on this chassis, and its C(limit). It is V(null) if they cannot
+    be read.
   returned: success
   type: dict
   sample: {count: 1200, limit: 262144}
@@ -231,13 +271,13 @@ import secrets
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._probe._probe import MOST, of_options
-from ansible_collections.northbound.ovn.plugins.module_utils._probe._switch import Bridges
-from ansible_collections.northbound.ovn.plugins.module_utils._probe._test import Test
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, open_vswitch
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._interfaces import everything
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, open_vswitch
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.interfaces import everything
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.chassis_test import ChassisTest
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.probe import MOST, of_options
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.switch import Bridges
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 SPEC: dict[str, Any] = {
     "from": {"type": "str", "required": True},
@@ -267,7 +307,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
             raise InvalidValue(f"{name}: must be between 0 and {most}, not {params[name]}")
     probe = of_options(secrets.randbits(31) if params["number"] is None else params["number"], params["packet"])
     with open_vswitch(params) as client:
-        test = Test(module.run_command, params, probe, everything(client))
+        test = ChassisTest(module.run_command, params, probe, everything(client))
     result = {"changed": False, "number": probe.number}
     if step == "report":
         test.resume()
@@ -286,7 +326,9 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule({**LOCAL_SPEC, **SPEC}, required_if=[("step", "report", ["number"])], supports_check_mode=True)
+    module = AnsibleModule(
+        {**LOCAL_SPEC, **SPEC}, required_if=[("step", "report", ["number"])], supports_check_mode=True
+    )
     guarded(module, lambda: work(module))
 
 

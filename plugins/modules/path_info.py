@@ -11,9 +11,11 @@ module: path_info
 short_description: Find why a host cannot reach another
 version_added: 1.0.0
 description:
-  - Follows a packet from one host to another, and returns the first cause that stops it, with the evidence and a remedy.
+  - Follows a packet from one host to another, and returns the first cause that stops it, with the evidence and a
+    remedy.
   - Also returns the ports, gateways and chassis on the path, and the ACLs, routes and NAT rules that the packet meets.
-  - The module reads the Northbound and the Southbound. The playbook C(northbound.ovn.explain) also checks the chassis on the path.
+  - The module reads the Northbound and the Southbound. The playbook C(northbound.ovn.explain) also checks the chassis
+    on the path.
   - Nothing is changed, and no packet is sent in the network itself.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -25,14 +27,16 @@ extends_documentation_fragment:
   - northbound.ovn._connection.sb
   - northbound.ovn._connection.trace
 requirements:
-  - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the module
+  - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the
+    module
 options:
   from:
     description:
-      - Host that sends. This is the name of its logical port, its IP address, its name in the DNS records of OVN, which Neutron and Incus write, or the name
-        of its port or the ID of its server in Neutron.
+      - Host that sends. This is the name of its logical port, its IP address, its name in the DNS records of OVN, which
+        Neutron and Incus write, or the name of its port or the ID of its server in Neutron.
       - Pods and nodes of the role ovn_kubernetes are V(pod/NAMESPACE/NAME) and V(node/NAME).
-      - Hosts outside OVN have V(internet), or an address that no port has. Their packets enter through the physical network from which O(to) is reachable.
+      - Hosts outside OVN have V(internet), or an address that no port has. Their packets enter through the physical
+        network from which O(to) is reachable.
     type: str
     required: true
   to:
@@ -56,27 +60,33 @@ options:
   gateway:
     description:
       - Router port that the sender uses, by name or by one of its addresses, if its switch has several routers.
-      - For senders outside OVN, this is the router port that receives their packets, if several physical networks are possible.
+      - For senders outside OVN, this is the router port that receives their packets, if several physical networks are
+        possible.
     type: str
   source:
-    description: IP address of the sender, if OVN does not know it, as with the addresses C(unknown) and for hosts behind a port of type V(localnet).
+    description: IP address of the sender, if OVN does not know it, as with the addresses C(unknown) and for hosts
+      behind a port of type V(localnet).
     type: str
   source_mac:
     description: MAC address of the sender, if OVN does not know it.
     type: str
   answer_by:
     description:
-      - With V(packets), real packets verify the result in a copy of the network, in a temporary directory. M(northbound.ovn.trace_info) has its requirements.
+      - With V(packets), real packets verify the result in a copy of the network, in a temporary directory.
+        M(northbound.ovn.trace_info) has its requirements.
       - With V(simulation), C(ovn-trace) alone computes the path of the packet.
-      - V(auto) means V(packets) if a copy is possible, as in O(northbound.ovn.trace_info#module:answer_by). Otherwise it means V(simulation), with a warning.
-      - V(drops) means V(auto) if C(ovn-trace) drops the packet, and otherwise V(simulation). This saves seconds if the caller sends real packets itself.
+      - V(auto) means V(packets) if a copy is possible, as in O(northbound.ovn.trace_info#module:answer_by). Otherwise
+        it means V(simulation), with a warning.
+      - V(drops) means V(auto) if C(ovn-trace) drops the packet, and otherwise V(simulation). This saves seconds if the
+        caller sends real packets itself.
       - If RV(via) has workloads, only C(ovn-trace) is used, since a copy does not know how they forward packets.
     type: str
     choices: [auto, packets, simulation, drops]
     default: auto
   without_quorum:
     description:
-      - Whether to read the last state of a member if no member of a database has a quorum. RV(faults) then has V(no_quorum), and only C(ovn-trace) is used.
+      - Whether to read the last state of a member if no member of a database has a quorum. RV(faults) then has
+        V(no_quorum), and only C(ovn-trace) is used.
       - All members are queried at once, so those that do not respond cost at most 2 seconds.
     type: bool
     default: false
@@ -127,19 +137,24 @@ connects:
 cause:
   description:
     - The first cause on the path; V(null) if none was found.
-    - If another port has the address of the sender or the receiver, the cause is V(duplicate_address). The databases do not show which port gets the packets.
+    - If another port has the address of the sender or the receiver, the cause is V(duplicate_address). The databases do
+      not show which port gets the packets.
   returned: success
   type: dict
   contains:
     code:
       description:
-        - Kind of the cause, for programs. The ends have V(not_found), V(ambiguous), V(no_address) and V(host_failed), ports V(port_disabled),
-          V(port_unbound), V(port_down) and V(port_unconnected), gateways V(gateway_unbound) and V(no_gateway), physical networks V(no_bridge_mapping),
-          and C(ovn-northd) V(northd_late) if the Southbound lacks a port or has an outdated rule.
-        - Rules have V(router_disabled), V(port_security), V(acl), V(no_route), V(wrong_route), V(bfd_down), V(policy), V(no_backend),
-          V(no_service), V(balancer_bypassed), V(duplicate_address), V(no_neighbor) and V(dropped). V(lost) is any other loss of packets.
-        - An uplink through the host has V(no_forward) if it does not forward the port, and V(forward_elsewhere) if another host has the gateway.
-        - V(data_dropped) is a rule that drops the data of TCP after the handshake, and V(wrong_receiver) a load balancer with the address of the named port.
+        - Kind of the cause, for programs. The ends have V(not_found), V(ambiguous), V(no_address) and V(host_failed),
+          ports V(port_disabled), V(port_unbound), V(port_down) and V(port_unconnected), gateways V(gateway_unbound) and
+          V(no_gateway), physical networks V(no_bridge_mapping), and C(ovn-northd) V(northd_late) if the Southbound
+          lacks a port or has an outdated rule.
+        - Rules have V(router_disabled), V(port_security), V(acl), V(no_route), V(wrong_route), V(bfd_down), V(policy),
+          V(no_backend), V(no_service), V(balancer_bypassed), V(duplicate_address), V(no_neighbor) and V(dropped).
+          V(lost) is any other loss of packets.
+        - An uplink through the host has V(no_forward) if it does not forward the port, and V(forward_elsewhere) if
+          another host has the gateway.
+        - V(data_dropped) is a rule that drops the data of TCP after the handshake, and V(wrong_receiver) a load
+          balancer with the address of the named port.
       type: str
       sample: acl
     text: {description: The cause in one sentence., type: str}
@@ -149,10 +164,14 @@ cause:
 faults:
   description:
     - Faults that need not stop this packet, with the keys of RV(cause).
-    - The databases have V(no_quorum), and daemons V(northd_late) and V(chassis_late). V(name_unknown) means that the switch of the sender lacks the DNS record.
-    - Backends have V(backend_offline) if a health check has removed them, and otherwise V(backend_down). One of several equal routes has V(next_hop_down).
-    - V(no_snat) is a private source address on the path to the internet, and V(rule_ignored) a match that OVN cannot parse.
-    - V(duplicate_address), V(no_bridge_mapping), V(no_service) and V(balancer_bypassed) are faults if they are not the cause.
+    - The databases have V(no_quorum), and daemons V(northd_late) and V(chassis_late). V(name_unknown) means that the
+      switch of the sender lacks the DNS record.
+    - Backends have V(backend_offline) if a health check has removed them, and otherwise V(backend_down). One of several
+      equal routes has V(next_hop_down).
+    - V(no_snat) is a private source address on the path to the internet, and V(rule_ignored) a match that OVN cannot
+      parse.
+    - V(duplicate_address), V(no_bridge_mapping), V(no_service) and V(balancer_bypassed) are faults if they are not the
+      cause.
   returned: success
   type: list
   elements: dict
@@ -164,7 +183,9 @@ receivers:
   type: list
   elements: dict
   contains:
-    port: {description: "Its logical port, or the current parent of a virtual port; V(null) for a backend without a port.", type: str}
+    port:
+      description: "Its logical port, or the current parent of a virtual port; V(null) for a backend without a port."
+      type: str
     chassis: {description: Chassis of the port; V(null) if it is not bound., type: str}
     address: {description: Its IP address after NAT., type: str}
     destination_port: {description: The destination port after NAT., type: int}
@@ -197,7 +218,8 @@ hosts:
     parent: {description: Parent of a nested port., type: str}
     vlan: {description: VLAN tag of a nested port., type: int}
 qos:
-  description: The QoS rules that match the packet or its reply, and the rate limits in the options of ports on the path.
+  description: The QoS rules that match the packet or its reply, and the rate limits in the options of ports on the
+    path.
   returned: success
   type: list
   elements: dict
@@ -217,7 +239,8 @@ question:
   type: str
   sample: web-1 -> db-1, tcp 22
 ports:
-  description: The ports of the sender, the gateways and the receivers, as M(northbound.ovn.port_binding_info) returns them.
+  description: The ports of the sender, the gateways and the receivers, as M(northbound.ovn.port_binding_info) returns
+    them.
   returned: success
   type: list
   elements: dict
@@ -249,23 +272,30 @@ exits:
     chassis: {description: "Chassis where the packet leaves; V(null) if none has the gateway.", type: str}
     bridge: {description: "Bridge of this chassis for the network; V(null) if it has none.", type: str, sample: br-ex}
     vlan: {description: "VLAN tag of the port of type V(localnet); V(null) for untagged packets.", type: int}
-    next_hop: {description: "Address to which the packet is sent there: that of the gateway, or the destination itself.", type: str, sample: 192.0.2.254}
+    next_hop:
+      description: "Address to which the packet is sent there: that of the gateway, or the destination itself."
+      type: str
+      sample: 192.0.2.254
     source: {description: "Source address of the packet there, after SNAT.", type: str, sample: 192.0.2.10}
     mac: {description: Source MAC address of the packet there., type: str}
     next_hop_mac: {description: MAC address that the router uses for the next hop; V(null) if it knows none., type: str}
     static: {description: Whether this address is that of a static MAC binding., type: bool}
-    inside_host: {description: "Whether the network exists only inside the chassis, which routes and masquerades it.", type: bool}
+    inside_host:
+      description: "Whether the network exists only inside the chassis, which routes and masquerades it."
+      type: bool
     port: {description: The port of type V(localnet)., type: str}
     router_port: {description: The router port in the physical network; V(null) without a router., type: str}
 entrances:
   description:
     - Where the packet of a sender outside OVN enters it, with the keys of RV(exits).
-    - C(source) and C(mac) are the addresses to which the sender sends. C(next_hop) gets the replies, and is V(null) if OVN does not know it.
+    - C(source) and C(mac) are the addresses to which the sender sends. C(next_hop) gets the replies, and is V(null) if
+      OVN does not know it.
   returned: success
   type: list
   elements: dict
 crossings:
-  description: Where the packet goes from one chassis to another through a physical network instead of a tunnel, as on a switch with a VLAN.
+  description: Where the packet goes from one chassis to another through a physical network instead of a tunnel, as on a
+    switch with a VLAN.
   returned: success
   type: list
   elements: dict
@@ -286,7 +316,8 @@ answered_by:
   returned: success
   type: str
 simulated_because:
-  description: Why no real packets were sent with O(answer_by=auto); V(null) if they were, or if O(answer_by) decided it.
+  description: Why no real packets were sent with O(answer_by=auto); V(null) if they were, or if O(answer_by) decided
+    it.
   returned: success
   type: str
 """
@@ -294,13 +325,21 @@ simulated_because:
 from contextlib import ExitStack
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, AUTO, answer
-from ansible_collections.northbound.ovn.plugins.module_utils._module import COPY_SPEC, NORTHBOUND, SB_SPEC, SOUTHBOUND, TRACE_SPEC, start, tls
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._path._cause import Cause
-from ansible_collections.northbound.ovn.plugins.module_utils._path._explain import explain
-from ansible_collections.northbound.ovn.plugins.module_utils._path._quorum import readable
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cause import Cause
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, AUTO, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    COPY_SPEC,
+    NORTHBOUND,
+    SB_SPEC,
+    SOUTHBOUND,
+    TRACE_SPEC,
+    start,
+    tls,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request
 
 SPEC: dict[str, Any] = {
     "from": {"type": "str", "required": True},
@@ -333,10 +372,17 @@ def main() -> None:
             faults: list[Cause] = []
             if params["without_quorum"] and params["archive"] is None:
                 given = {SOUTHBOUND: params["remotes"], NORTHBOUND: params["nb_remotes"]}
-                remotes, faults = readable(stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"])
+                remotes, faults = readable(
+                    stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"]
+                )
                 params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
             obstacle = "a copy of the network needs databases with a quorum" if faults else ""
-            return {"changed": False, **answer(module, lambda tools: explain(tools, request, params["containers"], faults, only_drops), obstacle)}
+            return {
+                "changed": False,
+                **answer(
+                    module, lambda tools: explain(tools, request, params["containers"], faults, only_drops), obstacle
+                ),
+            }
 
     guarded(module, result)
 

@@ -12,8 +12,8 @@ module: plan
 short_description: "Internal: Plan an operation"
 version_added: 1.0.0
 description:
-  - Combines the results of earlier tasks on all hosts of the play into a plan, shows its notes, and fails if the plan has refusals. The playbooks and roles of
-    this collection use it before they change anything.
+  - Combines the results of earlier tasks on all hosts of the play into a plan, shows its notes, and fails if the plan
+    has refusals. The playbooks and roles of this collection use it before they change anything.
   - Runs on the controller and contacts no host. Use C(run_once=true).
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -24,7 +24,8 @@ options:
     required: true
   reported:
     description:
-      - Arguments of the plan that have a value for each host, with the registered variable that has it, for instance C(found.members).
+      - Arguments of the plan that have a value for each host, with the registered variable that has it, for instance
+        C(found.members).
       - The value is an empty dictionary for a host that has not reported it.
     type: dict
     default: {}

@@ -39,7 +39,8 @@ options:
     description: Return only ports that are bound to this chassis, as main or additional chassis.
     type: str
   unbound:
-    description: Return only ports that could be bound but are bound to no chassis. Can be combined with O(switch) or O(router).
+    description: Return only ports that could be bound but are bound to no chassis. Can be combined with O(switch) or
+      O(router).
     type: bool
     default: false
   down:
@@ -99,11 +100,13 @@ ports:
       type: str
       sample: web-1
     exists:
-      description: Whether the Southbound has this port. If not, all values except RV(ports[].logical_port) and RV(ports[].reasons) are C(null) or empty.
+      description: Whether the Southbound has this port. If not, all values except RV(ports[].logical_port) and
+        RV(ports[].reasons) are C(null) or empty.
       type: bool
     type:
-      description: Port type in the Southbound. It is empty for interfaces of virtual machines and containers, V(patch) for both sides of a router port,
-        V(l3gateway) for ports of a gateway router, and V(chassisredirect) for the gateway of a router port.
+      description: Port type in the Southbound. It is empty for interfaces of virtual machines and containers, V(patch)
+        for both sides of a router port, V(l3gateway) for ports of a gateway router, and V(chassisredirect) for the
+        gateway of a router port.
       type: str
     datapath:
       description: Name of the switch or router.
@@ -114,7 +117,8 @@ ports:
       type: str
       sample: switch
     bindable:
-      description: Whether ports of this type can be bound. Ports of the types V(patch), V(localnet) and V(localport) cannot.
+      description: Whether ports of this type can be bound. Ports of the types V(patch), V(localnet) and V(localport)
+        cannot.
       type: bool
     chassis:
       description: Name of the chassis to which the port is bound; C(null) if it is not bound.
@@ -125,7 +129,8 @@ ports:
       type: list
       elements: str
     requested_chassis:
-      description: Names or hostnames in C(options:requested-chassis). The first is the main chassis, the others are additional.
+      description: Names or hostnames in C(options:requested-chassis). The first is the main chassis, the others are
+        additional.
       type: list
       elements: str
     up:
@@ -168,7 +173,8 @@ ports:
       description: For a container, the port of its virtual machine.
       type: str
     mirror_port:
-      description: Port through which the destination of a mirror is bound; C(null) if the database does not have this column.
+      description: Port through which the destination of a mirror is bound; C(null) if the database does not have this
+        column.
       type: str
     virtual_parent:
       description: For a virtual port, the port that currently has its address.
@@ -186,18 +192,18 @@ ports:
       description: Why the port is not bound, not up or not connected, and how to fix it; empty if it is bound and up.
       type: list
       elements: str
-      sample: ["options:requested-chassis names hv9, and the Southbound has no chassis of this name or hostname: start ovn-controller there, or correct
-          the option. Only chassis that it names may claim the port."]
+      sample: ["options:requested-chassis names hv9, and the Southbound has no chassis of this name or hostname: start
+        ovn-controller there, or correct the option. Only chassis that it names may claim the port."]
 """
 
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import SB_SPEC, southbound_queries, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._southbound._port_reasons import port_results
-from ansible_collections.northbound.ovn.plugins.module_utils._southbound._ports import find_ports
-from ansible_collections.northbound.ovn.plugins.module_utils._southbound._unconnected import unconnected
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.port_reasons import port_results
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.ports import find_ports
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.unconnected import unconnected
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import SB_SPEC, southbound_queries, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 FILTERS: dict[str, Any] = {
     "ports": {"type": "list", "elements": "str"},

@@ -12,8 +12,9 @@ short_description: Manage port groups
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Port_Group) of the OVN Northbound database.
-  - A port group contains ports of any logical switches, so that one set of ACLs applies to all of them. Match expressions refer to the group as V(@web), and
-    to the addresses of its ports as V($web_ip4) and V($web_ip6). M(northbound.ovn.acl) manages its ACLs.
+  - A port group contains ports of any logical switches, so that one set of ACLs applies to all of them. Match
+    expressions refer to the group as V(@web), and to the addresses of its ports as V($web_ip4) and V($web_ip6).
+    M(northbound.ovn.acl) manages its ACLs.
   - The name is unique in the whole database.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -28,12 +29,14 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - Name of the group. It can only have letters, digits, V(_) and V(.), and cannot begin with a digit, because match expressions accept no other names.
+      - Name of the group. It can only have letters, digits, V(_) and V(.), and cannot begin with a digit, because match
+        expressions accept no other names.
       - Required unless O(uuid) is given.
     type: str
   ports:
     description:
-      - Names or UUIDs of the logical switch ports in the group. This is the whole list; other ports are removed from the group.
+      - Names or UUIDs of the logical switch ports in the group. This is the whole list; other ports are removed from
+        the group.
       - OVN removes a deleted port from the group. If the port is created again, run this task again.
     type: list
     elements: str
@@ -104,8 +107,8 @@ uuid:
   sample: 6b5f5f0b-8a35-4b46-8c4e-6c3cf3a6f0aa
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._port_group import PORT_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.port_group import PORT_GROUP
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -10,9 +10,11 @@ module: port_guard
 short_description: "Internal: Block hosts on TCP ports"
 version_added: 1.0.0
 description:
-  - Refuses connections to some ports of this host with C(nftables) rules, whether or not another firewall is active. The rules are in the table
-    C(inet northbound_ovn) and in the file C(/etc/northbound-ovn.nft). Other ports, and the tables of other firewalls, stay as they are.
-  - The address of a host takes precedence over a network that contains it. The host with the ports always reaches them itself.
+  - Refuses connections to some ports of this host with C(nftables) rules, whether or not another firewall is active.
+    The rules are in the table C(inet northbound_ovn) and in the file C(/etc/northbound-ovn.nft). Other ports, and the
+    tables of other firewalls, stay as they are.
+  - The address of a host takes precedence over a network that contains it. The host with the ports always reaches them
+    itself.
   - The role P(northbound.ovn.ovn_firewall#role) uses this module, and loads the file when the host starts.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -35,16 +37,19 @@ options:
       others:
         description:
           - Whether hosts that neither O(ports[].admitted) nor O(refused) contains may reach the port, too.
-          - If this changes to V(false) while such a host is connected, the port stays open to others. RV(spared) then names the host.
+          - If this changes to V(false) while such a host is connected, the port stays open to others. RV(spared) then
+            names the host.
         type: bool
         default: true
   refused:
-    description: Addresses and networks that may reach none of the ports, except those where O(ports[].admitted) lists the same address.
+    description: Addresses and networks that may reach none of the ports, except those where O(ports[].admitted) lists
+      the same address.
     type: list
     elements: str
     default: []
   prune:
-    description: Remove earlier rules of this module that the options do not contain. Without O(ports), this removes the table and the file.
+    description: Remove earlier rules of this module that the options do not contain. Without O(ports), this removes the
+      table and the file.
     type: bool
     default: false
 extends_documentation_fragment:
@@ -71,7 +76,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 unsupported:
-  description: Why this host cannot have the rules, for instance because C(nft) is not installed. The module has then changed nothing.
+  description: Why this host cannot have the rules, for instance because C(nft) is not installed. The module has then
+    changed nothing.
   returned: success
   type: str
   sample: nft is not installed
@@ -105,7 +111,7 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._firewall._guard import (
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.guard import (
     FILE,
     TABLE,
     extended,
@@ -118,7 +124,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._firewall._guard im
     turned_away,
     wanted,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def manage(module: AnsibleModule) -> dict[str, Any]:
@@ -137,7 +143,14 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
             spared += [f"{peer} at {port}" for peer in others]
 
     text = render(after)
-    result: dict[str, Any] = {"changed": False, "unsupported": "", "added": [], "removed": [], "refused": [], "spared": spared}
+    result: dict[str, Any] = {
+        "changed": False,
+        "unsupported": "",
+        "added": [],
+        "removed": [],
+        "refused": [],
+        "spared": spared,
+    }
     nft = module.get_bin_path("nft")
     if not nft:
         return {**result, "unsupported": "nft is not installed" if text else ""}
@@ -152,7 +165,10 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
         save(module, text)
     if module._diff:
         result["diff"] = {"before": before, "after": text, "before_header": FILE, "after_header": FILE}
-    added, removed = sorted(turned_away(after) - turned_away(earlier)), sorted(turned_away(earlier) - turned_away(after))
+    added, removed = (
+        sorted(turned_away(after) - turned_away(earlier)),
+        sorted(turned_away(earlier) - turned_away(after)),
+    )
     return {**result, "changed": True, "added": added, "removed": removed, "refused": refused}
 
 

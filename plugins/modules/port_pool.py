@@ -11,16 +11,18 @@ module: port_pool
 short_description: Manage pools of switch ports
 version_added: 1.0.0
 description:
-  - Creates switch ports for workloads that come and go, such as the pods of a Deployment or the instances of a Nomad group. Each workload takes a free port of
-    its chassis.
-  - Each port has a fixed IP address and the MAC address that follows from it, and is limited to these by C(port_security). C(options:requested-chassis) binds
-    it to one chassis.
-  - A port is in the pool if its C(external_ids) have the key C(pool), also if another task has created the port. The value is the name of the pool, after the
-    namespace and C(_) if there is one.
-  - Existing ports keep their settings. The module only adds missing ports, and drains those that the pool no longer needs, free ones first.
-  - A drained port loses the key C(pool), so that no other workload takes it. When no chassis has the port any more, this task or the next one removes it.
-  - A program that takes a port must read its row in the Southbound again when the chassis has the port. If the key C(pool) is gone, the program must release
-    the port and take another one.
+  - Creates switch ports for workloads that come and go, such as the pods of a Deployment or the instances of a Nomad
+    group. Each workload takes a free port of its chassis.
+  - Each port has a fixed IP address and the MAC address that follows from it, and is limited to these by
+    C(port_security). C(options:requested-chassis) binds it to one chassis.
+  - A port is in the pool if its C(external_ids) have the key C(pool), also if another task has created the port. The
+    value is the name of the pool, after the namespace and C(_) if there is one.
+  - Existing ports keep their settings. The module only adds missing ports, and drains those that the pool no longer
+    needs, free ones first.
+  - A drained port loses the key C(pool), so that no other workload takes it. When no chassis has the port any more,
+    this task or the next one removes it.
+  - A program that takes a port must read its row in the Southbound again when the chassis has the port. If the key
+    C(pool) is gone, the program must release the port and take another one.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -43,7 +45,8 @@ options:
     type: str
   addresses:
     description:
-      - Addresses for the ports, as a range such as V(10.1.0.100-10.1.0.199) or a network such as V(10.1.0.128/25). Required unless O(state=absent).
+      - Addresses for the ports, as a range such as V(10.1.0.100-10.1.0.199) or a network such as V(10.1.0.128/25).
+        Required unless O(state=absent).
       - No port outside the pool and no router may have one of them in the switch.
       - Ports outside a changed range are drained.
     type: str
@@ -58,15 +61,20 @@ options:
     type: int
   port_groups:
     description:
-      - Names or UUIDs of port groups for the ports. A new port joins them in the transaction that creates it, so their ACLs apply to its first packet.
-      - The ports leave the groups that an earlier task of this pool has named and this one does not. Without the option, the groups stay as they are.
-      - With the port group of a security group, such as V(shop_sg_web), the ports also join the one that drops all other packets, here V(shop_sg).
-      - M(northbound.ovn.topology) and M(northbound.ovn.network) leave the ports in these groups. M(northbound.ovn.port_group) with C(ports) removes them.
+      - Names or UUIDs of port groups for the ports. A new port joins them in the transaction that creates it, so their
+        ACLs apply to its first packet.
+      - The ports leave the groups that an earlier task of this pool has named and this one does not. Without the
+        option, the groups stay as they are.
+      - With the port group of a security group, such as V(shop_sg_web), the ports also join the one that drops all
+        other packets, here V(shop_sg).
+      - M(northbound.ovn.topology) and M(northbound.ovn.network) leave the ports in these groups.
+        M(northbound.ovn.port_group) with C(ports) removes them.
     type: list
     elements: str
   wait_for_workloads:
     description:
-      - Wait until no workload uses the drained ports, and remove them. If O(timeout) expires, the task fails and lists the ports.
+      - Wait until no workload uses the drained ports, and remove them. If O(timeout) expires, the task fails and lists
+        the ports.
       - Otherwise, the task returns these ports in RV(draining).
     type: bool
     default: false
@@ -120,7 +128,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ports:
-  description: The ports that workloads can take, also those in use. P(northbound.ovn.kubernetes_objects#filter) takes them as workloads.
+  description: The ports that workloads can take, also those in use. P(northbound.ovn.kubernetes_objects#filter) takes
+    them as workloads.
   returned: success
   type: list
   elements: dict
@@ -136,7 +145,8 @@ ports:
       type: str
       sample: 10.1.0.100
 draining:
-  description: Names of the ports that workloads still use, although the pool no longer needs them. Run the task again later to remove them.
+  description: Names of the ports that workloads still use, although the pool no longer needs them. Run the task again
+    later to remove them.
   returned: success
   type: list
   elements: str
@@ -146,16 +156,31 @@ draining:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, STATE_SPEC, WAIT_SPEC, northbound, southbound, start, warn
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._pool._apply import PoolManager
-from ansible_collections.northbound.ovn.plugins.module_utils._pool._plan import Pool, Port
-from ansible_collections.northbound.ovn.plugins.module_utils._rows._expected import ExpectedRows
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.pool.apply import PoolManager
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.pool.plan import PoolPort, PortPool
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.expected import ExpectedRows
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    STATE_SPEC,
+    WAIT_SPEC,
+    northbound,
+    southbound,
+    start,
+    warn,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
-def described(ports: list[Port]) -> dict[str, Any]:
+def described(ports: list[PoolPort]) -> dict[str, Any]:
     """The ports as a diff shows them."""
-    return {port.name: {"chassis": port.chassis, "draining": not port.pooled, **({"port_groups": [*port.groups]} if port.groups else {})} for port in ports}
+    return {
+        port.name: {
+            "chassis": port.chassis,
+            "draining": not port.pooled,
+            **({"port_groups": [*port.groups]} if port.groups else {}),
+        }
+        for port in ports
+    }
 
 
 def main() -> None:
@@ -170,16 +195,23 @@ def main() -> None:
         "port_groups": {"type": "list", "elements": "str"},
         "wait_for_workloads": {"type": "bool", "default": False},
     }
-    module = start({**NB_SPEC, **WAIT_SPEC, **STATE_SPEC, **options}, required_if=[("state", "present", ("switch", "addresses", "chassis", "size"))])
+    module = start(
+        {**NB_SPEC, **WAIT_SPEC, **STATE_SPEC, **options},
+        required_if=[("state", "present", ("switch", "addresses", "chassis", "size"))],
+    )
     params = module.params
 
     def work() -> dict[str, Any]:
-        pool = Pool.of(params)
+        pool = PortPool.of(params)
         expected = ExpectedRows() if module.check_mode else None
         with closing(northbound(params)) as nb, closing(southbound(params, params["timeout"])) as sb:
-            outcome = PoolManager(nb, sb, pool, expected).apply(params["wait"], params["wait_for_workloads"], f"ansible {module._name}")
+            outcome = PoolManager(nb, sb, pool, expected).apply(
+                params["wait"], params["wait_for_workloads"], f"ansible {module._name}"
+            )
         warn(module, outcome.warnings)
-        pooled = sorted((port for port in outcome.after if port.pooled and port.address), key=lambda port: int(port.address or 0))
+        pooled = sorted(
+            (port for port in outcome.after if port.pooled and port.address), key=lambda port: int(port.address or 0)
+        )
         ports = [{"port": port.name, "addresses": str(port.address)} for port in pooled]
         result = {"changed": outcome.changed, "ports": ports, "draining": outcome.draining}
         if module._diff:

@@ -10,9 +10,11 @@ module: process_info
 short_description: "Internal: Show OVN processes"
 version_added: 1.0.0
 description:
-  - Finds the running daemons of OVN and Open vSwitch on a host, also those that another system has started, such as kolla-ansible or MicroOVN.
+  - Finds the running daemons of OVN and Open vSwitch on a host, also those that another system has started, such as
+    kolla-ansible or MicroOVN.
   - Only processes of the users V(root) and V(openvswitch) count.
-  - The playbook C(northbound.ovn.take_over) uses it. The host needs neither OVN's programs nor the Python package C(ovs).
+  - The playbook C(northbound.ovn.take_over) uses it. The host needs neither OVN's programs nor the Python package
+    C(ovs).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -40,9 +42,15 @@ processes:
   type: list
   elements: dict
   contains:
-    program: {description: "V(ovsdb-server), V(ovs-vswitchd), V(ovn-northd) or V(ovn-controller).", type: str, sample: ovsdb-server}
+    program:
+      description: "V(ovsdb-server), V(ovs-vswitchd), V(ovn-northd) or V(ovn-controller)."
+      type: str
+      sample: ovsdb-server
     pid: {description: The process ID on this host., type: int, sample: 812}
-    release: {description: "The release that the daemon reports; C(null) if it does not respond.", type: str, sample: 25.03.0}
+    release:
+      description: "The release that the daemon reports; C(null) if it does not respond."
+      type: str
+      sample: 25.03.0
     unit:
       description: The systemd unit that starts the daemon, or the container in which it runs. C(null) if there is none.
       type: str
@@ -55,7 +63,8 @@ processes:
     control: {description: The control socket of the daemon., type: str, sample: /run/ovn/ovnnb_db.ctl}
     database: {description: "For C(ovsdb-server), the name of its database.", type: str, sample: OVN_Northbound}
     file:
-      description: The file of the database. C(null) also if it is in a container without a volume, and disappears with it.
+      description: The file of the database. C(null) also if it is in a container without a volume, and disappears with
+        it.
       type: str
       sample: /var/lib/docker/volumes/ovn_nb_db/_data/ovnnb.db
     address: {description: The Raft address of a cluster member., type: str, sample: "tcp:10.0.0.1:6643"}
@@ -69,8 +78,8 @@ external_ids:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._deployment._processes import controller_keys, processes
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare.processes import controller_keys, processes
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:

@@ -12,11 +12,13 @@ short_description: Manage QoS rules of switches
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(QoS) of the OVN Northbound database.
-  - A rule marks packets that pass through a logical switch, or limits their rate. The matching rule with the highest priority applies.
-  - A rule is identified by its switch, O(direction), O(priority) and O(match). To change one of these options, remove the rule and create another one, or
-    give O(uuid). With O(uuid) they are set like all other options.
-  - OVN stores any text as O(match), but C(ovn-controller) ignores a rule whose match is not a valid expression. The module therefore rejects invalid
-    expressions, see O(check_match). To test what a rule does, use M(northbound.ovn.trace_info).
+  - A rule marks packets that pass through a logical switch, or limits their rate. The matching rule with the highest
+    priority applies.
+  - A rule is identified by its switch, O(direction), O(priority) and O(match). To change one of these options, remove
+    the rule and create another one, or give O(uuid). With O(uuid) they are set like all other options.
+  - OVN stores any text as O(match), but C(ovn-controller) ignores a rule whose match is not a valid expression. The
+    module therefore rejects invalid expressions, see O(check_match). To test what a rule does, use
+    M(northbound.ovn.trace_info).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -39,24 +41,27 @@ options:
     type: str
     choices: [from-lport, to-lport]
   priority:
-    description: Priority of the rule, V(0) to V(32767). The matching rule with the highest priority applies. Required unless O(uuid) is given.
+    description: Priority of the rule, V(0) to V(32767). The matching rule with the highest priority applies. Required
+      unless O(uuid) is given.
     type: int
   match:
     description:
-      - Expression of ovn-sb(5) that packets must match, for instance V(inport == "web-1" && ip4). Required unless O(uuid) is given.
+      - Expression of ovn-sb(5) that packets must match, for instance V(inport == "web-1" && ip4). Required unless
+        O(uuid) is given.
       - C(outport) can only be used with V(to-lport).
-      - The text is compared literally, except for leading and trailing spaces. A different spelling of the same expression is another rule.
+      - The text is compared literally, except for leading and trailing spaces. A different spelling of the same
+        expression is another rule.
     type: str
   action:
     description:
-      - Marks to set on matching packets. C(dscp), V(0) to V(63), is set in the IP header. C(mark), V(1) to V(4294967295), stays with the packet within the
-        hypervisor (needs OVN 24.03).
+      - Marks to set on matching packets. C(dscp), V(0) to V(63), is set in the IP header. C(mark), V(1) to
+        V(4294967295), stays with the packet within the hypervisor (needs OVN 24.03).
       - To create a rule, O(action) or O(bandwidth) is required.
     type: dict
   bandwidth:
     description:
-      - Rate limit for matching packets. Packets that exceed it are dropped. C(rate) is in kilobits per second. C(burst) is the number of kilobits that may be
-        sent at once, and needs C(rate).
+      - Rate limit for matching packets. Packets that exceed it are dropped. C(rate) is in kilobits per second. C(burst)
+        is the number of kilobits that may be sent at once, and needs C(rate).
       - Both values are V(1) to V(4294967295).
     type: dict
   external_ids:
@@ -163,8 +168,8 @@ uuid:
   sample: 8f1c0a52-3c0e-4c7c-9d27-2b1f5c6d7e01
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._qos import QOS
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.qos import QOS
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,11 +11,12 @@ module: reachability
 short_description: Test network reachability
 version_added: 1.0.0
 description:
-  - Unit tests for a network. Each expectation defines packets that must arrive or must not arrive. If the network behaves differently, the task fails and
-    names the rule that is responsible.
-  - The module sends real packets through a copy of the network in a temporary directory, if the programs for it are installed. C(ovn-trace) names the rule. See
-    O(answer_by).
-  - With O(expectations[].packets=any), an expectation is proven for all packets between two groups of ports, not only tested with one.
+  - Unit tests for a network. Each expectation defines packets that must arrive or must not arrive. If the network
+    behaves differently, the task fails and names the rule that is responsible.
+  - The module sends real packets through a copy of the network in a temporary directory, if the programs for it are
+    installed. C(ovn-trace) names the rule. See O(answer_by).
+  - With O(expectations[].packets=any), an expectation is proven for all packets between two groups of ports, not only
+    tested with one.
   - No packet is sent in the network itself, and nothing is written to its databases.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -29,15 +30,18 @@ extends_documentation_fragment:
   - northbound.ovn._connection.copy
   - northbound.ovn._connection.answer
 requirements:
-  - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the module
-  - "With O(src), O(document), O(with) or O(answer_by=packets): C(ovn-northd) and C(ovsdb-server), from the package C(ovn-central)"
-  - "With O(answer_by=packets): also C(ovn-controller) from the package C(ovn-host), and C(ovs-vswitchd) from C(openvswitch-switch) (Debian, Ubuntu) or
-    C(openvswitch) (Fedora, RHEL). The daemons of these packages need not run."
+  - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the
+    module
+  - "With O(src), O(document), O(with) or O(answer_by=packets): C(ovn-northd) and C(ovsdb-server), from the package
+    C(ovn-central)"
+  - "With O(answer_by=packets): also C(ovn-controller) from the package C(ovn-host), and C(ovs-vswitchd) from
+    C(openvswitch-switch) (Debian, Ubuntu) or C(openvswitch) (Fedora, RHEL). The daemons of these packages need not
+    run."
 options:
   expectations:
     description:
-      - The expectations. Each one tests a packet from every sender in O(expectations[].from) to every destination in O(expectations[].to), for each of
-        O(expectations[].destination_ports).
+      - The expectations. Each one tests a packet from every sender in O(expectations[].from) to every destination in
+        O(expectations[].to), for each of O(expectations[].destination_ports).
     type: list
     elements: dict
     required: true
@@ -47,11 +51,13 @@ options:
         type: str
       expect:
         description:
-          - With V(allow), the port must reply to the sender. If O(expectations[].to) has an address, any port or OVN itself may reply.
-          - With V(deny), OVN must stop the packet. A packet that is only lost has the verdict V(unknown), which meets no expectation.
+          - With V(allow), the port must reply to the sender. If O(expectations[].to) has an address, any port or OVN
+            itself may reply.
+          - With V(deny), OVN must stop the packet. A packet that is only lost has the verdict V(unknown), which meets
+            no expectation.
           - V(deny) must hold for each address of the ports with the same IP version; V(allow) tests the first one.
-          - A simulation has no replies. With V(allow), the packet must then arrive at the port; one to an address may also be answered by OVN, or only wait
-            for the MAC address of the next hop.
+          - A simulation has no replies. With V(allow), the packet must then arrive at the port; one to an address may
+            also be answered by OVN, or only wait for the MAC address of the next hop.
           - This must be true for each backend of a load balancer, and for each ECMP route.
         type: str
         choices: [allow, deny]
@@ -64,7 +70,8 @@ options:
         required: true
         suboptions:
           workloads:
-            description: Workloads of M(northbound.ovn.network). Write V(NETWORK/NAME) for a name that several networks have, here and in the other lists.
+            description: Workloads of M(northbound.ovn.network). Write V(NETWORK/NAME) for a name that several networks
+              have, here and in the other lists.
             type: list
             elements: str
           groups:
@@ -77,10 +84,13 @@ options:
             elements: str
           internet:
             description:
-              - A host outside all networks of the site, whose packets arrive through the uplink of the destination. O(expectations[].source) sets its address.
-              - The paths to a workload are its floating IPs, its forwards, the load balancers that have it as a backend, and its own address. V(deny) must hold
-                for all of them. V(allow) must hold for one, and does not use an address behind NAT.
-              - For a forward or load balancer, O(expectations[].destination_ports) can have the outside port or that of the workload.
+              - A host outside all networks of the site, whose packets arrive through the uplink of the destination.
+                O(expectations[].source) sets its address.
+              - The paths to a workload are its floating IPs, its forwards, the load balancers that have it as a
+                backend, and its own address. V(deny) must hold for all of them. V(allow) must hold for one, and does
+                not use an address behind NAT.
+              - For a forward or load balancer, O(expectations[].destination_ports) can have the outside port or that of
+                the workload.
             type: bool
           ports:
             description: Names of logical ports.
@@ -106,7 +116,8 @@ options:
         required: true
         suboptions:
           workloads:
-            description: Workloads of M(northbound.ovn.network). Write V(NETWORK/NAME) for a name that several networks have, here and in the other lists.
+            description: Workloads of M(northbound.ovn.network). Write V(NETWORK/NAME) for a name that several networks
+              have, here and in the other lists.
             type: list
             elements: str
           groups:
@@ -118,7 +129,8 @@ options:
             type: list
             elements: str
           load_balancers:
-            description: Load balancers of M(northbound.ovn.network). Without O(expectations[].destination_ports), their own protocol and ports are tested.
+            description: Load balancers of M(northbound.ovn.network). Without O(expectations[].destination_ports), their
+              own protocol and ports are tested.
             type: list
             elements: str
           floating_ips:
@@ -147,10 +159,12 @@ options:
       packets:
         description:
           - With V(one), each pair of a sender and a destination is tested with one packet.
-          - With V(any), the expectation must be V(deny), and it is only met if no IPv4 or IPv6 packet with which a sender can open a connection arrives. The
-            module follows all packets through the logical flows at once. If some seem to arrive, C(ovn-trace) must confirm one.
-          - With V(any), destinations are ports, not load balancers or floating IPs. The internet is the port of type V(localnet) of the uplink, with all
-            hosts behind it. Only O(expectations[].ip_version) can limit the packets.
+          - With V(any), the expectation must be V(deny), and it is only met if no IPv4 or IPv6 packet with which a
+            sender can open a connection arrives. The module follows all packets through the logical flows at once. If
+            some seem to arrive, C(ovn-trace) must confirm one.
+          - With V(any), destinations are ports, not load balancers or floating IPs. The internet is the port of type
+            V(localnet) of the uplink, with all hosts behind it. Only O(expectations[].ip_version) can limit the
+            packets.
         type: str
         choices: [one, any]
         default: one
@@ -160,13 +174,15 @@ options:
         choices: [tcp, udp, sctp, icmp, ip]
         default: icmp
       destination_ports:
-        description: Destination ports, or ranges such as V(8000-8010). The protocols V(tcp), V(udp) and V(sctp) need at least one. Each port is a check.
+        description: Destination ports, or ranges such as V(8000-8010). The protocols V(tcp), V(udp) and V(sctp) need at
+          least one. Each port is a check.
         type: list
         elements: raw
       ip_version:
         description:
           - IP version to use for ports that have IPv4 and IPv6 addresses. By default IPv4.
-          - If an end is the internet or has a name of M(northbound.ovn.network), V(deny) tests both versions by default.
+          - If an end is the internet or has a name of M(northbound.ovn.network), V(deny) tests both versions by
+            default.
         type: int
         choices: [4, 6]
       gateway:
@@ -175,7 +191,8 @@ options:
       source:
         description:
           - IP address of the sender. By default the first address of the port.
-          - A port without addresses, such as one of type V(localnet), can send for any host behind it. It needs this option and O(expectations[].source_mac).
+          - A port without addresses, such as one of type V(localnet), can send for any host behind it. It needs this
+            option and O(expectations[].source_mac).
         type: str
       source_mac:
         description: MAC address of the sender. By default that of the port.
@@ -183,7 +200,8 @@ options:
   network:
     description:
       - Network that a name in O(expectations) means if several networks have it.
-      - By default the last short form among O(src), O(document), O(with_earlier) and O(with). With an empty string, such a name is always an error.
+      - By default the last short form among O(src), O(document), O(with_earlier) and O(with). With an empty string,
+        such a name is always an error.
     type: str
   with_earlier:
     description:
@@ -195,20 +213,24 @@ options:
       owner: {description: Owner of the document. A short form needs none., type: str}
       document: {description: "A document or short form, as in O(with).", type: dict, required: true}
   ct_state:
-    description: Connection tracking state of all packets, as in O(northbound.ovn.trace_info#module:ct_states). Only a simulation knows others than the default.
+    description: Connection tracking state of all packets, as in O(northbound.ovn.trace_info#module:ct_states). Only a
+      simulation knows others than the default.
     type: str
     default: new
   ecmp_member:
-    description: With V(1), all equal routes or policies are tested. A higher number selects only that one, which needs a simulation.
+    description: With V(1), all equal routes or policies are tested. A higher number selects only that one, which needs
+      a simulation.
     type: int
     default: 1
   junit:
-    description: Path of a JUnit report, which CI systems can show, on the host that runs the module. Not written in check mode.
+    description: Path of a JUnit report, which CI systems can show, on the host that runs the module. Not written in
+      check mode.
     type: path
 notes:
-  - A simulation does not cover ports that are bound to no chassis, hosts that reach themselves through NAT, broadcasts from a physical network on chassis
-    without the gateway, the first packet to a load balancer with C(affinity_timeout), DNS replies, meters and packet sizes. Where this can change the result,
-    RV(checks[].limits) says so.
+  - A simulation does not cover ports that are bound to no chassis, hosts that reach themselves through NAT, broadcasts
+    from a physical network on chassis without the gateway, the first packet to a load balancer with
+    C(affinity_timeout), DNS replies, meters and packet sizes. Where this can change the result, RV(checks[].limits)
+    says so.
 seealso:
   - module: northbound.ovn.trace_info
     description: Shows the complete path of one packet.
@@ -295,7 +317,8 @@ answered_by:
   returned: always, unless an option is wrong
   type: str
 simulated_because:
-  description: Why C(ovn-trace) simulated some or all packets; C(null) if real packets were sent, or if O(answer_by) decided it.
+  description: Why C(ovn-trace) simulated some or all packets; C(null) if real packets were sent, or if O(answer_by)
+    decided it.
   returned: always, unless an option is wrong
   type: str
 total:
@@ -317,11 +340,19 @@ checks:
     expectation: {description: "Index of the expectation, from 0.", type: int}
     name: {description: Name of the expectation., type: str}
     title: {description: Short description of the packet., type: str, sample: web-1 to db-1 tcp/22}
-    from: {description: "Workload or port that sends the packet, or V(internet); all senders with C(packets=any).", type: str}
+    from:
+      description: "Workload or port that sends the packet, or V(internet); all senders with C(packets=any)."
+      type: str
     to: {description: "Name or address of the destination; all destinations with C(packets=any).", type: str}
-    sent_by: {description: "Port that sends the packet; C(null) with C(packets=any), or if the internet has no path to the destination.", type: str}
+    sent_by:
+      description: "Port that sends the packet; C(null) with C(packets=any), or if the internet has no path to the
+        destination."
+      type: str
     sent_to: {description: "Port or address to which the packet is sent; C(null) as RV(checks[].sent_by).", type: str}
-    sent_to_port: {description: "Port to which it is sent. Port forwarding or a load balancer can turn it into RV(checks[].destination_port).", type: int}
+    sent_to_port:
+      description: "Port to which it is sent. Port forwarding or a load balancer can turn it into
+        RV(checks[].destination_port)."
+      type: int
     protocol: {description: "Protocol of the packet, or V(any).", type: str}
     destination_port: {description: "Destination port, if the protocol has ports.", type: int}
     expect: {description: "V(allow) or V(deny).", type: str}
@@ -329,25 +360,33 @@ checks:
     verdict:
       description:
         - As in M(northbound.ovn.trace_info).
-        - With C(packets=any), V(proven), V(failed) if a packet arrives, or V(unknown) if neither is certain. Only V(proven) passes.
+        - With C(packets=any), V(proven), V(failed) if a packet arrives, or V(unknown) if neither is certain. Only
+          V(proven) passes.
       type: str
       sample: dropped
     packet:
-      description: With C(packets=any), a packet that arrives, as a match expression that C(ovn-trace) reads; otherwise C(null).
+      description: With C(packets=any), a packet that arrives, as a match expression that C(ovn-trace) reads; otherwise
+        C(null).
       type: str
     answered_by: {description: "V(packets) or V(simulation), for this packet.", type: str}
-    simulated_because: {description: "Why C(ovn-trace) simulated this packet instead of sending a real one, or C(null).", type: str}
+    simulated_because:
+      description: "Why C(ovn-trace) simulated this packet instead of sending a real one, or C(null)."
+      type: str
     delivered_to: {description: Ports to which the packet is delivered., type: list, elements: str}
-    backend: {description: "Backend that a load balancer chose. If there are several, the first one that did not pass.", type: str}
+    backend:
+      description: "Backend that a load balancer chose. If there are several, the first one that did not pass."
+      type: str
     summary: {description: The result in one sentence., type: str}
     decided_by:
       description:
-        - Logical flow that stopped the packet or its reply, with its ACL, policy or route as C(row), as in M(northbound.ovn.trace_info).
+        - Logical flow that stopped the packet or its reply, with its ACL, policy or route as C(row), as in
+          M(northbound.ovn.trace_info).
         - C(null) if no flow did.
       type: dict
     limits: {description: "As in M(northbound.ovn.trace_info).", type: list, elements: str}
     rows:
-      description: For packets that did not pass, the ACLs, policies, routes, NAT rules and load balancers that they met.
+      description: For packets that did not pass, the ACLs, policies, routes, NAT rules and load balancers that they
+        met.
       type: list
       elements: dict
 left_out:
@@ -357,8 +396,10 @@ left_out:
   elements: str
 complaints:
   description:
-    - Flows that C(ovn-trace) cannot parse. C(ovn-controller) ignores them as well, so each of them is a rule without effect.
-    - If C(ovn-trace) is not of the deployed release, the task fails instead, since C(ovn-controller) may know these flows.
+    - Flows that C(ovn-trace) cannot parse. C(ovn-controller) ignores them as well, so each of them is a rule without
+      effect.
+    - If C(ovn-trace) is not of the deployed release, the task fails instead, since C(ovn-controller) may know these
+      flows.
     - C(ovn-trace) of OVN 26.03 only reports the first one.
   returned: always, unless an option is wrong
   type: list
@@ -367,20 +408,20 @@ complaints:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, answer
-from ansible_collections.northbound.ovn.plugins.module_utils._copy_change import EARLIER_SPEC
-from ansible_collections.northbound.ovn.plugins.module_utils._module import has_change, has_no_site, start
-from ansible_collections.northbound.ovn.plugins.module_utils._network._names import INTERNET
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, printable
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._ends import SENDERS, SERVICES
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._expect import ANY
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._junit import junit
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._outcomes import Tools
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._reachability import check
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import checked_states
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._report import next_step
-from ansible_collections.northbound.ovn.plugins.module_utils._untrusted_files import write_file
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.names import INTERNET
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import has_change, has_no_site, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.ends import SENDERS, SERVICES
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.expect import ANY
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.junit import junit
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.outcomes import Tools
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.reachability import check
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import checked_states
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
 
 LIST: dict[str, Any] = {"type": "list", "elements": "str"}
 END: dict[str, Any] = {**dict.fromkeys(SENDERS, LIST), INTERNET: {"type": "bool"}}
@@ -419,20 +460,27 @@ def obstacle(params: dict[str, Any]) -> str:
     """Return why packets cannot answer the expectations; empty if they can."""
     for name, default in (("ct_state", "new"), ("ecmp_member", 1)):
         if params[name] != default:
-            return f"{name}: packets always open new connections, and OVN selects the route; omit {name}, or set answer_by to simulation"
+            return (
+                f"{name}: packets always open new connections, and OVN selects the route; omit {name}, "
+                "or set answer_by to simulation"
+            )
     return ""
 
 
 def main() -> None:
     """Run the module."""
-    module = start({**ANSWER_SPEC, **MATRIX, **EARLIER_SPEC}, spell_out=spell_out, required_by={"with_earlier": ("with",)})
+    module = start(
+        {**ANSWER_SPEC, **MATRIX, **EARLIER_SPEC}, spell_out=spell_out, required_by={"with_earlier": ("with",)}
+    )
     params = module.params
 
     def question(tools: Tools) -> dict[str, Any]:
         (state,) = checked_states([params["ct_state"]])
         tools = tools if params["network"] is None else tools._replace(network=params["network"])
         checks, left_out, complaints = check(tools, params["expectations"], state, params["ecmp_member"])
-        simulated = [f"{entry['title']}: {entry['simulated_because']}" for entry in checks if entry["simulated_because"]]
+        simulated = [
+            f"{entry['title']}: {entry['simulated_because']}" for entry in checks if entry["simulated_because"]
+        ]
         because = simulated[0] + (f" (and {len(simulated) - 1} more)" if simulated[1:] else "") if simulated else None
         return {"checks": checks, "left_out": left_out, "complaints": complaints, "simulated_because": because}
 
@@ -449,10 +497,19 @@ def main() -> None:
         if failures:
             words = [f"{entry['name']}: {entry['summary']}" for entry in failures[:SHOWN]]
             more = [f"and {len(failures) - SHOWN} more"] if len(failures) > SHOWN else []
-            if not (has_no_site(params) or has_change(params) or params["without"] or params["archive"]):  # explain needs the running network
-                more += next_step([entry for entry in failures if not params["expectations"][entry["expectation"]]["source"]])
-            what = "expectations were not met" if any(entry["protocol"] == ANY for entry in checks) else "packets were not handled as expected"
-            module.fail_json(msg=printable("\n".join([f"{len(failures)} of {len(checks)} {what}", *words, *more])), **result)
+            # explain needs the running network
+            if not (has_no_site(params) or has_change(params) or params["without"] or params["archive"]):
+                more += next_step(
+                    [entry for entry in failures if not params["expectations"][entry["expectation"]]["source"]]
+                )
+            what = (
+                "expectations were not met"
+                if any(entry["protocol"] == ANY for entry in checks)
+                else "packets were not handled as expected"
+            )
+            module.fail_json(
+                msg=printable("\n".join([f"{len(failures)} of {len(checks)} {what}", *words, *more])), **result
+            )
         return result
 
     guarded(module, work)

@@ -10,15 +10,16 @@ module: release_info
 short_description: "Internal: Show OVN releases of a host"
 version_added: 1.0.0
 description:
-  - Reads the packages of OVN and Open vSwitch from C(apt) or C(dnf) 4, and the releases of the running daemons. Nothing is installed. The package lists are
-    not updated, except those of C(dnf) that have expired.
+  - Reads the packages of OVN and Open vSwitch from C(apt) or C(dnf) 4, and the releases of the running daemons. Nothing
+    is installed. The package lists are not updated, except those of C(dnf) that have expired.
   - The playbook C(northbound.ovn.upgrade) plans upgrades from this.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   release:
     description:
-      - Wanted OVN release, complete or in part, for instance V(25.03) or V(25.03.1-2). The newest matching version is offered.
+      - Wanted OVN release, complete or in part, for instance V(25.03) or V(25.03.1-2). The newest matching version is
+        offered.
       - By default the version that the package manager would install.
     type: str
   rpm_releases:
@@ -35,7 +36,8 @@ options:
     elements: path
     default: [/var/run/ovn, /var/run/openvswitch]
   data_directory:
-    description: Directory of the databases. Their size counts for RV(needed), because they are backed up and converted during an upgrade.
+    description: Directory of the databases. Their size counts for RV(needed), because they are backed up and converted
+      during an upgrade.
     type: path
     default: /var/lib/ovn
 extends_documentation_fragment:
@@ -72,13 +74,23 @@ packages:
     source: {description: "V(ovn) or V(openvswitch).", type: str, sample: ovn}
     installed: {description: Installed version., type: str, sample: 23.03.1-1~deb12u2}
     complete: {description: Whether the installation of the package is complete., type: bool, sample: true}
-    held: {description: Whether C(apt-mark hold) or an exclusion of C(dnf) prevents changes to the package., type: bool, sample: false}
+    held:
+      description: Whether C(apt-mark hold) or an exclusion of C(dnf) prevents changes to the package.
+      type: bool
+      sample: false
     successor: {description: Name of the package that would be installed., type: str, sample: ovn-host}
-    offered: {description: "Version that would be installed; C(null) if no version of O(release) is available.", type: str, sample: 25.03.0-1}
-    versions: {description: "All known versions, newest first.", type: list, elements: str, sample: [25.03.0-1, 23.03.1-1~deb12u2]}
+    offered:
+      description: "Version that would be installed; C(null) if no version of O(release) is available."
+      type: str
+      sample: 25.03.0-1
+    versions:
+      description: "All known versions, newest first."
+      type: list
+      elements: str
+      sample: [25.03.0-1, 23.03.1-1~deb12u2]
 daemons:
-  description: Running daemons, by the names of their pidfiles. C(replaced) means that the program was replaced after the daemon started; it runs the old one
-    until it is restarted.
+  description: Running daemons, by the names of their pidfiles. C(replaced) means that the program was replaced after
+    the daemon started; it runs the old one until it is restarted.
   returned: success
   type: dict
   sample:
@@ -113,10 +125,10 @@ import shutil
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._module import start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._upgrade import _dnf, _packages
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._daemons import daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.upgrade import dnf, packages
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 # A backup, a copy to test the conversion, the file that the server writes during the conversion, and one in reserve.
 COPIES = 4
@@ -131,19 +143,30 @@ def size_of(directory: str) -> int:
 
 def from_apt(module: AnsibleModule) -> dict[str, Any]:
     """The packages, and what apt removes and needs to upgrade them."""
-    found = _packages.packages(module.run_command, module.params["release"])
+    found = packages.packages(module.run_command, module.params["release"])
     wanted = [f"{package['name']}={package['offered']}" for package in found if package["offered"]]
-    removed, needed = _packages.consequences(module.run_command, wanted) if wanted else ([], 0)
+    removed, needed = packages.consequences(module.run_command, wanted) if wanted else ([], 0)
     return {"manager": "apt", "packages": found, "removed": removed, "needed": needed}
 
 
 def from_dnf(module: AnsibleModule) -> dict[str, Any]:
     """The packages, and what dnf removes and needs to replace them."""
-    with _dnf.opened() as base:
-        found = _dnf.packages(base, module.params["release"], module.params["rpm_releases"])
-        possible = all(package["offered"] and not (package["held"] and package["offered"] != package["installed"]) for package in found)
-        change = _dnf.consequences(base, {package["name"]: f"{package['successor']}-{package['offered']}" for package in found if possible})
-    return {"manager": "dnf", "packages": found, "removed": change.removed, "dependencies": change.dependencies, "needed": change.needed}
+    with dnf.opened() as base:
+        found = dnf.packages(base, module.params["release"], module.params["rpm_releases"])
+        possible = all(
+            package["offered"] and not (package["held"] and package["offered"] != package["installed"])
+            for package in found
+        )
+        change = dnf.consequences(
+            base, {package["name"]: f"{package['successor']}-{package['offered']}" for package in found if possible}
+        )
+    return {
+        "manager": "dnf",
+        "packages": found,
+        "removed": change.removed,
+        "dependencies": change.dependencies,
+        "needed": change.needed,
+    }
 
 
 def releases(module: AnsibleModule, offer: dict[str, Any]) -> dict[str, Any]:
@@ -164,8 +187,16 @@ def main() -> None:
     module = start(
         {
             "release": {"type": "str"},
-            "rpm_releases": {"type": "dict", "default": {}, "options": {"ovn": {"type": "str"}, "openvswitch": {"type": "str"}}},
-            "run_directories": {"type": "list", "elements": "path", "default": ["/var/run/ovn", "/var/run/openvswitch"]},
+            "rpm_releases": {
+                "type": "dict",
+                "default": {},
+                "options": {"ovn": {"type": "str"}, "openvswitch": {"type": "str"}},
+            },
+            "run_directories": {
+                "type": "list",
+                "elements": "path",
+                "default": ["/var/run/ovn", "/var/run/openvswitch"],
+            },
             "data_directory": {"type": "path", "default": "/var/lib/ovn"},
         },
         libraries=() if has_apt else ("dnf",),

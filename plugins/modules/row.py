@@ -11,11 +11,14 @@ module: row
 short_description: Manage rows of any OVSDB table
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of any table in any database of OVN, Open vSwitch or a hardware VTEP, with all columns that the server has. Supports
-    check mode, diff mode and atomic transactions like the modules for single tables.
-  - If a module for the table exists, prefer it. It knows what OVN does with the values, uses names instead of UUIDs, and rejects values that OVN would
-    silently ignore. This module only knows the types, choices and ranges of the server's schema, and writes values as given.
-  - Columns that daemons write are rejected, and keys that daemons write in maps stay unchanged; see O(overrule_daemons).
+  - Creates, changes and removes rows of any table in any database of OVN, Open vSwitch or a hardware VTEP, with all
+    columns that the server has. Supports check mode, diff mode and atomic transactions like the modules for single
+    tables.
+  - If a module for the table exists, prefer it. It knows what OVN does with the values, uses names instead of UUIDs,
+    and rejects values that OVN would silently ignore. This module only knows the types, choices and ranges of the
+    server's schema, and writes values as given.
+  - Columns that daemons write are rejected, and keys that daemons write in maps stay unchanged; see
+    O(overrule_daemons).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -32,9 +35,10 @@ options:
     required: true
   where:
     description:
-      - Columns and their values that identify the row, as a dictionary. If no row matches, one is created with these values.
-      - "In a map column, only the given keys are compared, as in C(external_ids: {owner: shop}). Sets are compared as a whole. V(null) matches a column
-        without a value."
+      - Columns and their values that identify the row, as a dictionary. If no row matches, one is created with these
+        values.
+      - "In a map column, only the given keys are compared, as in C(external_ids: {owner: shop}). Sets are compared as a
+        whole. V(null) matches a column without a value."
       - If several rows match, the task fails and lists their UUIDs.
       - Omit it for a table that can only have one row, such as C(NB_Global), and if O(parent) can only hold one row.
     type: dict
@@ -44,21 +48,24 @@ options:
   columns:
     description:
       - Columns to set and their values, as a dictionary. Columns that are not given stay unchanged.
-      - Numbers are numbers, sets are lists, maps are dictionaries, and booleans are V(true) or V(false). Numbers and booleans that a template turned into
-        text are accepted.
-      - A set is replaced by the given list. Maps are merged key by key; a key with the value V(null) is removed. V([]), V({}), V(null) and, in an optional
-        column, an empty string clear the column.
-      - A reference is given as the name or the UUID of a row. The name is the column C(name) or, if there is none, the columns of the table's unique index,
-        such as the C(target) of a connection. Several columns are separated by spaces, as in V(geneve 192.0.2.11). C(DHCP_Options) and C(DNS) of the
-        Northbound have the names that their modules use. Rows of all other tables need a UUID. Any value that looks like a UUID is taken as one.
-      - Rows that exist only in this column, such as the C(bands) of a C(Meter), can be given as dictionaries of their columns. The list is then complete, and
-        all other rows in the column are removed. Rows are matched by the unique index of their table if all of them give its columns, otherwise by their
-        content. These rows cannot contain further rows.
+      - Numbers are numbers, sets are lists, maps are dictionaries, and booleans are V(true) or V(false). Numbers and
+        booleans that a template turned into text are accepted.
+      - A set is replaced by the given list. Maps are merged key by key; a key with the value V(null) is removed. V([]),
+        V({}), V(null) and, in an optional column, an empty string clear the column.
+      - A reference is given as the name or the UUID of a row. The name is the column C(name) or, if there is none, the
+        columns of the table's unique index, such as the C(target) of a connection. Several columns are separated by
+        spaces, as in V(geneve 192.0.2.11). C(DHCP_Options) and C(DNS) of the Northbound have the names that their
+        modules use. Rows of all other tables need a UUID. Any value that looks like a UUID is taken as one.
+      - Rows that exist only in this column, such as the C(bands) of a C(Meter), can be given as dictionaries of their
+        columns. The list is then complete, and all other rows in the column are removed. Rows are matched by the unique
+        index of their table if all of them give its columns, otherwise by their content. These rows cannot contain
+        further rows.
     type: dict
   parent:
     description:
-      - The row that holds this row, for tables whose rows exist only while another row refers to them, such as C(ACL). It is needed to create such a row,
-        unless there is only one possible parent, such as C(NB_Global) for C(Connection).
+      - The row that holds this row, for tables whose rows exist only while another row refers to them, such as C(ACL).
+        It is needed to create such a row, unless there is only one possible parent, such as C(NB_Global) for
+        C(Connection).
       - If a row is removed without O(parent), it is removed from all rows that hold it.
     type: dict
     suboptions:
@@ -67,13 +74,15 @@ options:
         type: str
         required: true
       where:
-        description: Columns that identify the parent row, as in O(where). Omit it for a table that can only have one row.
+        description: Columns that identify the parent row, as in O(where). Omit it for a table that can only have one
+          row.
         type: dict
       uuid:
         description: UUID of the parent row, instead of O(parent.where).
         type: str
       column:
-        description: Column of the parent row. Required only if several columns of O(parent.table) can hold rows of O(table).
+        description: Column of the parent row. Required only if several columns of O(parent.table) can hold rows of
+          O(table).
         type: str
       key:
         description: Key of the row, if that column is a map. The key alone identifies the row, so omit O(where).
@@ -88,15 +97,18 @@ options:
   overrule_daemons:
     description:
       - Also write data that belongs to daemons. By default this is rejected.
-      - This includes all rows of V(OVN_Southbound), which C(ovn-northd) and C(ovn-controller) write, and of V(OVN_IC_Southbound), which C(ovn-ic) writes. The
-        daemons may overwrite such changes, or malfunction because of them. Operators still need this to set C(Connection) and C(SSL), to remove the C(Chassis),
-        C(Chassis_Private) or C(Encap) rows of a dead host, or to remove a stale C(MAC_Binding).
-      - It also includes columns in which daemons report their state, such as C(status) of C(Connection), C(nb_cfg) of C(NB_Global) or C(ofport) of
-        C(Interface), map keys such as C(options:max_tunid) of C(NB_Global), and rows that C(ovn-ic) created.
+      - This includes all rows of V(OVN_Southbound), which C(ovn-northd) and C(ovn-controller) write, and of
+        V(OVN_IC_Southbound), which C(ovn-ic) writes. The daemons may overwrite such changes, or malfunction because of
+        them. Operators still need this to set C(Connection) and C(SSL), to remove the C(Chassis), C(Chassis_Private) or
+        C(Encap) rows of a dead host, or to remove a stale C(MAC_Binding).
+      - It also includes columns in which daemons report their state, such as C(status) of C(Connection), C(nb_cfg) of
+        C(NB_Global) or C(ofport) of C(Interface), map keys such as C(options:max_tunid) of C(NB_Global), and rows that
+        C(ovn-ic) created.
     type: bool
     default: false
 notes:
-  - O(wait) works with V(OVN_Northbound) and, with the value V(sb), with V(OVN_IC_Northbound). O(sb_remotes) works only with V(OVN_Northbound).
+  - O(wait) works with V(OVN_Northbound) and, with the value V(sb), with V(OVN_IC_Northbound). O(sb_remotes) works only
+    with V(OVN_Northbound).
   - If C(module_defaults) sets O(remotes) for the Northbound, set O(remotes) in every task for another database.
 seealso:
   - module: northbound.ovn.row_info
@@ -196,8 +208,10 @@ RETURN = r"""
 row:
   description:
     - All columns of the row after the task. Empty if the row does not exist.
-    - References in the columns that the task sets are names, all others are UUIDs. Map keys that daemons write are omitted.
-    - If the row is held by a parent row, the name or UUID of the parent is also returned, under its table and column, for instance C(Logical_Switch.acls).
+    - References in the columns that the task sets are names, all others are UUIDs. Map keys that daemons write are
+      omitted.
+    - If the row is held by a parent row, the name or UUID of the parent is also returned, under its table and column,
+      for instance C(Logical_Switch.acls).
   returned: success
   type: dict
   sample:
@@ -214,11 +228,19 @@ uuid:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._any_table._desired import Wanted, desired_row
-from ansible_collections.northbound.ovn.plugins.module_utils._any_table._owned import refuse_database
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import manage
-from ansible_collections.northbound.ovn.plugins.module_utils._module import ANY_SPEC, DATABASE_SPEC, STATE_SPEC, UUID_SPEC, WAIT_SPEC, any_database, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.desired import RowOptions, desired_row
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.owned import refuse_database
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import manage
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    ANY_SPEC,
+    DATABASE_SPEC,
+    STATE_SPEC,
+    UUID_SPEC,
+    WAIT_SPEC,
+    any_database,
+    start,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 _PARENT = {
     "table": {"type": "str", "required": True},
@@ -241,12 +263,23 @@ def main() -> None:
     module = start({**ANY_SPEC, **DATABASE_SPEC, **WAIT_SPEC, **STATE_SPEC, **UUID_SPEC, **_ROW})
     params = module.params
     present = params["state"] == "present"
-    wanted = Wanted(params["table"], params["where"], params["uuid"], params["columns"], params["parent"], params["overrule_daemons"])
+    wanted = RowOptions(
+        params["table"],
+        params["where"],
+        params["uuid"],
+        params["columns"],
+        params["parent"],
+        params["overrule_daemons"],
+    )
 
     def work() -> dict[str, Any]:
         if not wanted.overrule:
             refuse_database(params["database"])
-        return manage(module, any_database(params, params["database"]), lambda client, expected: desired_row(client, wanted, present, expected))
+        return manage(
+            module,
+            any_database(params, params["database"]),
+            lambda client, expected: desired_row(client, wanted, present, expected),
+        )
 
     guarded(module, work)
 

@@ -11,9 +11,10 @@ module: row_info
 short_description: Read rows of any OVSDB table
 version_added: 1.0.0
 description:
-  - Reads any tables of a database of OVN, Open vSwitch or a hardware VTEP in one consistent snapshot. The server evaluates the conditions and sends only the
-    requested rows and columns.
-  - Values have native types. Numbers are numbers, sets are lists, maps are dictionaries. An optional column has its value or V(null).
+  - Reads any tables of a database of OVN, Open vSwitch or a hardware VTEP in one consistent snapshot. The server
+    evaluates the conditions and sends only the requested rows and columns.
+  - Values have native types. Numbers are numbers, sets are lists, maps are dictionaries. An optional column has its
+    value or V(null).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -78,8 +79,8 @@ tables:
         encaps: [geneve 192.0.2.11]
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import ANY_SPEC, DATABASE_SPEC
-from ansible_collections.northbound.ovn.plugins.module_utils._run_query import run_query
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import ANY_SPEC, DATABASE_SPEC
+from ansible_collections.northbound.ovn.plugins.module_utils._task.run_query import run_query
 
 
 def main() -> None:

@@ -10,9 +10,11 @@ module: rule_usage_info
 short_description: "Internal: Count rule hits on a chassis"
 version_added: 1.0.0
 description:
-  - Returns how many packets ACLs, NAT rules, static routes, routing policies and load balancers have matched on this chassis.
+  - Returns how many packets ACLs, NAT rules, static routes, routing policies and load balancers have matched on this
+    chassis.
   - The playbook C(northbound.ovn.rule_usage) adds the counts of all chassis, and the names of the rules.
-  - Of a connection, an ACL with the action C(allow-related) counts the packets of the host that opened it, and a load balancer only the first one.
+  - Of a connection, an ACL with the action C(allow-related) counts the packets of the host that opened it, and a load
+    balancer only the first one.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -33,7 +35,8 @@ options:
     type: path
     default: /var/log/ovn/ovn-controller.log
 notes:
-  - The counters are reset when C(ovn-controller) starts, and when a change of the network writes the flows of a rule again.
+  - The counters are reset when C(ovn-controller) starts, and when a change of the network writes the flows of a rule
+    again.
 seealso:
   - module: northbound.ovn.acl
   - module: northbound.ovn.controller_info
@@ -60,11 +63,16 @@ rules:
       contains:
         packets: {description: Number of packets., type: int}
         size: {description: Their size in bytes., type: int}
-        oldest: {description: Age of the oldest flow of the rule in seconds. No flow has counted for longer., type: float}
+        oldest:
+          description: Age of the oldest flow of the rule in seconds. No flow has counted for longer.
+          type: float
         newest: {description: Age of the newest flow in seconds. All flows have counted since then., type: float}
-        idle: {description: "Seconds since the last packet, or since the flow was written. The highest value is 65535.", type: int}
+        idle:
+          description: "Seconds since the last packet, or since the flow was written. The highest value is 65535."
+          type: int
 senders:
-  description: Which addresses have sent packets that ACLs dropped, by the name of the ACL. Only logged packets count, and only the ten busiest senders.
+  description: Which addresses have sent packets that ACLs dropped, by the name of the ACL. Only logged packets count,
+    and only the ten busiest senders.
   returned: success
   type: dict
   sample: {no-telnet: {10.1.0.11: 12}}
@@ -72,11 +80,11 @@ senders:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import TLS_SPEC, start, tls
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._acl_log import senders
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._rule_usage import usage
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.acl_log import senders
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.rule_usage import usage
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
@@ -85,7 +93,11 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         found = usage(module.run_command, module.params, tls(module.params))
-        return {"changed": False, "rules": {rule: count._asdict() for rule, count in found.items()}, "senders": senders(module.params["log"])}
+        return {
+            "changed": False,
+            "rules": {rule: count._asdict() for rule, count in found.items()},
+            "senders": senders(module.params["log"]),
+        }
 
     guarded(module, work)
 

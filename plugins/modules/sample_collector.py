@@ -12,9 +12,11 @@ short_description: Manage packet sample collectors
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Sample_Collector) of the OVN Northbound database. Needs OVN 24.09.
-  - A collector defines which share of packets is sampled, and to which set of IPFIX or local Open vSwitch collectors the samples are sent. The table
-    C(Flow_Sample_Collector_Set) of Open vSwitch on each chassis defines that set. M(northbound.ovn.acl) defines which packets are sampled.
-  - O(id) is unique in the whole database. O(name) is not, but samples refer to a collector by its name, so give each collector a different one.
+  - A collector defines which share of packets is sampled, and to which set of IPFIX or local Open vSwitch collectors
+    the samples are sent. The table C(Flow_Sample_Collector_Set) of Open vSwitch on each chassis defines that set.
+    M(northbound.ovn.acl) defines which packets are sampled.
+  - O(id) is unique in the whole database. O(name) is not, but samples refer to a collector by its name, so give each
+    collector a different one.
   - A collector that is still used by samples cannot be removed.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -34,10 +36,12 @@ options:
     description: Name by which samples refer to the collector.
     type: str
   set_id:
-    description: The C(id) of the C(Flow_Sample_Collector_Set) on each chassis, V(1) to V(4294967295). Required to create a collector.
+    description: The C(id) of the C(Flow_Sample_Collector_Set) on each chassis, V(1) to V(4294967295). Required to
+      create a collector.
     type: int
   probability:
-    description: Number of packets out of 65535 that are sampled, V(1) to V(65535). With V(65535), all are. Required to create a collector.
+    description: Number of packets out of 65535 that are sampled, V(1) to V(65535). With V(65535), all are. Required to
+      create a collector.
     type: int
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -107,8 +111,8 @@ uuid:
   sample: 7d0a1c3e-2f5b-4a86-9c1d-5e8f7b6a4031
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._sample_collector import SAMPLE_COLLECTOR
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.sample_collector import SAMPLE_COLLECTOR
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

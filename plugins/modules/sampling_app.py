@@ -12,8 +12,8 @@ short_description: Manage packet sampling IDs
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Sampling_App) of the OVN Northbound database. Needs OVN 24.09.
-  - Every sample carries an I(observation domain). It consists of the number of the switch or router and the number that this module assigns to the type of
-    sample. A type without a row has the number 0.
+  - Every sample carries an I(observation domain). It consists of the number of the switch or router and the number that
+    this module assigns to the type of sample. A type without a row has the number 0.
   - There can be only one row of each type.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -29,9 +29,10 @@ options:
   type:
     description:
       - Type of the samples. Required unless O(uuid) is given.
-      - V(acl-new) are packets that open a connection, V(acl-est) packets of established connections. M(northbound.ovn.acl) samples both.
-      - V(drop) are packets that OVN drops. C(debug_drop_collector_set) in C(options) of M(northbound.ovn.nb_global) defines where they are sent. The number
-        replaces C(debug_drop_domain_id).
+      - V(acl-new) are packets that open a connection, V(acl-est) packets of established connections.
+        M(northbound.ovn.acl) samples both.
+      - V(drop) are packets that OVN drops. C(debug_drop_collector_set) in C(options) of M(northbound.ovn.nb_global)
+        defines where they are sent. The number replaces C(debug_drop_domain_id).
     type: str
     choices: [drop, acl-new, acl-est]
   id:
@@ -94,8 +95,8 @@ uuid:
   sample: b2c94f10-63de-4b7a-8f21-90ab35de7c48
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._sampling_app import SAMPLING_APP
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.sampling_app import SAMPLING_APP
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,14 +11,16 @@ module: ssl
 short_description: Manage TLS settings of databases
 version_added: 1.0.0
 description:
-  - Creates, changes and removes the only row of the table C(SSL) of the OVN Northbound or Interconnection Northbound database.
-  - The row defines the private key and certificate that C(ovsdb-server) uses for its clients, and the CA certificates that it trusts. The server uses the row
-    only if it is started with options such as C(--private-key=db:OVN_Northbound,SSL,private_key). C(ovn-ctl) does that unless it is given other files.
+  - Creates, changes and removes the only row of the table C(SSL) of the OVN Northbound or Interconnection Northbound
+    database.
+  - The row defines the private key and certificate that C(ovsdb-server) uses for its clients, and the CA certificates
+    that it trusts. The server uses the row only if it is started with options such as
+    C(--private-key=db:OVN_Northbound,SSL,private_key). C(ovn-ctl) does that unless it is given other files.
   - An existing row is changed in place. C(ovn-nbctl set-ssl) recreates it.
-  - As in every module, O(private_key), O(certificate) and O(ca_cert) are the client's files, on the host that runs the module. The options for the row have
-    the prefix C(server_).
-  - The role P(northbound.ovn.ovn_databases#role) configures the TLS files of its servers itself. Use this module for databases that were deployed in another
-    way.
+  - As in every module, O(private_key), O(certificate) and O(ca_cert) are the client's files, on the host that runs the
+    module. The options for the row have the prefix C(server_).
+  - The role P(northbound.ovn.ovn_databases#role) configures the TLS files of its servers itself. Use this module for
+    databases that were deployed in another way.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -31,8 +33,8 @@ extends_documentation_fragment:
 options:
   state:
     description:
-      - With V(present), the row is created if it does not exist, and all given options are set. Options that are not given stay unchanged. An empty
-        dictionary or string clears an option.
+      - With V(present), the row is created if it does not exist, and all given options are set. Options that are not
+        given stay unchanged. An empty dictionary or string clears an option.
       - Dictionaries are merged key by key; a key with the value V(null) is removed.
       - With V(absent), the row is removed if it exists. The server then accepts no TLS connections.
     type: str
@@ -40,7 +42,8 @@ options:
     default: present
   server_private_key:
     description:
-      - Path of the PEM file with the server's private key, on the server. In a cluster, every member reads the file from its own disk.
+      - Path of the PEM file with the server's private key, on the server. In a cluster, every member reads the file
+        from its own disk.
       - Column C(private_key). Required to create the row.
     type: str
   server_certificate:
@@ -55,12 +58,15 @@ options:
     type: str
   bootstrap_ca_cert:
     description:
-      - Whether the server accepts the CA certificate of the first peer that connects, and writes it to O(server_ca_cert).
-      - The server does not verify this peer, and trusts its CA from then on. Use this only while a network is set up, and turn it off afterwards.
+      - Whether the server accepts the CA certificate of the first peer that connects, and writes it to
+        O(server_ca_cert).
+      - The server does not verify this peer, and trusts its CA from then on. Use this only while a network is set up,
+        and turn it off afterwards.
     type: bool
   ssl_protocols:
     description:
-      - Allowed TLS versions, as a list such as V(TLSv1.2,TLSv1.3), or a range such as V(TLSv1.2+). Ranges and V(TLSv1.3) need OVN 25.03.
+      - Allowed TLS versions, as a list such as V(TLSv1.2,TLSv1.3), or a range such as V(TLSv1.2+). Ranges and
+        V(TLSv1.3) need OVN 25.03.
       - OVN 25.09 has removed V(TLSv1) and V(TLSv1.1).
       - An empty string restores the server's default.
     type: str
@@ -68,7 +74,8 @@ options:
     description: Ciphers for TLS 1.2 and older, in OpenSSL's format. An empty string restores the server's default.
     type: str
   ssl_ciphersuites:
-    description: Cipher suites for TLS 1.3, in OpenSSL's format. Needs OVN 25.03. An empty string restores OpenSSL's default.
+    description: Cipher suites for TLS 1.3, in OpenSSL's format. Needs OVN 25.03. An empty string restores OpenSSL's
+      default.
     type: str
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
@@ -150,8 +157,8 @@ uuid:
   sample: 6a1f8f2e-5d3b-4f0c-8a57-0f9f0f2d9c11
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run_one_of
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._ssl import IC_SSL, SSL
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.ssl import IC_SSL, SSL
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run_one_of
 
 
 def main() -> None:

@@ -11,11 +11,12 @@ module: stale_chassis
 short_description: Remove stale chassis
 version_added: 1.0.0
 description:
-  - Removes a chassis and its tunnel endpoints from the Southbound database, if its host was lost without a clean shutdown. The other chassis then remove
-    their tunnels to it, and OVN no longer waits for it.
-  - The task fails if the chassis is still running, reported recently, or still has ports. A running chassis responds to the same check as in
-    M(northbound.ovn.sync). Removing it would only interrupt its traffic until it registers again.
-  - O(sb_remotes) must allow writes without an RBAC role. In a deployment of this collection that is port 16642, or the local socket on a central host.
+  - Removes a chassis and its tunnel endpoints from the Southbound database, if its host was lost without a clean
+    shutdown. The other chassis then remove their tunnels to it, and OVN no longer waits for it.
+  - The task fails if the chassis is still running, reported recently, or still has ports. A running chassis responds to
+    the same check as in M(northbound.ovn.sync). Removing it would only interrupt its traffic until it registers again.
+  - O(sb_remotes) must allow writes without an RBAC role. In a deployment of this collection that is port 16642, or the
+    local socket on a central host.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -37,7 +38,8 @@ options:
     type: int
     default: 600
   release_ports:
-    description: Remove the chassis even if ports are bound to it. The ports stay unbound until their workloads start on another chassis.
+    description: Remove the chassis even if ports are bound to it. The ports stay unbound until their workloads start on
+      another chassis.
     type: bool
     default: false
 seealso:
@@ -69,9 +71,15 @@ last_seen:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, SB_REMOTES_SPEC, SOUTHBOUND, northbound, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._southbound._remove_chassis import remove
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.remove_chassis import remove
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    SB_REMOTES_SPEC,
+    SOUTHBOUND,
+    northbound,
+    start,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
@@ -85,8 +93,13 @@ def main() -> None:
     params = module.params
 
     def work() -> dict[str, Any]:
-        with closing(northbound(params)) as nb, closing(northbound({**params, "remotes": params["sb_remotes"]}, SOUTHBOUND)) as sb:
-            changed, removed = remove(nb, sb, params["name"], params["min_age"], params["release_ports"], module.check_mode)
+        with (
+            closing(northbound(params)) as nb,
+            closing(northbound({**params, "remotes": params["sb_remotes"]}, SOUTHBOUND)) as sb,
+        ):
+            changed, removed = remove(
+                nb, sb, params["name"], params["min_age"], params["release_ports"], module.check_mode
+            )
         result = {"changed": changed, "ports": removed.ports, "last_seen": removed.last_report}
         if module._diff:
             result["diff"] = {"before": dict.fromkeys(removed.rows, params["name"]), "after": {}}

@@ -12,9 +12,11 @@ short_description: Manage static MAC bindings
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Static_MAC_Binding) of the OVN Northbound database.
-  - A static MAC binding gives a router the MAC address of a neighbor behind one of its ports, so that the router does not need ARP or neighbor discovery.
+  - A static MAC binding gives a router the MAC address of a neighbor behind one of its ports, so that the router does
+    not need ARP or neighbor discovery.
   - A binding is identified by O(logical_port) and O(ip), which are unique together in the whole database.
-  - Before OVN 24.09, the modules that remove a router port also remove its bindings, since C(ovn-northd) could not apply changes otherwise.
+  - Before OVN 24.09, the modules that remove a router port also remove its bindings, since C(ovn-northd) could not
+    apply changes otherwise.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -38,8 +40,8 @@ options:
     description: MAC address of the neighbor. Required to create a binding.
     type: str
   override_dynamic_mac:
-    description: Whether the binding overrides the MAC address that the router has learned. If not given, a new binding is used only while the router has
-      learned none.
+    description: Whether the binding overrides the MAC address that the router has learned. If not given, a new binding
+      is used only while the router has learned none.
     type: bool
 seealso:
   - module: northbound.ovn.logical_router_port
@@ -112,8 +114,8 @@ uuid:
   sample: a4b3c2d1-e0f9-4a8b-9c7d-6e5f4a3b2c06
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._static_mac_binding import STATIC_MAC_BINDING
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.static_mac_binding import STATIC_MAC_BINDING
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

@@ -11,11 +11,13 @@ module: sync
 short_description: Wait until OVN is up to date
 version_added: 1.0.0
 description:
-  - Waits until the current content of the Northbound database has reached the Southbound database or the hypervisors, as C(ovn-nbctl sync) does.
+  - Waits until the current content of the Northbound database has reached the Southbound database or the hypervisors,
+    as C(ovn-nbctl sync) does.
   - If O(timeout) expires, the task fails. The message and RV(ignore:failure.details) list the chassis that are late.
-  - The task also fails if the Southbound rejects the changes of C(ovn-northd), for example because of two rows with the same name. As long as it does, no
-    change of any network takes effect. The message names the rows.
-  - Like every client that waits, it increments C(nb_cfg) in C(NB_Global). It never reports a change. In check mode it neither writes nor waits.
+  - The task also fails if the Southbound rejects the changes of C(ovn-northd), for example because of two rows with the
+    same name. As long as it does, no change of any network takes effect. The message names the rows.
+  - Like every client that waits, it increments C(nb_cfg) in C(NB_Global). It never reports a change. In check mode it
+    neither writes nor waits.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -58,9 +60,15 @@ nb_cfg:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, SB_REMOTES_SPEC, northbound, southbound, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._southbound._wait import synchronise
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import synchronise
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    SB_REMOTES_SPEC,
+    northbound,
+    southbound,
+    start,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:

@@ -10,8 +10,8 @@ module: tls_certificate
 short_description: Sign TLS certificates of daemons
 version_added: 1.0.0
 description:
-  - Signs a certificate for a public key. The options of the task decide everything else in the certificate, so the host that owns the key cannot choose its
-    name or its rights, as it could with a certificate request.
+  - Signs a certificate for a public key. The options of the task decide everything else in the certificate, so the host
+    that owns the key cannot choose its name or its rights, as it could with a certificate request.
   - Run the module on the host that has the CA. It writes no file, and returns another certificate each time.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -40,7 +40,8 @@ options:
     description: Organization in the subject of the certificate.
     type: str
   subject_alt_names:
-    description: Subject alternative names, with the types V(DNS), V(IP), V(URI) or V(email), for instance V(DNS:c1) or V(IP:192.0.2.1).
+    description: Subject alternative names, with the types V(DNS), V(IP), V(URI) or V(email), for instance V(DNS:c1) or
+      V(IP:192.0.2.1).
     type: list
     elements: str
     default: []
@@ -53,7 +54,8 @@ options:
   northbound:
     description:
       - Whether the certificate grants access to the Northbound and the interconnection. Set V(false) for a chassis.
-      - The servers of these databases refuse the others if they trust the CA certificate that M(northbound.ovn.tls_restricted_ca) writes.
+      - The servers of these databases refuse the others if they trust the CA certificate that
+        M(northbound.ovn.tls_restricted_ca) writes.
     type: bool
     default: true
   days:
@@ -96,7 +98,8 @@ import ipaddress
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
-with contextlib.suppress(ImportError):  # the module reports a missing library when it runs; its documentation does not need one
+# the module reports a missing library when it runs; its documentation does not need one
+with contextlib.suppress(ImportError):
     from cryptography import x509
     from cryptography.hazmat.primitives import serialization
     from cryptography.hazmat.primitives.asymmetric import ec, rsa
@@ -106,10 +109,10 @@ with contextlib.suppress(ImportError):  # the module reports a missing library w
     NAMES: dict[str, Any] = {"DNS": x509.DNSName, "URI": x509.UniformResourceIdentifier, "email": x509.RFC822Name}
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._tls import _ca
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._files import CHASSIS
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls import ca as _ca
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import CHASSIS
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 LATE = timedelta(hours=1)  # how far the clocks of other hosts may be behind
 
@@ -133,7 +136,10 @@ def alternative_name(text: str) -> Any:
             return x509.IPAddress(ipaddress.ip_address(value))
         return NAMES[kind](value)
     except (KeyError, ValueError) as e:
-        raise InvalidValue(f"subject_alt_names: {text!r} is not valid. Write DNS:NAME, IP:ADDRESS, URI:ADDRESS or email:ADDRESS in ASCII.") from e
+        raise InvalidValue(
+            f"subject_alt_names: {text!r} is not valid. Write DNS:NAME, IP:ADDRESS, "
+            "URI:ADDRESS or email:ADDRESS in ASCII."
+        ) from e
 
 
 def issuer_identifier(certificate: Any) -> Any:
@@ -153,7 +159,9 @@ def sign(params: dict[str, Any]) -> str:
     now = datetime.now(timezone.utc)
     try:
         name = x509.Name([x509.NameAttribute(oid, text) for oid, text in subject if text])
-        builder = x509.CertificateBuilder(ca.subject, name, key, x509.random_serial_number(), now - LATE, now + timedelta(days=params["days"]))
+        builder = x509.CertificateBuilder(
+            ca.subject, name, key, x509.random_serial_number(), now - LATE, now + timedelta(days=params["days"])
+        )
     except (OverflowError, ValueError) as e:
         raise InvalidValue(f"common_name, organization or days is not valid: {e}") from e
     extensions = [
@@ -180,7 +188,12 @@ def main() -> None:
             "common_name": {"type": "str", "required": True},
             "organization": {"type": "str"},
             "subject_alt_names": {"type": "list", "elements": "str", "default": []},
-            "usages": {"type": "list", "elements": "str", "choices": ["server", "client"], "default": ["server", "client"]},
+            "usages": {
+                "type": "list",
+                "elements": "str",
+                "choices": ["server", "client"],
+                "default": ["server", "client"],
+            },
             "northbound": {"type": "bool", "default": True},
             "days": {"type": "int", "default": 365},
         },

@@ -10,10 +10,11 @@ module: tls_info
 short_description: Check TLS certificates of daemons
 version_added: 1.0.0
 description:
-  - Checks the private key, certificate and CA certificate of a host as ovsdb-server, ovn-northd and ovn-controller use them, and reports problems. Nothing is
-    changed.
-  - With O(endpoints), also checks that running servers present this certificate. ovsdb-server loads a renewed certificate only after the file of its private
-    key was modified or touched. Otherwise it uses the old certificate indefinitely.
+  - Checks the private key, certificate and CA certificate of a host as ovsdb-server, ovn-northd and ovn-controller use
+    them, and reports problems. Nothing is changed.
+  - With O(endpoints), also checks that running servers present this certificate. ovsdb-server loads a renewed
+    certificate only after the file of its private key was modified or touched. Otherwise it uses the old certificate
+    indefinitely.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 requirements:
@@ -48,12 +49,14 @@ options:
     choices: [server, client]
   northbound:
     description:
-      - Whether the certificate must grant access to the Northbound, or must not; see the same option of M(northbound.ovn.tls_certificate).
+      - Whether the certificate must grant access to the Northbound, or must not; see the same option of
+        M(northbound.ovn.tls_certificate).
       - Not checked by default.
     type: bool
   group:
     description:
-      - Group that must be able to read O(private_key), because the daemons run in it. On Enterprise Linux this is V(openvswitch).
+      - Group that must be able to read O(private_key), because the daemons run in it. On Enterprise Linux this is
+        V(openvswitch).
       - The user with the same name can also own the file.
     type: str
   authority:
@@ -138,9 +141,10 @@ authorities:
       days_left: 3649
 next:
   description:
-    - The same values for the new files that M(northbound.ovn.tls_rotation) would activate. New files are beside the current ones and have the suffix C(.new).
-      C(null) if there are none.
-    - RV(next.accepts_current) tells whether the new CA certificates accept the certificate that is about to be replaced.
+    - The same values for the new files that M(northbound.ovn.tls_rotation) would activate. New files are beside the
+      current ones and have the suffix C(.new). C(null) if there are none.
+    - RV(next.accepts_current) tells whether the new CA certificates accept the certificate that is about to be
+      replaced.
   returned: success
   type: dict
   contains:
@@ -148,9 +152,13 @@ next:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._files import Files, examine
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._handshake import check_own, check_peers, malformed
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._rotation import accepts_current, after
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import Files, examine
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.handshake import (
+    check_own,
+    check_peers,
+    malformed,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import accepts_current, after
 
 
 def main() -> None:
@@ -185,8 +193,12 @@ def main() -> None:
             accepted = accepts_current(module.run_command, files)
     files.problems += malformed(params["endpoints"] + params["peers"])
     if not files.problems:
-        files.problems += check_own(files, params["endpoints"], params["timeout"]) + check_peers(files, params["peers"], params["timeout"])
-    module.exit_json(changed=False, **files.facts(), next={**waiting.facts(), "accepts_current": accepted} if waiting else None)
+        files.problems += check_own(files, params["endpoints"], params["timeout"]) + check_peers(
+            files, params["peers"], params["timeout"]
+        )
+    module.exit_json(
+        changed=False, **files.facts(), next={**waiting.facts(), "accepts_current": accepted} if waiting else None
+    )
 
 
 if __name__ == "__main__":

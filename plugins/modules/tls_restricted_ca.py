@@ -10,9 +10,11 @@ module: tls_restricted_ca
 short_description: "Internal: Write a CA certificate that excludes chassis"
 version_added: 1.0.0
 description:
-  - Writes a second certificate of a CA, for the same key. A server that trusts this one instead of the first accepts every certificate of the CA, except those
-    that M(northbound.ovn.tls_certificate) has signed with O(northbound.ovn.tls_certificate#module:northbound=false).
-  - While the CA is being replaced, the file contains such a certificate for both CAs. If there is no CA, nothing is written.
+  - Writes a second certificate of a CA, for the same key. A server that trusts this one instead of the first accepts
+    every certificate of the CA, except those that M(northbound.ovn.tls_certificate) has signed with
+    O(northbound.ovn.tls_certificate#module:northbound=false).
+  - While the CA is being replaced, the file contains such a certificate for both CAs. If there is no CA, nothing is
+    written.
   - Run the module on the host that has the CA.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -28,7 +30,8 @@ options:
     type: path
     default: /etc/ovn/pki/ca.pem
   ca_key:
-    description: Path of the private key of the CA. While the CA is being replaced, its key can also be in the file with the suffix C(.new) or C(.old).
+    description: Path of the private key of the CA. While the CA is being replaced, its key can also be in the file with
+      the suffix C(.new) or C(.old).
     type: path
     default: /etc/ovn/pki/ca-key.pem
 extends_documentation_fragment:
@@ -55,9 +58,13 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._ca import read, without_chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._files import certificates, fingerprint, write_certificates
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.ca import read, without_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import (
+    certificates,
+    fingerprint,
+    write_certificates,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def restrict(module: AnsibleModule) -> dict[str, Any]:
@@ -71,7 +78,9 @@ def restrict(module: AnsibleModule) -> dict[str, Any]:
         write_certificates(module, path, wanted)
     result: dict[str, Any] = {"changed": changed, "certificates": "".join(f"{pem}\n" for pem in wanted)}
     if module._diff:
-        result["diff"] = {name: {path: [fingerprint(pem) for pem in pems]} for name, pems in (("before", known), ("after", wanted))}
+        result["diff"] = {
+            name: {path: [fingerprint(pem) for pem in pems]} for name, pems in (("before", known), ("after", wanted))
+        }
     return result
 
 

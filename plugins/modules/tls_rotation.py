@@ -10,12 +10,12 @@ module: tls_rotation
 short_description: "Internal: Activate new TLS certificates"
 version_added: 1.0.0
 description:
-  - Replaces the certificate files of OVN's daemons with the new files beside them, which have the suffix C(.new). The previous files are kept with the suffix
-    C(.old).
-  - Running daemons load the new files without a restart and keep their connections. They reload the certificate only when the file of the private key
-    changes, so the module replaces the certificate first and the key last.
-  - Replacing a CA takes three steps. Finish each step on all hosts before you start the next one. The playbook C(northbound.ovn.rotate_certificates) does
-    this.
+  - Replaces the certificate files of OVN's daemons with the new files beside them, which have the suffix C(.new). The
+    previous files are kept with the suffix C(.old).
+  - Running daemons load the new files without a restart and keep their connections. They reload the certificate only
+    when the file of the private key changes, so the module replaces the certificate first and the key last.
+  - Replacing a CA takes three steps. Finish each step on all hosts before you start the next one. The playbook
+    C(northbound.ovn.rotate_certificates) does this.
   - Without new files, nothing is changed. An interrupted step can therefore be run again.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -25,7 +25,8 @@ options:
   step:
     description:
       - V(trust) adds the CA certificates in the C(.new) file of O(ca_cert) to the trusted ones.
-      - V(certificate) activates the new key and certificate. It also makes daemons load a certificate that was replaced without touching the key.
+      - V(certificate) activates the new key and certificate. It also makes daemons load a certificate that was replaced
+        without touching the key.
       - V(distrust) activates the new O(ca_cert). CAs that are not in it are no longer trusted.
       - V(certificate) and V(distrust) fail if key, certificate and CA certificates would not match afterwards.
     type: str
@@ -70,9 +71,8 @@ import time
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._files import (
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import (
     Files,
     certificates,
     exposed,
@@ -81,7 +81,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._tls._files import 
     read_certificate,
     write_certificates,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._tls._rotation import keep_old, staged, untrusted
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import keep_old, staged, untrusted
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def content(path: str) -> Any:
@@ -110,7 +111,9 @@ def replace(module: AnsibleModule, files: Files, paths: list[str]) -> dict[str, 
     waiting = {path: content(staged(path)) for path in paths if staged(path) != path}
     if not waiting:
         return {}
-    private_key, certificate, ca_cert = (staged(path) if path in waiting else path for path in (files.private_key, files.certificate, files.ca_cert))
+    private_key, certificate, ca_cert = (
+        staged(path) if path in waiting else path for path in (files.private_key, files.certificate, files.ca_cert)
+    )
     later = Files(private_key, certificate, ca_cert)
     inspect(module.run_command, later)
     if later.problems:
@@ -119,7 +122,8 @@ def replace(module: AnsibleModule, files: Files, paths: list[str]) -> dict[str, 
         kept = os.stat(f"{path}.new")
         if os.path.exists(path):
             keep_old(path)
-            if not kept.st_mode & 0o040:  # a new key that gives no group access gets the owner and group of the previous one
+            # a new key that gives no group access gets the owner and group of the previous one
+            if not kept.st_mode & 0o040:
                 kept = os.stat(path)
         module.atomic_move(f"{path}.new", path)
         if path == files.private_key:
@@ -147,7 +151,8 @@ def rotate(module: AnsibleModule) -> dict[str, Any]:
         if after or unseen(files):
             after[files.private_key] = "new" if files.private_key in after else "touched"
             if not module.check_mode:
-                # An explicit time, because the kernel's "now" can be some milliseconds before the new time of the certificate.
+                # An explicit time, because the kernel's "now" can be some milliseconds before the new time of the
+                # certificate.
                 os.utime(files.private_key, (time.time(), time.time()))
     result: dict[str, Any] = {"changed": bool(after), "files": list(after)}
     if module._diff:

@@ -12,7 +12,8 @@ short_description: List the last document changes
 version_added: 1.0.0
 description:
   - Returns who has changed the Northbound with M(northbound.ovn.topology), when, and why.
-  - The Northbound keeps the last 20 changes of each owner, and 200 in all. Tasks without an owner, other modules and C(ovn-nbctl) are not recorded.
+  - The Northbound keeps the last 20 changes of each owner, and 200 in all. Tasks without an owner, other modules and
+    C(ovn-nbctl) are not recorded.
   - Every client that can write the Northbound can alter this list, so it is not an audit log.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -93,10 +94,10 @@ changes:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, northbound, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._journal import Journal, time_of
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.journal import Journal, time_of
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 FIELDS = ("owner", "user", "comment", "digest", "counts", "host", "backup_file")
 
@@ -111,8 +112,14 @@ def main() -> None:
             raise InvalidValue(f"limit: {params['limit']} must be at least 1")
         with closing(northbound(params)) as client:
             entries = Journal(client).entries()
-        changes = [{"time": time_of(change), **{field: entry.get(field) for field in FIELDS}} for change, entry in reversed(entries.items())]
-        return {"changed": False, "changes": [change for change in changes if params["owner"] in (None, change["owner"])][: params["limit"]]}
+        changes = [
+            {"time": time_of(change), **{field: entry.get(field) for field in FIELDS}}
+            for change, entry in reversed(entries.items())
+        ]
+        return {
+            "changed": False,
+            "changes": [change for change in changes if params["owner"] in (None, change["owner"])][: params["limit"]],
+        }
 
     guarded(module, work)
 

@@ -11,12 +11,14 @@ module: topology_info
 short_description: Export a network as one document
 version_added: 1.0.0
 description:
-  - Returns the OVN Northbound database, or a part of it, as a document for M(northbound.ovn.topology). Applying the document to the same database changes
-    nothing. Applying it to an empty database of the same release creates the same network. Equal values can have another form there, such as V(10.0.0.1)
-    instead of V(10.0.0.1/32).
-  - Empty columns, values that OVN's daemons write, and rows that C(ovn-ic) manages are omitted. Ports have the C(dynamic_addresses) and the C(tag) that
-    C(ovn-northd) has assigned, so that they get the same ones when the document creates them.
-  - A row has its C(uuid) in the document if its name or other identifying columns are missing or not unique, or if its name looks like a UUID.
+  - Returns the OVN Northbound database, or a part of it, as a document for M(northbound.ovn.topology). Applying the
+    document to the same database changes nothing. Applying it to an empty database of the same release creates the same
+    network. Equal values can have another form there, such as V(10.0.0.1) instead of V(10.0.0.1/32).
+  - Empty columns, values that OVN's daemons write, and rows that C(ovn-ic) manages are omitted. Ports have the
+    C(dynamic_addresses) and the C(tag) that C(ovn-northd) has assigned, so that they get the same ones when the
+    document creates them.
+  - A row has its C(uuid) in the document if its name or other identifying columns are missing or not unique, or if its
+    name looks like a UUID.
   - The marks of owners are included, unless O(owner) is given.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -29,11 +31,12 @@ extends_documentation_fragment:
 options:
   owner:
     description:
-      - Return only the rows of this owner, as set by M(northbound.ovn.topology). Rows of others that contain some of them are returned with their name only.
+      - Return only the rows of this owner, as set by M(northbound.ovn.topology). Rows of others that contain some of
+        them are returned with their name only.
     type: str
   roots:
-    description: Return only these rows and everything nested in them. The keys are tables, named as in documents, and the values are lists of names. An empty
-      list selects the whole table.
+    description: Return only these rows and everything nested in them. The keys are tables, named as in documents, and
+      the values are lists of names. An empty list selects the whole table.
     type: dict
 seealso:
   - module: northbound.ovn.topology
@@ -83,10 +86,10 @@ import gc
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, northbound, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._export import export
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export import export
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:

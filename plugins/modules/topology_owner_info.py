@@ -11,7 +11,8 @@ module: topology_owner_info
 short_description: Show foreign rules and repositories
 version_added: 1.0.0
 description:
-  - Returns the ACLs, router policies and NAT rules of others that apply to the ports of some owners. A comparison with their documents does not show them.
+  - Returns the ACLs, router policies and NAT rules of others that apply to the ports of some owners. A comparison with
+    their documents does not show them.
   - Returns the repository of each owner that the playbook C(apply) has written. The playbook C(drift) uses both.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -53,7 +54,8 @@ EXAMPLES = r"""
 RETURN = r"""
 foreign_rules:
   description:
-    - The rules of others in the switches, routers and port groups of O(owners), and the ACLs of other switches and port groups that can match their ports.
+    - The rules of others in the switches, routers and port groups of O(owners), and the ACLs of other switches and port
+      groups that can match their ports.
     - Whoever has a port in the switch of another owner or program accepts the ACLs of that one, so they are not listed.
   returned: success
   type: list
@@ -88,7 +90,8 @@ foreign_rules:
       returned: success
       type: str
 repositories:
-  description: The repository of each owner in the Northbound that has one. See O(northbound.ovn.topology#module:repository).
+  description: The repository of each owner in the Northbound that has one. See
+    O(northbound.ovn.topology#module:repository).
   returned: success
   type: dict
   sample: {shop: networks}
@@ -97,23 +100,33 @@ repositories:
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, OWNER_SPEC, northbound, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._elsewhere import places
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._foreign_rules import foreign_rules
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._journal import Journal
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.elsewhere import places
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.foreign_rules import foreign_rules
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.journal import Journal
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, OWNER_SPEC, northbound, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
     """Run the module."""
-    module = start({**NB_SPEC, "owners": {"type": "list", "elements": "str", "default": []}, "managed_elsewhere": OWNER_SPEC["managed_elsewhere"]})
+    module = start(
+        {
+            **NB_SPEC,
+            "owners": {"type": "list", "elements": "str", "default": []},
+            "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
+        }
+    )
     params = module.params
 
     def work() -> dict[str, Any]:
         elsewhere = places(params["managed_elsewhere"] or ())
         with closing(northbound(params)) as client:
             rules = foreign_rules(client, params["owners"], elsewhere)
-            return {"changed": False, "foreign_rules": [rule._asdict() for rule in rules], "repositories": Journal(client).repositories()}
+            return {
+                "changed": False,
+                "foreign_rules": [rule._asdict() for rule in rules],
+                "repositories": Journal(client).repositories(),
+            }
 
     guarded(module, work)
 

@@ -11,11 +11,14 @@ module: topology_preview
 short_description: Preview the connectivity changes of a document
 version_added: 1.0.0
 description:
-  - Compares the network with the one that M(northbound.ovn.topology) would create from a document, and returns the connections that only one of them allows.
-  - The module copies the Northbound to a temporary directory, and lets C(ovn-northd) compile both networks there. It then follows all IPv4 and IPv6 packets
-    that open a connection at once, as M(northbound.ovn.reachability) does with C(packets=any).
-  - Each result is confirmed with an example. If C(ovn-controller) and C(ovs-vswitchd) are installed on the host that runs the module, a real packet confirms it
-    in copies of both networks, as with O(northbound.ovn.reachability#module:answer_by=packets). Otherwise C(ovn-trace) does, with a warning.
+  - Compares the network with the one that M(northbound.ovn.topology) would create from a document, and returns the
+    connections that only one of them allows.
+  - The module copies the Northbound to a temporary directory, and lets C(ovn-northd) compile both networks there. It
+    then follows all IPv4 and IPv6 packets that open a connection at once, as M(northbound.ovn.reachability) does with
+    C(packets=any).
+  - Each result is confirmed with an example. If C(ovn-controller) and C(ovs-vswitchd) are installed on the host that
+    runs the module, a real packet confirms it in copies of both networks, as with
+    O(northbound.ovn.reachability#module:answer_by=packets). Otherwise C(ovn-trace) does, with a warning.
   - Nothing is written to the site. With O(base), the module needs no access to it.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -27,18 +30,21 @@ extends_documentation_fragment:
   - northbound.ovn._connection.nb
   - northbound.ovn._match
 requirements:
-  - C(ovn-northd), C(ovn-trace) and C(ovsdb-server) on the host that runs the module, from the packages C(ovn-central) (Debian, Ubuntu) or C(ovn-central) and
-    C(ovn) (Fedora, RHEL). The daemons of these packages need not run.
-  - For real packets also C(ovn-controller) and C(ovs-vswitchd), from C(ovn-host) and C(openvswitch-switch) (Debian, Ubuntu) or C(ovn-host) and C(openvswitch)
-    (Fedora, RHEL).
+  - C(ovn-northd), C(ovn-trace) and C(ovsdb-server) on the host that runs the module, from the packages C(ovn-central)
+    (Debian, Ubuntu) or C(ovn-central) and C(ovn) (Fedora, RHEL). The daemons of these packages need not run.
+  - For real packets also C(ovn-controller) and C(ovs-vswitchd), from C(ovn-host) and C(openvswitch-switch) (Debian,
+    Ubuntu) or C(ovn-host) and C(openvswitch) (Fedora, RHEL).
 options:
   document:
     description:
-      - As in M(northbound.ovn.topology), or a short form, which has the options of M(northbound.ovn.network). Mutually exclusive with O(src).
-      - A short form is applied as that module does it, and needs neither O(owner) nor O(exact). Options such as C(wait) are ignored in it.
+      - As in M(northbound.ovn.topology), or a short form, which has the options of M(northbound.ovn.network). Mutually
+        exclusive with O(src).
+      - A short form is applied as that module does it, and needs neither O(owner) nor O(exact). Options such as C(wait)
+        are ignored in it.
     type: dict
   src:
-    description: Path of a file with the O(document), on the host that runs the module. Either O(src) or O(document) is required.
+    description: Path of a file with the O(document), on the host that runs the module. Either O(src) or O(document) is
+      required.
     type: path
   owner:
     description: As in M(northbound.ovn.topology).
@@ -57,25 +63,29 @@ options:
     elements: str
   base:
     description:
-      - Path of a file on the host that runs the module. The document is compared with its network instead of the running one.
-      - Either a backup of the Northbound, as the playbook C(northbound.ovn.backup) and M(northbound.ovn.ovsdb_backup) write it, or a document in YAML or JSON,
-        as M(northbound.ovn.topology_info) exports it, or a short form.
+      - Path of a file on the host that runs the module. The document is compared with its network instead of the
+        running one.
+      - Either a backup of the Northbound, as the playbook C(northbound.ovn.backup) and M(northbound.ovn.ovsdb_backup)
+        write it, or a document in YAML or JSON, as M(northbound.ovn.topology_info) exports it, or a short form.
     type: path
   base_document:
-    description: A document or short form in place of the file in O(base). With V({}), the module shows all connections of O(document).
+    description: A document or short form in place of the file in O(base). With V({}), the module shows all connections
+      of O(document).
     type: dict
   limit:
     description: Number of connections to return. RV(left_out) counts the others.
     type: int
     default: 50
   fail_on:
-    description: Fail if there are such connections, except those in O(expected). Those of RV(unknown) count as what they may be.
+    description: Fail if there are such connections, except those in O(expected). Those of RV(unknown) count as what
+      they may be.
     type: list
     elements: str
     choices: [opened, closed, moved, unknown]
     default: []
   expected:
-    description: Connections that O(fail_on) accepts. Each value that is set must contain that of the connection. V(web) also means V(group web).
+    description: Connections that O(fail_on) accepts. Each value that is set must contain that of the connection. V(web)
+      also means V(group web).
     type: list
     elements: dict
     default: []
@@ -86,8 +96,8 @@ options:
       ports: {type: list, elements: str, description: "As in RV(opened[].ports)."}
   sb_remotes:
     description:
-      - Addresses of the Southbound database, from which the module reads the routes that routers with C(dynamic-routing) have learned,
-        and the gateways for a short form.
+      - Addresses of the Southbound database, from which the module reads the routes that routers with
+        C(dynamic-routing) have learned, and the gateways for a short form.
       - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as C(ovn-sbctl) does.
     type: list
     elements: str
@@ -100,13 +110,16 @@ options:
     type: path
   schema:
     description:
-      - Path of the schema of the Southbound that belongs to C(ovn-northd). The directory must also have that of the Northbound, C(ovn-nb.ovsschema).
-      - By default, it is where the package of C(ovn-northd) has it, such as C(/usr/share/ovn), or else in the directory E(OVN_PKGDATADIR).
+      - Path of the schema of the Southbound that belongs to C(ovn-northd). The directory must also have that of the
+        Northbound, C(ovn-nb.ovsschema).
+      - By default, it is where the package of C(ovn-northd) has it, such as C(/usr/share/ovn), or else in the directory
+        E(OVN_PKGDATADIR).
     type: path
 notes:
-  - Packets from other networks do not count if their source is an address of this one, nor packets that arrive at another port than that with their
-    destination address.
-  - A connection counts as possible if it is so with IPv4 or IPv6, for some placement of gateways, and for some addresses that hosts announce.
+  - Packets from other networks do not count if their source is an address of this one, nor packets that arrive at
+    another port than that with their destination address.
+  - A connection counts as possible if it is so with IPv4 or IPv6, for some placement of gateways, and for some
+    addresses that hosts announce.
 seealso:
   - module: northbound.ovn.topology
   - module: northbound.ovn.reachability
@@ -143,18 +156,24 @@ opened:
     from: &from
       description:
         - Port groups, switches and ports that send. A name of a group stands for all of its workload ports.
-        - Those of M(northbound.ovn.network) have their short names, such as V(group web), V(subnet db), V(web-1) and V(internet).
+        - Those of M(northbound.ovn.network) have their short names, such as V(group web), V(subnet db), V(web-1) and
+          V(internet).
       type: list
       elements: str
     to: &to {description: "Port groups, switches and ports that receive.", type: list, elements: str}
     protocol: &protocol
-      description: V(tcp), V(udp), V(sctp) or V(icmp), several of them, or V(ip) for all protocols. V(ip) can have a list of numbers.
+      description: V(tcp), V(udp), V(sctp) or V(icmp), several of them, or V(ip) for all protocols. V(ip) can have a
+        list of numbers.
       type: str
-    ports: &ports {description: Destination ports and ranges of them. Empty for all., type: list, elements: str, sample: ["22", "8000-8010"]}
+    ports: &ports {description: Destination ports and ranges of them. Empty for all., type: list, elements: str, sample:
+      ["22", "8000-8010"]}
     ip_version: &ip_version {description: "V(4) or V(6) if only packets of this IP version are concerned.", type: int}
     example: &example {description: "A packet that arrives in one network only, as a match expression.", type: str}
-    confirmed_by: {description: "V(packets) if the real packet has arrived, or V(simulation) if only C(ovn-trace) has delivered it.", type: str}
-    rule: &rule {description: "The Northbound row that is responsible, as in RV(northbound.ovn.reachability#module:checks[].rows), or V(null).", type: dict}
+    confirmed_by:
+      description: "V(packets) if the real packet has arrived, or V(simulation) if only C(ovn-trace) has delivered it."
+      type: str
+    rule: &rule {description: "The Northbound row that is responsible, as in
+      RV(northbound.ovn.reachability#module:checks[].rows), or V(null).", type: dict}
 closed:
   description: Connections that are no longer possible.
   returned: success
@@ -206,15 +225,20 @@ markdown:
 import time
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._compare_copies import compare_copies
-from ansible_collections.northbound.ovn.plugins.module_utils._copy_change import Change
-from ansible_collections.northbound.ovn.plugins.module_utils._document_file import read
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import MATCH_SPEC, checked_matches
-from ansible_collections.northbound.ovn.plugins.module_utils._module import NB_SPEC, OWNER_SPEC, SB_REMOTES_SPEC, start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, printable
-from ansible_collections.northbound.ovn.plugins.module_utils._preview._expected import unexpected, with_labels
-from ansible_collections.northbound.ovn.plugins.module_utils._preview._text import markdown, summary
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_copies import compare_copies
+from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import CopyChange
+from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import read
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import MATCH_SPEC, checked_matches
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    OWNER_SPEC,
+    SB_REMOTES_SPEC,
+    start,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import unexpected, with_labels
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.text import markdown, summary
 
 _NAMES = {"type": "list", "elements": "str"}
 PREVIEW: dict[str, Any] = {
@@ -225,7 +249,12 @@ PREVIEW: dict[str, Any] = {
     "base_document": {"type": "dict"},
     "limit": {"type": "int", "default": 50},
     "fail_on": {"type": "list", "elements": "str", "choices": ["opened", "closed", "moved", "unknown"], "default": []},
-    "expected": {"type": "list", "elements": "dict", "default": [], "options": {**dict.fromkeys(("from", "to", "ports"), _NAMES), "protocol": {"type": "str"}}},
+    "expected": {
+        "type": "list",
+        "elements": "dict",
+        "default": [],
+        "options": {**dict.fromkeys(("from", "to", "ports"), _NAMES), "protocol": {"type": "str"}},
+    },
     "executable": {"type": "path"},
     "northd": {"type": "path"},
     "schema": {"type": "path"},
@@ -247,17 +276,26 @@ def main() -> None:
         if params["limit"] < 1:
             raise InvalidValue(f"limit: {params['limit']} must be at least 1")
         document = read(module, params["src"]) if params["src"] else params["document"]
-        change = Change("src" if params["src"] else "document", document, params, checked_matches(params))
+        change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
         found, networks = compare_copies(module, change, deadline)
         if found.simulated_because:
-            module.warn(printable(f"ovn-trace has confirmed connections instead of real packets: {found.simulated_because}"))
+            module.warn(
+                printable(f"ovn-trace has confirmed connections instead of real packets: {found.simulated_because}")
+            )
         left_out = sum(found.left_out.values())
         shown = {"summary": summary(found.rows), "markdown": markdown(found.rows, left_out)}
         result = {"changed": False, **found.rows, "left_out": left_out, **shown}
         refused = unexpected(found.rows, params["fail_on"], [with_labels(one, networks) for one in params["expected"]])
         # What the limit has left out is not confirmed.
-        if any(rows or found.left_out[kind] for kind, rows in refused.items()) or (left_out and "unknown" in params["fail_on"]):
-            module.fail_json(msg=printable("\n".join(["the document changes connections that are not expected:", *summary(refused)])), **result)
+        if any(rows or found.left_out[kind] for kind, rows in refused.items()) or (
+            left_out and "unknown" in params["fail_on"]
+        ):
+            module.fail_json(
+                msg=printable(
+                    "\n".join(["the document changes connections that are not expected:", *summary(refused)])
+                ),
+                **result,
+            )
         return result
 
     guarded(module, work)

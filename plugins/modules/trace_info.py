@@ -11,11 +11,14 @@ module: trace_info
 short_description: Trace a packet through OVN
 version_added: 1.0.0
 description:
-  - Follows a packet with C(ovn-trace) through the logical flows in the Southbound database, and returns the result as data.
-  - RV(verdict) tells whether the packet arrives. RV(decided_by) is the flow that decided this, with the Northbound row that it was created from.
-  - Real packets verify the result, in a copy of the network in a temporary directory, if the programs for it are installed. If they disagree with C(ovn-trace),
-    they decide. See O(answer_by).
-  - No packet is sent in the network itself, and nothing is written. The trace covers the logical network, but not hypervisors or cables.
+  - Follows a packet with C(ovn-trace) through the logical flows in the Southbound database, and returns the result as
+    data.
+  - RV(verdict) tells whether the packet arrives. RV(decided_by) is the flow that decided this, with the Northbound row
+    that it was created from.
+  - Real packets verify the result, in a copy of the network in a temporary directory, if the programs for it are
+    installed. If they disagree with C(ovn-trace), they decide. See O(answer_by).
+  - No packet is sent in the network itself, and nothing is written. The trace covers the logical network, but not
+    hypervisors or cables.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -28,16 +31,20 @@ extends_documentation_fragment:
   - northbound.ovn._connection.copy
   - northbound.ovn._connection.answer
 requirements:
-  - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the module
-  - "With O(src), O(document), O(with) or O(answer_by=packets): C(ovn-northd) and C(ovsdb-server), from the package C(ovn-central)"
-  - "With O(answer_by=packets): also C(ovn-controller) from the package C(ovn-host), and C(ovs-vswitchd) from C(openvswitch-switch) (Debian, Ubuntu) or
-    C(openvswitch) (Fedora, RHEL). The daemons of these packages need not run."
+  - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the
+    module
+  - "With O(src), O(document), O(with) or O(answer_by=packets): C(ovn-northd) and C(ovsdb-server), from the package
+    C(ovn-central)"
+  - "With O(answer_by=packets): also C(ovn-controller) from the package C(ovn-host), and C(ovs-vswitchd) from
+    C(openvswitch-switch) (Debian, Ubuntu) or C(openvswitch) (Fedora, RHEL). The daemons of these packages need not
+    run."
 options:
   from:
     description:
       - Logical port that sends the packet.
       - The packet has the addresses of this port, unless O(source) or O(source_mac) is given.
-      - A port without addresses, such as one of type V(localnet), can send for any host behind it. It needs O(source) and O(source_mac).
+      - A port without addresses, such as one of type V(localnet), can send for any host behind it. It needs O(source)
+        and O(source_mac).
     type: str
     required: true
   to:
@@ -47,8 +54,10 @@ options:
     type: str
   protocol:
     description:
-      - Protocol of the packet. V(icmp) is an echo request. V(arp) requests the MAC address of O(to); for IPv6 it is a neighbor solicitation.
-      - V(dhcp) is a DISCOVER, or a SOLICIT with O(ip_version=6). V(rs) is an IPv6 router solicitation. V(ip) is a packet with only an IP header.
+      - Protocol of the packet. V(icmp) is an echo request. V(arp) requests the MAC address of O(to); for IPv6 it is a
+        neighbor solicitation.
+      - V(dhcp) is a DISCOVER, or a SOLICIT with O(ip_version=6). V(rs) is an IPv6 router solicitation. V(ip) is a
+        packet with only an IP header.
     type: str
     choices: [tcp, udp, sctp, icmp, arp, rs, dhcp, ip]
     default: icmp
@@ -70,16 +79,21 @@ options:
     type: str
   destination_mac:
     description:
-      - MAC address to which the packet is sent. By default the address that ARP or neighbor discovery would return, determined from the database.
-      - That is the port of the same switch that has the destination IP address, a router that answers for it, or otherwise the router on the path.
-        If the port has DHCP options with a router or with classless routes, they determine that router.
-      - For an address that no port has, the simulation assumes a host behind a port that permits it in C(port_security), or has the address C(unknown).
+      - MAC address to which the packet is sent. By default the address that ARP or neighbor discovery would return,
+        determined from the database.
+      - That is the port of the same switch that has the destination IP address, a router that answers for it, or
+        otherwise the router on the path. If the port has DHCP options with a router or with classless routes, they
+        determine that router.
+      - For an address that no port has, the simulation assumes a host behind a port that permits it in
+        C(port_security), or has the address C(unknown).
     type: str
   gateway:
-    description: Router port to send to, by name or by one of its addresses, if the switch of the sender has several routers. Overrides DHCP.
+    description: Router port to send to, by name or by one of its addresses, if the switch of the sender has several
+      routers. Overrides DHCP.
     type: str
   vlan:
-    description: VLAN of the packet, if it is tagged. With the tag of a child port or of a port of type V(localnet), the packet belongs to that port.
+    description: VLAN of the packet, if it is tagged. With the tag of a child port or of a port of type V(localnet), the
+      packet belongs to that port.
     type: int
   ttl:
     description: TTL or hop limit of the packet.
@@ -87,7 +101,8 @@ options:
     default: 64
   ct_states:
     description:
-      - Connection tracking states of the packet, one for each time that it enters a connection tracker. The last one is used for all further times.
+      - Connection tracking states of the packet, one for each time that it enters a connection tracker. The last one is
+        used for all further times.
       - Each state is one or more of V(new), V(est), V(rel), V(rpl), V(inv), V(snat) and V(dnat), separated by commas.
       - V(est,rpl) is a reply in an established connection.
     type: list
@@ -103,11 +118,11 @@ options:
     type: int
     default: 1
 notes:
-  - Real packets only test new connections that use the defaults of O(source_port), O(destination_mac), O(vlan), O(ttl), O(ct_states),
-    O(backend) and O(ecmp_member), and not those with V(arp) or V(rs).
-  - A simulation does not cover ports that are bound to no chassis, hosts that reach themselves through NAT, broadcasts from a physical network on chassis
-    without the gateway, the first packet to a load balancer with C(affinity_timeout), DNS replies, meters and packet sizes. Where this can change the result,
-    RV(limits) says so.
+  - Real packets only test new connections that use the defaults of O(source_port), O(destination_mac), O(vlan), O(ttl),
+    O(ct_states), O(backend) and O(ecmp_member), and not those with V(arp) or V(rs).
+  - A simulation does not cover ports that are bound to no chassis, hosts that reach themselves through NAT, broadcasts
+    from a physical network on chassis without the gateway, the first packet to a load balancer with
+    C(affinity_timeout), DNS replies, meters and packet sizes. Where this can change the result, RV(limits) says so.
 seealso:
   - module: northbound.ovn.path_info
     description: Names the cause and a remedy if a connection fails.
@@ -176,8 +191,8 @@ verdict:
     - V(dropped) - RV(decided_by) drops it.
     - V(rejected) - it is dropped, and the sender receives an ICMP error or a TCP reset.
     - V(answered) - OVN itself answers it, as RV(answer) says.
-    - V(unresolved) - a router does not know the MAC address of the next hop, and requests it through RV(delivered_to). Routing and policies have allowed the
-      packet. Its further path is only known after the next hop has answered.
+    - V(unresolved) - a router does not know the MAC address of the next hop, and requests it through RV(delivered_to).
+      Routing and policies have allowed the packet. Its further path is only known after the next hop has answered.
     - V(unknown) - nothing has shown that the packet arrives, or what stops it. RV(reason) says what is missing.
   returned: success
   type: str
@@ -186,7 +201,8 @@ summary:
   description: The result in one sentence.
   returned: success
   type: str
-  sample: "web-1 to db-1: dropped in switch db, table ls_out_acl_eval, ACL to-lport 1000 'tcp.dst == 22' drop of db: the action of the ACL is drop"
+  sample: "web-1 to db-1: dropped in switch db, table ls_out_acl_eval, ACL to-lport 1000 'tcp.dst == 22' drop of db: the
+    action of the ACL is drop"
 connects:
   description: Whether the sender received a reply. C(null) if no real packets were sent.
   returned: success
@@ -196,7 +212,8 @@ answered_by:
   returned: success
   type: str
 simulated_because:
-  description: Why no real packets were sent with O(answer_by=auto); C(null) if they were, or if O(answer_by) decided it.
+  description: Why no real packets were sent with O(answer_by=auto); C(null) if they were, or if O(answer_by) decided
+    it.
   returned: success
   type: str
 reason:
@@ -208,7 +225,8 @@ answer:
   returned: success
   type: str
 limits:
-  description: What the trace does not simulate for this packet, so that the real network can behave differently. Usually empty.
+  description: What the trace does not simulate for this packet, so that the real network can behave differently.
+    Usually empty.
   returned: success
   type: list
   elements: str
@@ -221,8 +239,8 @@ delivered_to:
   contains:
     port: {description: Name of the port., type: str, sample: db-1}
     type:
-      description: Port type in the Southbound. It is empty for interfaces of virtual machines and containers, and V(localnet) for the connection to a
-        physical network.
+      description: Port type in the Southbound. It is empty for interfaces of virtual machines and containers, and
+        V(localnet) for the connection to a physical network.
       type: str
     datapath: {description: Name of the switch., type: str}
     datapath_type: {description: "V(switch) or V(router).", type: str}
@@ -259,7 +277,8 @@ nat:
   elements: dict
   sample: [{type: snat, address: 192.0.2.10, rule: snat 192.0.2.10 10.1.0.0/24}]
 gateways:
-  description: Gateway ports through which the packet passes. C(chassis) is where the port is currently bound; C(null) if it is not bound.
+  description: Gateway ports through which the packet passes. C(chassis) is where the port is currently bound; C(null)
+    if it is not bound.
   returned: success
   type: list
   elements: dict
@@ -289,12 +308,15 @@ steps:
     changes: {description: Changes to the packet by connection tracking or by a selection., type: list, elements: str}
     notes: {description: Comments from C(ovn-trace)., type: list, elements: str}
     within:
-      description: Empty for the packet itself. Otherwise the action that created this copy or answer, such as V(clone), V(arp) or V(tcp_reset).
+      description: Empty for the packet itself. Otherwise the action that created this copy or answer, such as V(clone),
+        V(arp) or V(tcp_reset).
       type: list
       elements: str
     flow: {description: First 8 digits of the logical flow's UUID; C(null) if none matched., type: str}
     source: {description: Place in the source code of C(ovn-northd) that created the flow., type: str}
-    row: {description: "Northbound row from which the flow was created, as in RV(rows); C(null) if there is none.", type: dict}
+    row:
+      description: "Northbound row from which the flow was created, as in RV(rows); C(null) if there is none."
+      type: dict
 packet:
   description: The simulated packet with the addresses that were chosen.
   returned: success
@@ -315,7 +337,8 @@ microflow:
   returned: success
   type: str
 command:
-  description: The C(ovn-trace) command for this packet, to repeat by hand. It has none of the module's corrections, and chooses any backend.
+  description: The C(ovn-trace) command for this packet, to repeat by hand. It has none of the module's corrections, and
+    chooses any backend.
   returned: success
   type: str
 text:
@@ -324,8 +347,10 @@ text:
   type: str
 complaints:
   description:
-    - Flows that C(ovn-trace) cannot parse. C(ovn-controller) ignores them as well, so each of them is a rule without effect.
-    - If C(ovn-trace) is not of the deployed release, the task fails instead, since C(ovn-controller) may know these flows.
+    - Flows that C(ovn-trace) cannot parse. C(ovn-controller) ignores them as well, so each of them is a rule without
+      effect.
+    - If C(ovn-trace) is not of the deployed release, the task fails instead, since C(ovn-controller) may know these
+      flows.
     - C(ovn-trace) of OVN 26.03 only reports the first one.
   returned: success
   type: list
@@ -334,14 +359,14 @@ complaints:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._answer import ANSWER_SPEC, answer
-from ansible_collections.northbound.ovn.plugins.module_utils._module import start
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._one_packet import OnePacket
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._outcomes import Tools
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._packet import PROTOCOLS
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import checked_states
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.one_packet import OnePacket
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.outcomes import Tools
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.packet import PROTOCOLS
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import checked_states
 
 PACKET: dict[str, Any] = {
     "from": {"type": "str", "required": True},
@@ -365,7 +390,15 @@ CHOICES: dict[str, Any] = {
 
 
 # With other values of these options, only a simulation can answer.
-ORDINARY: dict[str, Any] = {"ct_states": ["new"], "backend": None, "ecmp_member": 1, "source_port": None, "destination_mac": None, "vlan": None, "ttl": 64}
+ORDINARY: dict[str, Any] = {
+    "ct_states": ["new"],
+    "backend": None,
+    "ecmp_member": 1,
+    "source_port": None,
+    "destination_mac": None,
+    "vlan": None,
+    "ttl": 64,
+}
 
 
 def obstacle(params: dict[str, Any]) -> str:
@@ -382,7 +415,9 @@ def main() -> None:
     request = Request(params["from"], **{name: params[name] for name in PACKET if name != "from"})
 
     def question(tools: Tools) -> dict[str, Any]:
-        packet = OnePacket(tools, request, checked_states(params["ct_states"]), params["backend"], params["ecmp_member"])
+        packet = OnePacket(
+            tools, request, checked_states(params["ct_states"]), params["backend"], params["ecmp_member"]
+        )
         return packet.result(packet.outcomes()[0])
 
     guarded(module, lambda: {"changed": False, **answer(module, question, obstacle(params))})

@@ -11,9 +11,10 @@ module: transit_router
 short_description: Manage OVN IC transit routers
 version_added: 1.0.0
 description:
-  - Creates, changes and removes rows of the table C(Transit_Router) of the OVN Interconnection Northbound database. Needs OVN 26.03.
-  - The C(ovn-ic) of every deployment creates a logical router with the same name and ports in its own Northbound. With O(wait=sb), these routers exist when
-    the task ends.
+  - Creates, changes and removes rows of the table C(Transit_Router) of the OVN Interconnection Northbound database.
+    Needs OVN 26.03.
+  - The C(ovn-ic) of every deployment creates a logical router with the same name and ports in its own Northbound. With
+    O(wait=sb), these routers exist when the task ends.
   - The name is unique in the whole database.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -51,7 +52,8 @@ options:
         elements: str
       chassis:
         description:
-          - Name of the chassis that has the port. The port is local in the deployment of this chassis, and remote in all others.
+          - Name of the chassis that has the port. The port is local in the deployment of this chassis, and remote in
+            all others.
           - An empty string removes it.
         type: str
       other_config:
@@ -137,8 +139,8 @@ uuid:
   sample: 0f7f9c5a-7b92-4f66-9f0e-2d9a6c3b8e41
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._transit_router import TRANSIT_ROUTER
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.transit_router import TRANSIT_ROUTER
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

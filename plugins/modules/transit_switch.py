@@ -12,8 +12,9 @@ short_description: Manage OVN IC transit switches
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows of the table C(Transit_Switch) of the OVN Interconnection Northbound database.
-  - The C(ovn-ic) of every deployment creates a logical switch with the same name in its own Northbound. Connect routers to it there, with
-    M(northbound.ovn.logical_switch_port). All of them are then in the same network. With O(wait=sb), the logical switches exist when the task ends.
+  - The C(ovn-ic) of every deployment creates a logical switch with the same name in its own Northbound. Connect routers
+    to it there, with M(northbound.ovn.logical_switch_port). All of them are then in the same network. With O(wait=sb),
+    the logical switches exist when the task ends.
   - The name is unique in the whole database.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -43,7 +44,8 @@ options:
         type: str
         required: true
       type:
-        description: Empty for the port of a workload, V(router) for a port that connects a router in each deployment where the port is local.
+        description: Empty for the port of a workload, V(router) for a port that connects a router in each deployment
+          where the port is local.
         type: str
         choices: ["", router]
       addresses:
@@ -58,7 +60,8 @@ options:
         type: str
       chassis:
         description:
-          - Name of the chassis that has the port. The port is local in the deployment of this chassis, and remote in all others.
+          - Name of the chassis that has the port. The port is local in the deployment of this chassis, and remote in
+            all others.
           - If not given or empty, the port is local in all deployments.
         type: str
       other_config:
@@ -110,7 +113,8 @@ row:
       type: str
       sample: ts1
     ports:
-      description: Ports of the switch with all of their columns, sorted by name; empty if the server does not support ports.
+      description: Ports of the switch with all of their columns, sorted by name; empty if the server does not support
+        ports.
       returned: when the row exists
       type: list
       elements: dict
@@ -139,8 +143,8 @@ uuid:
   sample: 9e1b7d1e-6c9e-4c57-8d8f-5a1d3a4e8b60
 """
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage import run
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._transit_switch import TRANSIT_SWITCH
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.transit_switch import TRANSIT_SWITCH
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 
 
 def main() -> None:

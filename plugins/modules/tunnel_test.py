@@ -11,10 +11,11 @@ module: tunnel_test
 short_description: "Internal: Test tunnels for loss and MTU"
 version_added: 1.0.0
 description:
-  - Sends test packets through the tunnels of this chassis, counts those of other chassis, and measures the round-trip time. Run each O(step) on all chassis
-    before the next one.
-  - Every tunnel gets five small packets. The tunnels to at most eight neighbors, in the order of the chassis names, also get 100 small packets and 20 of
-    each size in O(mtus), and return five packets. No workload receives them, and other traffic is not counted.
+  - Sends test packets through the tunnels of this chassis, counts those of other chassis, and measures the round-trip
+    time. Run each O(step) on all chassis before the next one.
+  - Every tunnel gets five small packets. The tunnels to at most eight neighbors, in the order of the chassis names,
+    also get 100 small packets and 20 of each size in O(mtus), and return five packets. No workload receives them, and
+    other traffic is not counted.
   - The module also runs in check mode. After the step V(read), nothing of the test remains.
   - The playbook C(northbound.ovn.health) runs the module, and evaluates the results.
 author:
@@ -24,12 +25,14 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
 options:
   step:
-    description: V(listen) adds flows that count the packets, V(send) sends them, and V(read) returns the counts and removes the flows.
+    description: V(listen) adds flows that count the packets, V(send) sends them, and V(read) returns the counts and
+      removes the flows.
     type: str
     choices: [listen, send, read]
     required: true
   number:
-    description: Number of the test, between 0 and 4294967295. All chassis and steps need the same one, and each test another one.
+    description: Number of the test, between 0 and 4294967295. All chassis and steps need the same one, and each test
+      another one.
     type: int
     required: true
   mtus:
@@ -104,25 +107,36 @@ round_trip_ms:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import DB
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._tunnel_test import SIZES, Test
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import DB
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.tunnel_test import SIZES, TunnelTest
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def work(module: AnsibleModule) -> dict[str, Any]:
     """Run one step."""
     params = module.params
-    ranges = [("number", params["number"], 0, 2**32 - 1), ("seconds", params["seconds"], 1, 65535), *(("mtus", mtu, 68, 65000) for mtu in params["mtus"])]
+    ranges = [
+        ("number", params["number"], 0, 2**32 - 1),
+        ("seconds", params["seconds"], 1, 65535),
+        *(("mtus", mtu, 68, 65000) for mtu in params["mtus"]),
+    ]
     for option, value, least, most in ranges:
         if not least <= value <= most:
             raise InvalidValue(f"{option}: {value} must be between {least} and {most}")
     if len(params["mtus"]) > SIZES:
         raise InvalidValue(f"mtus: {params['mtus']} must have at most {SIZES} values")
-    test = Test(module.run_command, params["db"], params["number"])
+    test = TunnelTest(module.run_command, params["db"], params["number"])
     if params["step"] == "read":
         return {"changed": False, **test.read()}
-    return {"changed": False, **(test.listen(params["seconds"]) if params["step"] == "listen" else test.send(params["mtus"], params["seconds"]))}
+    return {
+        "changed": False,
+        **(
+            test.listen(params["seconds"])
+            if params["step"] == "listen"
+            else test.send(params["mtus"], params["seconds"])
+        ),
+    }
 
 
 def main() -> None:

@@ -11,14 +11,16 @@ module: vif
 short_description: Connect workloads to switch ports
 version_added: 1.0.0
 description:
-  - Adds an interface to the integration bridge of a chassis and assigns it to a logical switch port (C(iface-id)). ovn-controller then binds the port to this
-    chassis and installs its flows.
-  - With O(type=internal), Open vSwitch creates the interface, and the module moves it into a network namespace and configures it. With O(type=system), the
-    interface is an existing device, such as the host's end of a veth pair or a tap device. With O(type=vhost-user), it is a socket between DPDK and a
-    virtual machine.
-  - With the userspace datapath, the host's kernel would also receive the packets of a device of O(type=system), past all ACLs. So the device gets a C(tc)
-    ingress filter, which drops them after Open vSwitch has read them. O(state=absent) removes it. For a port of the host itself, use O(type=internal).
-  - With O(port), the module finds the settings of the workload in the Southbound. Without it, options that are not given stay unchanged.
+  - Adds an interface to the integration bridge of a chassis and assigns it to a logical switch port (C(iface-id)).
+    ovn-controller then binds the port to this chassis and installs its flows.
+  - With O(type=internal), Open vSwitch creates the interface, and the module moves it into a network namespace and
+    configures it. With O(type=system), the interface is an existing device, such as the host's end of a veth pair or a
+    tap device. With O(type=vhost-user), it is a socket between DPDK and a virtual machine.
+  - With the userspace datapath, the host's kernel would also receive the packets of a device of O(type=system), past
+    all ACLs. So the device gets a C(tc) ingress filter, which drops them after Open vSwitch has read them.
+    O(state=absent) removes it. For a port of the host itself, use O(type=internal).
+  - With O(port), the module finds the settings of the workload in the Southbound. Without it, options that are not
+    given stay unchanged.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -27,14 +29,17 @@ options:
   port:
     description:
       - Name of the logical switch port. The other options follow from it, unless they are given.
-      - O(iface_id), O(name) and, for O(type=internal), O(netns) are the name of the port. If that is too long for an interface or has special characters, the
-        name is C(vif) with a hash.
-      - For O(type=internal), O(mac) and O(addresses) are those of the port. Prefix lengths, O(gateways) and O(mtu) are those of its subnet if
-        M(northbound.ovn.network) has created the port. Otherwise they follow from the router on its switch and from the tunnels of this host.
-      - The DNS servers and the domain of such a subnet are written to C(/etc/netns/NETNS/resolv.conf), unless the user or another interface has that file.
-        O(state=absent) removes it.
-      - In the host's own namespace, the interface gets no default route unless O(gateways) is given. Addresses and routes from router advertisements stay.
-      - The task waits for the port until O(timeout). In check mode, a missing port is a warning, since an earlier task may create it.
+      - O(iface_id), O(name) and, for O(type=internal), O(netns) are the name of the port. If that is too long for an
+        interface or has special characters, the name is C(vif) with a hash.
+      - For O(type=internal), O(mac) and O(addresses) are those of the port. Prefix lengths, O(gateways) and O(mtu) are
+        those of its subnet if M(northbound.ovn.network) has created the port. Otherwise they follow from the router on
+        its switch and from the tunnels of this host.
+      - The DNS servers and the domain of such a subnet are written to C(/etc/netns/NETNS/resolv.conf), unless the user
+        or another interface has that file. O(state=absent) removes it.
+      - In the host's own namespace, the interface gets no default route unless O(gateways) is given. Addresses and
+        routes from router advertisements stay.
+      - The task waits for the port until O(timeout). In check mode, a missing port is a warning, since an earlier task
+        may create it.
     type: str
   private_key:
     description:
@@ -43,10 +48,12 @@ options:
       - Unless all three files are set, those of the service C(ovn-controller) are used.
     type: path
   certificate:
-    description: Path of the PEM file with the certificate for O(private_key). If not given, the environment variable E(OVN_CERTIFICATE) is used.
+    description: Path of the PEM file with the certificate for O(private_key). If not given, the environment variable
+      E(OVN_CERTIFICATE) is used.
     type: path
   ca_cert:
-    description: Path of the PEM file with the CA certificate of the Southbound. If not given, the environment variable E(OVN_CA_CERT) is used.
+    description: Path of the PEM file with the CA certificate of the Southbound. If not given, the environment variable
+      E(OVN_CA_CERT) is used.
     type: path
   db:
     description: Address of the Open vSwitch database on this host.
@@ -65,35 +72,41 @@ options:
   state:
     description:
       - V(present) adds the interface and configures it.
-      - V(absent) removes the interface from the bridge, which also deletes an internal interface. With O(netns), the network namespace is removed as well if
-        it contains nothing else.
+      - V(absent) removes the interface from the bridge, which also deletes an internal interface. With O(netns), the
+        network namespace is removed as well if it contains nothing else.
     type: str
     choices: [present, absent]
     default: present
   type:
     description:
       - V(internal) if Open vSwitch creates the interface, V(system) if it is an existing device.
-      - V(vhost-user) if a virtual machine shares its memory with Open vSwitch. This needs DPDK and the userspace datapath.
+      - V(vhost-user) if a virtual machine shares its memory with Open vSwitch. This needs DPDK and the userspace
+        datapath.
     type: str
     choices: [internal, system, vhost-user]
     default: internal
   socket:
-    description: Path of the socket that QEMU creates for O(type=vhost-user). C(ovs-vswitchd) must have the right to open it.
+    description: Path of the socket that QEMU creates for O(type=vhost-user). C(ovs-vswitchd) must have the right to
+      open it.
     type: path
   bridge:
     description: Integration bridge. By default the value of C(ovn-bridge), or C(br-int) if it is not set.
     type: str
   external_ids:
-    description: Additional keys for C(external_ids) of the interface, such as C(iface-id-ver). They are merged with the existing keys; V(null) removes a key.
+    description: Additional keys for C(external_ids) of the interface, such as C(iface-id-ver). They are merged with the
+      existing keys; V(null) removes a key.
     type: dict
   netns:
-    description: Network namespace of the interface. It is created if it does not exist. An empty string means the host's own namespace.
+    description: Network namespace of the interface. It is created if it does not exist. An empty string means the
+      host's own namespace.
     type: str
   mac:
-    description: MAC address of the interface. It must be that of the logical port, unless the port has the address V(unknown).
+    description: MAC address of the interface. It must be that of the logical port, unless the port has the address
+      V(unknown).
     type: str
   mtu:
-    description: MTU of the interface. It must leave room for the tunnel headers in the MTU of the underlay; Geneve needs 58 bytes over IPv4.
+    description: MTU of the interface. It must leave room for the tunnel headers in the MTU of the underlay; Geneve
+      needs 58 bytes over IPv4.
     type: int
   addresses:
     description: IP addresses of the interface, with prefix lengths. This is the whole list.
@@ -166,7 +179,8 @@ row:
       description: The column C(external_ids) of the interface, including the keys of ovn-controller.
       type: dict
     netns:
-      description: Network namespace of the interface, empty for the host's own. Missing in check mode if the interface does not exist.
+      description: Network namespace of the interface, empty for the host's own. Missing in check mode if the interface
+        does not exist.
       type: str
     mac:
       description: MAC address of the interface.
@@ -190,12 +204,13 @@ row:
 from functools import partial
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._module import TLS_SPEC, start, tls, warn
-from ansible_collections.northbound.ovn.plugins.module_utils._outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch import _vif, _vif_port
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._devices import Devices
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host import LOCAL_SPEC, open_vswitch
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._vif_task import VifTask
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, open_vswitch
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif import vif as _vif
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif import vif_port
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.devices import Devices
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.vif_task import VifTask
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls, warn
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 SPEC: dict[str, Any] = {
     **TLS_SPEC,
@@ -220,11 +235,13 @@ SPEC: dict[str, Any] = {
 
 def main() -> None:
     """Run the module."""
-    module = start(SPEC, required_one_of=[("name", "port")], required_if=[("state", "present", ["iface_id", "port"], True)])
+    module = start(
+        SPEC, required_one_of=[("name", "port")], required_if=[("state", "present", ["iface_id", "port"], True)]
+    )
     devices = Devices(module.run_command, module.get_bin_path, advertised=not module.params["port"])
 
     def work() -> dict[str, Any]:
-        vif = _vif.validate(_vif_port.with_names(module.params))
+        vif = _vif.validate(vif_port.with_names(module.params))
         with open_vswitch(module.params) as client:
             task = VifTask(client, devices, module.run_command, module.params, module.check_mode, partial(warn, module))
             result = task.apply(vif, tls(module.params))

@@ -9,8 +9,8 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.module_utils._match._check import check
-from ansible_collections.northbound.ovn.plugins.module_utils._match._fields import known_release
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.check import check
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields import known_release
 
 
 def valid_match(text: Any, release: str = "") -> bool:
@@ -18,7 +18,10 @@ def valid_match(text: Any, release: str = "") -> bool:
     if not isinstance(text, str):
         raise AnsibleFilterError(f"northbound.ovn.valid_match: {text!r} must be a string.")
     if release and not known_release(release):
-        raise AnsibleFilterError(f"northbound.ovn.valid_match: {release!r} is not a valid OVN release, like 25.03; in YAML write it in quotes.")
+        raise AnsibleFilterError(
+            f"northbound.ovn.valid_match: {release!r} is not a valid OVN release, like 25.03; "
+            "in YAML write it in quotes."
+        )
     try:
         check(text.strip(), release=release)
     except ValueError:

@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure what many chassis cost the Southbound, with and without relays.
 
-The Southbound is a real cluster of three servers, and ovn-northd fills it. The chassis are connections that read and report like ovn-controller (see
-light_chassis.py). Everything shares the CPUs of this machine, so CPU seconds say more than elapsed ones. Run it with
-`tools/env python tests/benchmark/bench_chassis.py [--chassis N,N] [--relays N,N] [--everything]`.
+The Southbound is a real cluster of three servers, and ovn-northd fills it. The chassis are connections that read and
+report like ovn-controller (see light_chassis.py). Everything shares the CPUs of this machine, so CPU seconds say more
+than elapsed ones. Run it with `tools/env python tests/benchmark/bench_chassis.py [--chassis N,N] [--relays N,N]
+[--everything]`.
 """
 
 from __future__ import annotations
@@ -34,7 +35,17 @@ from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 PER_NETWORK = 10  # chassis that share a network, each with two ports on it
-HEAD = ("chassis", "relays", "step", "elapsed s", "leader CPU s", "members CPU s", "relays CPU s", "leader MB", "relay MB")
+HEAD = (
+    "chassis",
+    "relays",
+    "step",
+    "elapsed s",
+    "leader CPU s",
+    "members CPU s",
+    "relays CPU s",
+    "leader MB",
+    "relay MB",
+)
 
 
 def networks(count: int, size: int = PER_NETWORK) -> dict[str, Any]:
@@ -46,8 +57,16 @@ def networks(count: int, size: int = PER_NETWORK) -> dict[str, Any]:
         for half in range(2):
             net = f"10.{half}.0"
             ports.append({"name": f"r{number}-{half}", "mac": f"{mac}:{half:02x}:ff", "networks": [f"{net}.1/24"]})
-            own = [{"name": f"p{number}-{half}-{one}", "addresses": [f"{mac}:{half:02x}:{one:02x} {net}.{one + 10}"]} for one in range(size)]
-            up = {"name": f"s{number}-{half}-up", "type": "router", "addresses": ["router"], "options": {"router-port": f"r{number}-{half}"}}
+            own = [
+                {"name": f"p{number}-{half}-{one}", "addresses": [f"{mac}:{half:02x}:{one:02x} {net}.{one + 10}"]}
+                for one in range(size)
+            ]
+            up = {
+                "name": f"s{number}-{half}-up",
+                "type": "router",
+                "addresses": ["router"],
+                "options": {"router-port": f"r{number}-{half}"},
+            }
             switches.append({"name": f"s{number}-{half}", "ports": [*own, up]})
         routers.append({"name": f"r{number}", "ports": ports})
     return {"logical_switches": switches, "logical_routers": routers}
@@ -55,11 +74,19 @@ def networks(count: int, size: int = PER_NETWORK) -> dict[str, Any]:
 
 def chassis_rows(count: int) -> list[dict[str, Any]]:
     """Return the operations that register this many chassis."""
-    rows: list[dict[str, Any]] = [{"op": "insert", "table": "Chassis_Private", "row": {"name": f"light{number}"}} for number in range(count)]
+    rows: list[dict[str, Any]] = [
+        {"op": "insert", "table": "Chassis_Private", "row": {"name": f"light{number}"}} for number in range(count)
+    ]
     for number in range(count):
         encap = {"type": "geneve", "ip": f"10.255.{number >> 8}.{number & 255}", "chassis_name": f"light{number}"}
         rows.append({"op": "insert", "table": "Encap", "uuid-name": f"e{number}", "row": encap})
-        rows.append({"op": "insert", "table": "Chassis", "row": {"name": f"light{number}", "encaps": ["named-uuid", f"e{number}"]}})
+        rows.append(
+            {
+                "op": "insert",
+                "table": "Chassis",
+                "row": {"name": f"light{number}", "encaps": ["named-uuid", f"e{number}"]},
+            }
+        )
     return rows
 
 
@@ -71,8 +98,15 @@ def megabytes(daemon: Daemon) -> float:
 def relay(directory: Path, number: int, sources: list[str]) -> tuple[Daemon, int]:
     """Start a relay and return its port."""
     socket, port = directory / f"relay{number}.sock", free_port()
-    argv = [program("ovsdb-server"), f"--unixctl={directory / f'relay{number}.ctl'}", f"--remote=punix:{socket}", f"--remote=ptcp:{port}:127.0.0.1"]
-    daemon = Daemon([*argv, f"relay:OVN_Southbound:{','.join(sources)}"], directory, f"relay{number}", lambda: answers(socket))
+    argv = [
+        program("ovsdb-server"),
+        f"--unixctl={directory / f'relay{number}.ctl'}",
+        f"--remote=punix:{socket}",
+        f"--remote=ptcp:{port}:127.0.0.1",
+    ]
+    daemon = Daemon(
+        [*argv, f"relay:OVN_Southbound:{','.join(sources)}"], directory, f"relay{number}", lambda: answers(socket)
+    )
     run(program("ovsdb-client"), "--timeout=60", "wait", f"unix:{socket}", "OVN_Southbound", "connected")
     return daemon, port
 
@@ -102,7 +136,16 @@ def measure(count: int, relays: int, everything: bool) -> Iterator[tuple[Any, ..
         stack.callback(sb.stop)
         stack.callback(northd(directory, nb, sb).stop)
         tenants = -(-count // PER_NETWORK)
-        run_module("topology", {"remotes": nb.remotes, "document": networks(tenants), "wait": "sb", "sb_remotes": sb.remotes, "timeout": 600})
+        run_module(
+            "topology",
+            {
+                "remotes": nb.remotes,
+                "document": networks(tenants),
+                "wait": "sb",
+                "sb_remotes": sb.remotes,
+                "timeout": 600,
+            },
+        )
         leader = sb.leader()
         with Rpc(leader.socket) as rpc:
             rpc.transact("OVN_Southbound", *chassis_rows(count))
@@ -115,14 +158,29 @@ def measure(count: int, relays: int, everything: bool) -> Iterator[tuple[Any, ..
         members, copies = [member.daemon for member in sb.members], [daemon for daemon, dummy in started]
 
         def costs() -> list[float]:
-            return [sum(cpu_seconds(server.pid) for server in servers) for servers in ([leader.daemon], members, copies)]
+            return [
+                sum(cpu_seconds(server.pid) for server in servers) for servers in ([leader.daemon], members, copies)
+            ]
 
         def line(step: str, begin: float, end: float, before: list[float]) -> tuple[Any, ...]:
             spent = [after - earlier for after, earlier in zip(costs(), before)]
-            return (count, relays, step, end - begin, *spent, megabytes(leader.daemon), max(map(megabytes, copies), default=0.0))
+            return (
+                count,
+                relays,
+                step,
+                end - begin,
+                *spent,
+                megabytes(leader.daemon),
+                max(map(megabytes, copies), default=0.0),
+            )
 
         before, begin = costs(), time.time()
-        light = subprocess.Popen([sys.executable, str(Path(__file__).with_name("light_chassis.py"))], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        light = subprocess.Popen(
+            [sys.executable, str(Path(__file__).with_name("light_chassis.py"))],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        )
         stack.callback(light.kill)
         assert light.stdin is not None
         assert light.stdout is not None
@@ -132,7 +190,14 @@ def measure(count: int, relays: int, everything: bool) -> Iterator[tuple[Any, ..
 
         before, begin = costs(), time.time()
         for number in range(2):
-            arguments = {"remotes": nb.remotes, "sb_remotes": sb.remotes, "switch": "s0-0", "name": f"new{number}", "wait": "hv", "timeout": 600}
+            arguments = {
+                "remotes": nb.remotes,
+                "sb_remotes": sb.remotes,
+                "switch": "s0-0",
+                "name": f"new{number}",
+                "wait": "hv",
+                "timeout": 600,
+            }
             run_module("logical_switch_port", arguments)
         end = time.time()
         spent = line("change", begin, end, before)
@@ -159,7 +224,10 @@ def main() -> None:
     for count in map(int, options.chassis.split(",")):
         for relays in map(int, options.relays.split(",")):
             for figures in measure(count, relays, options.everything):
-                print(" ".join(f"{figure:14.2f}" if isinstance(figure, float) else f"{figure:>14}" for figure in figures), flush=True)
+                print(
+                    " ".join(f"{figure:14.2f}" if isinstance(figure, float) else f"{figure:>14}" for figure in figures),
+                    flush=True,
+                )
 
 
 if __name__ == "__main__":

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure how long the module reachability takes to prove that no packet goes from one half of a network to the other.
 
-Each port group has 20 ports and 100 ACLs: one drops everything, the others allow a TCP port from a port group of the same half. The task asks for
-IPv4 and IPv6. Run it with `make bench`, or `tools/env python tests/benchmark/bench_isolation.py [--groups N]`.
+Each port group has 20 ports and 100 ACLs: one drops everything, the others allow a TCP port from a port group of the
+same half. The task asks for IPv4 and IPv6. Run it with `make bench`, or `tools/env python
+tests/benchmark/bench_isolation.py [--groups N]`.
 """
 
 from __future__ import annotations
@@ -36,8 +37,12 @@ def network(groups: int, size: int = SIZE) -> dict[str, Any]:
         ports: list[dict[str, Any]] = []
         for place in range(PER_SWITCH):
             address = f"02:00:00:00:{number:02x}:{place:02x} 10.{number}.0.{place + 10}"
-            ports.append({"name": f"p{number * PER_SWITCH + place}", "addresses": [address], "port_security": [address]})
-        ports.append({"name": f"up{number}", "type": "router", "options": {"router-port": f"r{number}"}, "addresses": ["router"]})
+            ports.append(
+                {"name": f"p{number * PER_SWITCH + place}", "addresses": [address], "port_security": [address]}
+            )
+        ports.append(
+            {"name": f"up{number}", "type": "router", "options": {"router-port": f"r{number}"}, "addresses": ["router"]}
+        )
         switches.append({"name": f"s{number}", "ports": ports})
         ends.append({"name": f"r{number}", "mac": f"02:00:00:01:00:{number:02x}", "networks": [f"10.{number}.0.1/24"]})
     half = groups // 2
@@ -45,7 +50,12 @@ def network(groups: int, size: int = SIZE) -> dict[str, Any]:
         "logical_switches": switches,
         "logical_routers": [{"name": "r", "ports": ends}],
         "port_groups": [
-            {"name": f"g{group}", "ports": [f"p{group * size + place}" for place in range(size)], "acls": list(rules(group, half))} for group in range(groups)
+            {
+                "name": f"g{group}",
+                "ports": [f"p{group * size + place}" for place in range(size)],
+                "acls": list(rules(group, half)),
+            }
+            for group in range(groups)
         ],
     }
 
@@ -68,11 +78,21 @@ def main() -> int:
     directory = Path(tempfile.mkdtemp(prefix="nb-", dir="/tmp"))
     site = Site(directory, release)
     try:
-        run_module("topology", {"remotes": site.nb.remotes, "document": network(groups), "owner": "bench", "timeout": 300})
+        run_module(
+            "topology", {"remotes": site.nb.remotes, "document": network(groups), "owner": "bench", "timeout": 300}
+        )
         site.nb.ctl("--timeout=300", "--wait=sb", "sync")
-        halves = [{"port_groups": [f"g{group}" for group in some]} for some in (range(groups // 2), range(groups // 2, groups))]
+        halves = [
+            {"port_groups": [f"g{group}" for group in some]}
+            for some in (range(groups // 2), range(groups // 2, groups))
+        ]
         expectation = {"from": halves[0], "to": halves[1], "packets": "any", "expect": "deny"}
-        options = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(release), "timeout": 1200}
+        options = {
+            "remotes": site.sb.remotes,
+            "nb_remotes": site.nb.remotes,
+            "executable": ovn_trace(release),
+            "timeout": 1200,
+        }
         begin, start = time.process_time(), time.monotonic()
         (result,) = run_module("reachability", {**options, "expectations": [expectation]}, fails=None)["checks"]
         used, elapsed = time.process_time() - begin, time.monotonic() - start

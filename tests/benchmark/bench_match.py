@@ -16,9 +16,9 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.plugins.module_utils._match._check import check
-from ansible_collections.northbound.ovn.plugins.module_utils._match._task import Matches
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._acl import ACL
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.check import check
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.task import Matches
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.acl import ACL
 
 SECONDS = 2.0
 WANTED = 20_000

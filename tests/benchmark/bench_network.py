@@ -1,7 +1,8 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the module network with topology for the same rows, each with its own database, and a change with a backup with one without.
+"""Compare the module network with topology for the same rows, each with its own database, and a change with a backup
+with one without.
 
 Run it with `make bench`, or `tools/env python tests/benchmark/bench_network.py [--workloads 10000]`.
 """
@@ -31,14 +32,27 @@ SUBNET = 200  # workloads in each
 
 def options(numbers: Iterable[int]) -> dict[str, Any]:
     """Return a network with two groups, a floating IP for one workload in a hundred, and a load balancer."""
-    workloads = {f"vm-{n}": {"subnet": f"s{n // SUBNET}", "groups": ["web" if n % 50 == 0 else "app"], "floating_ip": n % 100 == 1} for n in numbers}
+    workloads = {
+        f"vm-{n}": {
+            "subnet": f"s{n // SUBNET}",
+            "groups": ["web" if n % 50 == 0 else "app"],
+            "floating_ip": n % 100 == 1,
+        }
+        for n in numbers
+    }
     return {
         "name": "shop",
         "uplink": {"network": "public", "gateway": "198.18.0.1/16", "addresses": "198.18.0.0/16"},
-        "subnets": {name: {"cidr": f"10.{int(name[1:]) // 256}.{int(name[1:]) % 256}.0/24"} for name in {str(one["subnet"]) for one in workloads.values()}},
+        "subnets": {
+            name: {"cidr": f"10.{int(name[1:]) // 256}.{int(name[1:]) % 256}.0/24"}
+            for name in {str(one["subnet"]) for one in workloads.values()}
+        },
         "workloads": workloads,
         "load_balancers": {"website": {"port": 80, "to": {"group": "web"}}},
-        "security_groups": {"web": [{"direction": "ingress", "protocol": "tcp", "ports": [80]}, {"direction": "egress"}], "app": [{"direction": "egress"}]},
+        "security_groups": {
+            "web": [{"direction": "ingress", "protocol": "tcp", "ports": [80]}, {"direction": "egress"}],
+            "app": [{"direction": "egress"}],
+        },
     }
 
 
@@ -65,23 +79,40 @@ def main() -> int:
     steps = {"create": range(size), "again": range(size), "replace 1 %": range(size // 100, size + size // 100)}
     ratios = []
     with ExitStack() as stack:
-        servers = [Ovsdb(Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))), schemas(f"ovn-{name}")[0]) for name in ("nb", "nb", "sb")]
+        servers = [
+            Ovsdb(Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))), schemas(f"ovn-{name}")[0])
+            for name in ("nb", "nb", "sb")
+        ]
         for server in servers:
             stack.callback(server.stop)
         add_site(servers[2])
         print("| step | network | topology | ratio |\n| --- | ---: | ---: | ---: |")
         for step, numbers in steps.items():
-            short, made = Task(servers[0], size).run("network", {**options(numbers), "sb_remotes": servers[2].remotes, "backup": False})
-            whole, applied = Task(servers[1], size).run("topology", {"owner": "shop", "exact": True, "document": made["document"], "backup": False})
+            short, made = Task(servers[0], size).run(
+                "network", {**options(numbers), "sb_remotes": servers[2].remotes, "backup": False}
+            )
+            whole, applied = Task(servers[1], size).run(
+                "topology", {"owner": "shop", "exact": True, "document": made["document"], "backup": False}
+            )
             if made["counts"] != applied["counts"]:
                 raise RuntimeError(f"{step}: network has changed {made['counts']}, and topology {applied['counts']}")
             ratios.append(short.work / whole.work)
             print(f"| {step} | {short.work:.2f} s | {whole.work:.2f} s | {ratios[-1]:.2f} |", flush=True)
         existing = steps["replace 1 %"]
-        task = {"sb_remotes": servers[2].remotes, "backup_dir": stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))}
-        plain, _result = Task(servers[0], size).run("network", {**options(range(existing.start, existing.stop + 1)), **task, "backup": False})
-        saved, _result = Task(servers[0], size).run("network", {**options(range(existing.start, existing.stop + 2)), **task, "backup": True})
-        print(f"\nOne more workload: {saved.work:.2f} s with a backup, {plain.work:.2f} s without, ratio {saved.work / plain.work:.2f}")
+        task = {
+            "sb_remotes": servers[2].remotes,
+            "backup_dir": stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp")),
+        }
+        plain, _result = Task(servers[0], size).run(
+            "network", {**options(range(existing.start, existing.stop + 1)), **task, "backup": False}
+        )
+        saved, _result = Task(servers[0], size).run(
+            "network", {**options(range(existing.start, existing.stop + 2)), **task, "backup": True}
+        )
+        print(
+            f"\nOne more workload: {saved.work:.2f} s with a backup, {plain.work:.2f} s without, "
+            f"ratio {saved.work / plain.work:.2f}"
+        )
     return max(ratios) > LIMIT or saved.work / plain.work > BACKUP_LIMIT
 
 

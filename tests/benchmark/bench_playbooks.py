@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure what many chassis cost the host that runs the playbooks, without SSH and without the work on the chassis.
 
-The databases and two chassis are those of the lab scenario `basic`. The other chassis exist only in the inventory and as rows of the Southbound, and answer
-like h2 (see callbacks/simulated_hosts.py). Run it with `tools/env python tests/benchmark/bench_playbooks.py [--chassis N,N] [--playbooks NAME,NAME]`.
+The databases and two chassis are those of the lab scenario `basic`. The other chassis exist only in the inventory and
+as rows of the Southbound, and answer like h2 (see callbacks/simulated_hosts.py). Run it with `tools/env python
+tests/benchmark/bench_playbooks.py [--chassis N,N] [--playbooks NAME,NAME]`.
 """
 
 from __future__ import annotations
@@ -29,7 +30,10 @@ MODEL = {"name": "h2", "mgmt": "10.190.0.22", "phy": "10.190.1.22"}
 
 
 def run(command: list[str], **variables: str) -> str:
-    """Run a command with these environment variables, and return its output. If it fails, show the output and stop: there is no figure for a failed run."""
+    """Run a command with these environment variables, and return its output.
+
+    If it fails, show the output and stop: there is no figure for a failed run.
+    """
     done = subprocess.run(command, env={**os.environ, **variables}, capture_output=True, text=True, check=False)
     if done.returncode:
         sys.exit(done.stdout + done.stderr)
@@ -53,7 +57,10 @@ def inventory(count: int) -> dict[str, Any]:
     hosts = {
         one["name"]: {
             "simulated_as": MODEL["name"],
-            "simulated_texts": {checksum(MODEL["name"]): checksum(one["name"]), **{MODEL[key]: one[key] for key in MODEL}},
+            "simulated_texts": {
+                checksum(MODEL["name"]): checksum(one["name"]),
+                **{MODEL[key]: one[key] for key in MODEL},
+            },
             "lab_mgmt_address": one["mgmt"],
             "lab_phy_address": one["phy"],
             "ansible_connection": "local",
@@ -64,37 +71,68 @@ def inventory(count: int) -> dict[str, Any]:
 
 
 def register(count: int) -> None:
-    """Make the Southbound know exactly these simulated chassis. Their transport zone is another one, so the real chassis build no tunnels to them."""
+    """Make the Southbound know exactly these simulated chassis.
+
+    Their transport zone is another one, so the real chassis build no tunnels to them.
+    """
     sbctl = [*LAB, "shell", "c1", "ovn-sbctl"]
     known = run([*sbctl, "--bare", "--columns=name", "find", "Chassis", "transport_zones=simulated"]).split()
     words = ["init"]  # changes nothing, but ovn-sbctl needs a command even if there is no chassis
     for name in known:
         words += ["--", "chassis-del", name]
     for one in chassis(count):
-        words += ["--", "chassis-add", one["name"], "geneve", one["phy"], "--", "set", "Chassis", one["name"], "transport_zones=simulated"]
+        words += [
+            "--",
+            "chassis-add",
+            one["name"],
+            "geneve",
+            one["phy"],
+            "--",
+            "set",
+            "Chassis",
+            one["name"],
+            "transport_zones=simulated",
+        ]
     run([*sbctl, *words])
 
 
 def prepare(count: int, directory: Path) -> list[str]:
-    """Return the options that select the inventories, once the real hosts have the settings for this number of chassis."""
+    """Return the options that select the inventories, once the real hosts have the settings for this number of
+    chassis.
+    """
     (directory / "hosts.json").write_text(json.dumps(inventory(count)))
-    paths = [ROOT / "molecule" / "resources" / "inventory.yml", ROOT / "molecule" / "basic" / "inventory.yml", directory / "hosts.json"]
+    paths = [
+        ROOT / "molecule" / "resources" / "inventory.yml",
+        ROOT / "molecule" / "basic" / "inventory.yml",
+        directory / "hosts.json",
+    ]
     inventories = [f"--inventory={path}" for path in paths]
     run([*LAB, "ansible-playbook", "northbound.ovn.deploy", "--limit=!simulated", *inventories])
     return inventories
 
 
 def measure(playbook: str, inventories: list[str], forks: int) -> tuple[float, float, int]:
-    """Return the elapsed seconds, the CPU seconds, and the number of tasks for a simulated chassis. `ping` stands for Ansible's module of this name."""
+    """Return the elapsed seconds, the CPU seconds, and the number of tasks for a simulated chassis.
+
+    `ping` stands for Ansible's module of this name.
+    """
     with tempfile.TemporaryDirectory() as answers:
-        what = ["ansible", "ovn_chassis", "--module-name=ping"] if playbook == "ping" else ["ansible-playbook", f"northbound.ovn.{playbook}"]
+        what = (
+            ["ansible", "ovn_chassis", "--module-name=ping"]
+            if playbook == "ping"
+            else ["ansible-playbook", f"northbound.ovn.{playbook}"]
+        )
         command = [*LAB, *what, f"--forks={forks}", *inventories]
         callbacks = str(Path(__file__).with_name("callbacks"))
         before, begin = os.times(), time.time()
         output = run(command, ANSIBLE_CALLBACK_PLUGINS=callbacks, SIMULATED_ANSWERS=answers)
         after, end = os.times(), time.time()
     tasks = len(re.findall(r"^\w+: \[s0000\]", output, re.MULTILINE))
-    return end - begin, after.children_user + after.children_system - before.children_user - before.children_system, tasks
+    return (
+        end - begin,
+        after.children_user + after.children_system - before.children_user - before.children_system,
+        tasks,
+    )
 
 
 def main() -> None:

@@ -1,10 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure what the NetworkPolicies of a large cluster cost: the filter kubernetes_objects, and ovn-northd, which compiles its document.
+"""Measure what the NetworkPolicies of a large cluster cost: the filter kubernetes_objects, and ovn-northd, which
+compiles its document.
 
-Run it with `make bench`, or `tools/env python tests/benchmark/bench_policies.py [--policies N] [--against CHECKOUT]`. With another checkout of the collection,
-the same run also measures that one, and prints the ratio.
+Run it with `make bench`, or `tools/env python tests/benchmark/bench_policies.py [--policies N] [--against CHECKOUT]`.
+With another checkout of the collection, the same run also measures that one, and prints the ratio.
 """
 
 from __future__ import annotations
@@ -38,7 +39,11 @@ print(json.dumps(kubernetes_objects(*json.load(sys.stdin))))
 def workloads() -> list[dict[str, Any]]:
     """Return the workloads of all namespaces."""
     return [
-        {"port": f"p{space}-{app}-{replica}", "namespace": f"ns{space}", "labels": {"app": f"app{app}", "replica": str(replica)}}
+        {
+            "port": f"p{space}-{app}-{replica}",
+            "namespace": f"ns{space}",
+            "labels": {"app": f"app{app}", "replica": str(replica)},
+        }
         for space in range(NAMESPACES)
         for app in range(APPS)
         for replica in range(REPLICAS)
@@ -55,11 +60,25 @@ def policies(count: int) -> list[dict[str, Any]]:
     found = []
     for number in range(count):
         space, app = number % NAMESPACES, number // NAMESPACES
-        ingress = [{"from": [some(app + 1, 1)], "ports": [{"port": 80 + app}]}, {"from": [some(app + 2, 4)], "ports": [{"port": 443}]}]
-        spec = {"podSelector": {"matchLabels": {"app": f"app{app % APPS}"}}, "policyTypes": ["Ingress", "Egress"], "ingress": ingress}
+        ingress = [
+            {"from": [some(app + 1, 1)], "ports": [{"port": 80 + app}]},
+            {"from": [some(app + 2, 4)], "ports": [{"port": 443}]},
+        ]
+        spec = {
+            "podSelector": {"matchLabels": {"app": f"app{app % APPS}"}},
+            "policyTypes": ["Ingress", "Egress"],
+            "ingress": ingress,
+        }
         egress = [{"to": [some(app + 3, 2)], "ports": [{"port": 5432}]}]
         metadata = {"name": f"policy-{number}", "namespace": f"ns{space}"}
-        found.append({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": metadata, "spec": {**spec, "egress": egress}})
+        found.append(
+            {
+                "apiVersion": "networking.k8s.io/v1",
+                "kind": "NetworkPolicy",
+                "metadata": metadata,
+                "spec": {**spec, "egress": egress},
+            }
+        )
     return found
 
 
@@ -68,7 +87,9 @@ def network() -> dict[str, Any]:
     ports: list[list[dict[str, Any]]] = [[] for dummy in range(SWITCHES)]
     for number, one in enumerate(workloads()):
         place, switch = divmod(number, SWITCHES)
-        ports[switch].append({"name": one["port"], "addresses": [f"02:00:00:00:{switch:02x}:{place:02x} 10.{switch}.0.{place + 2}"]})
+        ports[switch].append(
+            {"name": one["port"], "addresses": [f"02:00:00:00:{switch:02x}:{place:02x} 10.{switch}.0.{place + 2}"]}
+        )
     return {"logical_switches": [{"name": f"s{number}", "ports": some} for number, some in enumerate(ports)]}
 
 
@@ -82,16 +103,29 @@ def measure(checkout: Path, count: int) -> tuple[float, float]:
         given = json.dumps([policies(count), workloads()])
         before = os.times()
         command = [sys.executable, "-c", FILTER]
-        done = subprocess.run(command, env={**os.environ, "PYTHONPATH": str(directory)}, input=given, capture_output=True, text=True, check=True)
+        done = subprocess.run(
+            command,
+            env={**os.environ, "PYTHONPATH": str(directory)},
+            input=given,
+            capture_output=True,
+            text=True,
+            check=True,
+        )
         spent = os.times().children_user - before.children_user
         document = json.loads(done.stdout)
         run_module("topology", {"remotes": site.nb.remotes, "document": network()})
         site.settle()
         started = cpu_seconds(site.northd.pid)
-        run_module("topology", {"remotes": site.nb.remotes, "document": document, "owner": "policies", "wait": "sb", "timeout": 900})
+        run_module(
+            "topology",
+            {"remotes": site.nb.remotes, "document": document, "owner": "policies", "wait": "sb", "timeout": 900},
+        )
         compiled = cpu_seconds(site.northd.pid) - started
         members = sum(len(row["ports"]) for row in document["port_groups"])
-        print(f"{checkout.name}: {len(document['port_groups'])} port groups with {members} members; filter {spent:.1f} s, ovn-northd {compiled:.1f} s")
+        print(
+            f"{checkout.name}: {len(document['port_groups'])} port groups with {members} members; "
+            f"filter {spent:.1f} s, ovn-northd {compiled:.1f} s"
+        )
         return spent, compiled
     finally:
         site.stop()

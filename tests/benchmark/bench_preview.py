@@ -1,7 +1,8 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure how long the module topology_preview takes to find the connections that a new ACL opens, in the network of bench_isolation.py.
+"""Measure how long the module topology_preview takes to find the connections that a new ACL opens, in the network of
+bench_isolation.py.
 
 Run it with `make bench`, or `tools/env python tests/benchmark/bench_preview.py [--groups N] [--size N]`.
 """
@@ -43,7 +44,11 @@ def main() -> None:
         options = {"remotes": northbound.remotes, "owner": "bench", "timeout": 1200}
         run_module("topology", {**options, "document": document})
         document["port_groups"][0]["acls"].append(SSH)
-        programs = {"executable": ovn_trace(release), "northd": program_of(suite, "ovn-northd"), "schema": str(schemas / "ovn-sb.ovsschema")}
+        programs = {
+            "executable": ovn_trace(release),
+            "northd": program_of(suite, "ovn-northd"),
+            "schema": str(schemas / "ovn-sb.ovsschema"),
+        }
         before = os.times()
         found = run_module("topology_preview", {**options, **programs, "document": document})
         after = os.times()
@@ -52,7 +57,9 @@ def main() -> None:
         shutil.rmtree(directory)
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1000
     print(f"OVN {release}, {groups * size} ports, {groups * RULES} ACLs: {found['summary']}")
-    print(f"  {after.user + after.system - before.user - before.system:.1f} CPU seconds and {memory:.0f} MB of the module")
+    print(
+        f"  {after.user + after.system - before.user - before.system:.1f} CPU seconds and {memory:.0f} MB of the module"
+    )
     print(f"  {after.elapsed - before.elapsed:.1f} s elapsed, with ovn-northd and ovn-trace")
 
 

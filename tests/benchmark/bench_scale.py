@@ -65,12 +65,20 @@ def fill(server: Ovsdb, ports: int) -> None:
             for number, name in enumerate(names)
         ]
         members = ["set", [["named-uuid", f"row{number}"] for number in range(len(names))]]
-        server.transact(*rows, {"op": "insert", "table": "Logical_Switch", "row": {"name": f"ls{switch}", "ports": members}})
+        server.transact(
+            *rows, {"op": "insert", "table": "Logical_Switch", "row": {"name": f"ls{switch}", "ports": members}}
+        )
 
 
 def arguments(server: Ovsdb) -> dict[str, object]:
     """Return the options of a port that does not exist yet."""
-    return {"remotes": server.remotes, "switch": "ls0", "name": f"new{next(NUMBERS)}", "addresses": ["02:00:00:00:00:01 10.1.0.11"], "timeout": 120}
+    return {
+        "remotes": server.remotes,
+        "switch": "ls0",
+        "name": f"new{next(NUMBERS)}",
+        "addresses": ["02:00:00:00:00:01 10.1.0.11"],
+        "timeout": 120,
+    }
 
 
 def in_process(server: Ovsdb) -> None:
@@ -124,14 +132,19 @@ def main() -> int:
     """Print the results, and fail if the module's time depends on the size of the database."""
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--ports", type=int, default=100_000, help="size of the large database (default: 100000)")
-    parser.add_argument("--limit", type=float, default=0.1, help="seconds that the module may take longer there (default: 0.1)")
+    parser.add_argument(
+        "--limit", type=float, default=0.1, help="seconds that the module may take longer there (default: 0.1)"
+    )
     options = parser.parse_args()
     directory = Path(tempfile.mkdtemp(prefix="nb-", dir="/tmp"))
     servers = [Ovsdb(directory, schemas("ovn-nb")[0]) for dummy in range(2)]
     try:
         for server, ports in zip(servers, (0, options.ports), strict=True):
             fill(server, ports)
-        print(f"{'one new port, median in seconds':34} {'empty':>8} {f'{options.ports} ports':>14} {'more':>8} {'ratio':>7}")
+        print(
+            f"{'one new port, median in seconds':34} {'empty':>8} {f'{options.ports} ports':>14} {'more':>8} "
+            f"{'ratio':>7}"
+        )
         more = 0.0
         for name, (work, times) in MEASURED.items():
             empty, large = (measure(work, server, times) for server in servers)
@@ -143,7 +156,9 @@ def main() -> int:
             server.stop()
         shutil.rmtree(directory, ignore_errors=True)
     if more > options.limit:
-        print(f"the module takes {more:.3f} s longer on the large database, more than {options.limit} s", file=sys.stderr)
+        print(
+            f"the module takes {more:.3f} s longer on the large database, more than {options.limit} s", file=sys.stderr
+        )
         return 1
     return 0
 

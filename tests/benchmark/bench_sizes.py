@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure the memory, disk space and CPU time of each daemon for sites of several sizes, for docs/scale.md.
 
-Networks have 100 workloads, with port security and a security group of 10 rules. Each chassis has 20 workloads, all from different networks. The databases,
-ovn-northd and one chassis are real; the others only have their rows, so the Southbound has no connections from them (bench_chassis.py measures these). Run it
-with `tools/env python tests/benchmark/bench_sizes.py [--chassis N,N]`.
+Networks have 100 workloads, with port security and a security group of 10 rules. Each chassis has 20 workloads, all
+from different networks. The databases, ovn-northd and one chassis are real; the others only have their rows, so the
+Southbound has no connections from them (bench_chassis.py measures these). Run it with `tools/env python
+tests/benchmark/bench_sizes.py [--chassis N,N]`.
 """
 
 from __future__ import annotations
@@ -42,10 +43,17 @@ def site(count: int) -> dict[str, Any]:
         for port in ports:
             port["port_security"] = port["addresses"]
         acls = [
-            {"direction": "to-lport", "priority": 1002, "match": f"outport == @pg{number} && ip4 && tcp.dst == {8000 + rule}", "action": "allow-related"}
+            {
+                "direction": "to-lport",
+                "priority": 1002,
+                "match": f"outport == @pg{number} && ip4 && tcp.dst == {8000 + rule}",
+                "action": "allow-related",
+            }
             for rule in range(RULES)
         ]
-        acls.append({"direction": "to-lport", "priority": 1001, "match": f"outport == @pg{number} && ip", "action": "drop"})
+        acls.append(
+            {"direction": "to-lport", "priority": 1001, "match": f"outport == @pg{number} && ip", "action": "drop"}
+        )
         groups.append({"name": f"pg{number}", "ports": [port["name"] for port in ports], "acls": acls})
     return {**document, "port_groups": groups}
 
@@ -61,17 +69,35 @@ def measure(chassis: int) -> dict[str, float]:
         stack.callback(compiler.stop)
         sb.transact(*chassis_rows(chassis - 1))
         count = max(1, chassis * WORKLOADS // NETWORK)
-        run_module("topology", {"remotes": nb.remotes, "document": site(count), "wait": "sb", "sb_remotes": sb.remotes, "timeout": 600})
+        run_module(
+            "topology",
+            {"remotes": nb.remotes, "document": site(count), "wait": "sb", "sb_remotes": sb.remotes, "timeout": 600},
+        )
         compiled = cpu_seconds(compiler.pid)
 
         hypervisor = Chassis(directory, sb, "real")
         stack.callback(hypervisor.stop)
         ports = [f"p{number % count}-{number // count % 2}-{number // count // 2}" for number in range(WORKLOADS)]
-        hypervisor.ovs.ctl(*" -- ".join(f"add-port br-int {port} -- set Interface {port} external_ids:iface-id={port}" for port in ports).split())
-        wait_for(lambda: all(sb.row("Port_Binding", ["logical_port", "==", port])["up"] is True for port in ports), "all ports are up", 300)
+        hypervisor.ovs.ctl(
+            *" -- ".join(
+                f"add-port br-int {port} -- set Interface {port} external_ids:iface-id={port}" for port in ports
+            ).split()
+        )
+        wait_for(
+            lambda: all(sb.row("Port_Binding", ["logical_port", "==", port])["up"] is True for port in ports),
+            "all ports are up",
+            300,
+        )
 
         before, begin = cpu_seconds(compiler.pid), time.monotonic()
-        change = {"remotes": nb.remotes, "sb_remotes": sb.remotes, "switch": "s0-0", "name": "new", "wait": "sb", "timeout": 600}
+        change = {
+            "remotes": nb.remotes,
+            "sb_remotes": sb.remotes,
+            "switch": "s0-0",
+            "name": "new",
+            "wait": "sb",
+            "timeout": 600,
+        }
         run_module("logical_switch_port", change)
         figures = {
             "chassis": chassis,
@@ -80,7 +106,13 @@ def measure(chassis: int) -> dict[str, float]:
             "northd s, change": cpu_seconds(compiler.pid) - before,
             "change s": time.monotonic() - begin,
         }
-        daemons = {"NB": nb.daemon, "SB": sb.daemon, "northd": compiler, "vswitchd": hypervisor.vswitchd, "controller": hypervisor.controller}
+        daemons = {
+            "NB": nb.daemon,
+            "SB": sb.daemon,
+            "northd": compiler,
+            "vswitchd": hypervisor.vswitchd,
+            "controller": hypervisor.controller,
+        }
         figures |= {f"{name} MB": peak_memory(daemon.pid) / 1e6 for name, daemon in daemons.items()}
         for name, server in {"NB": nb, "SB": sb}.items():
             run(program("ovs-appctl"), "--timeout=300", "-t", str(server.control), "ovsdb-server/compact")

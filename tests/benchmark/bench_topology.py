@@ -7,8 +7,9 @@ Each competitor has its own database. It creates the network of network.py, appl
 removes 10 %, and reads all rows. After each step, the benchmark compares the databases. Run it with `make bench`, or
 `tools/env python tests/benchmark/bench_topology.py [--sizes 1000,10000] [--with topology,ovsdbapp]`.
 
-`--keep FILE` stores the figures. Later runs with the same file add theirs, and print and draw all of them. `--docs` writes
-docs/speed.md and its picture. `--against CHECKOUT` compares `exact` here with `prune` in a checkout in which `tools/env` has run, such as `.`.
+`--keep FILE` stores the figures. Later runs with the same file add theirs, and print and draw all of them. `--docs`
+writes docs/speed.md and its picture. `--against CHECKOUT` compares `exact` here with `prune` in a checkout in which
+`tools/env` has run, such as `.`.
 """
 
 from __future__ import annotations
@@ -30,7 +31,13 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.tests.benchmark.competitors import COMPETITORS, STEPS, Competitor, Figure, Topology
+from ansible_collections.northbound.ovn.tests.benchmark.competitors import (
+    COMPETITORS,
+    STEPS,
+    Competitor,
+    Figure,
+    Topology,
+)
 from ansible_collections.northbound.ovn.tests.benchmark.network import OWNER
 from ansible_collections.northbound.ovn.tests.benchmark.report import Figures, document, missed, print_figures
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -69,7 +76,9 @@ def differences(one: Content, other: Content) -> list[str]:
     return found
 
 
-def compete(name: str, kind: Callable[[Ovsdb, int], Competitor], ports: int, known: dict[str, tuple[str, Content]]) -> Figures:
+def compete(
+    name: str, kind: Callable[[Ovsdb, int], Competitor], ports: int, known: dict[str, tuple[str, Content]]
+) -> Figures:
     """Run all steps of one competitor. After each, its database must equal those of earlier competitors."""
     directory = Path(tempfile.mkdtemp(prefix="nb-", dir="/tmp"))
     figures: Figures = {}
@@ -79,7 +88,11 @@ def compete(name: str, kind: Callable[[Ovsdb, int], Competitor], ports: int, kno
         try:
             for step in STEPS:
                 figure = figures[f"{ports} {step} {name}"] = competitor.step(step)
-                print(f"{ports:7} {step:7} {name:17} {figure.wall:9.2f} s, load {os.getloadavg()[0]:.1f}", file=sys.stderr, flush=True)
+                print(
+                    f"{ports:7} {step:7} {name:17} {figure.wall:9.2f} s, load {os.getloadavg()[0]:.1f}",
+                    file=sys.stderr,
+                    flush=True,
+                )
                 now = content(server)
                 before, was = known.setdefault(step, (name, now))
                 if found := differences(now, was):
@@ -126,7 +139,10 @@ def against(checkout: Path, ports: int) -> bool:
     for step in STEPS:
         old, new = (figures[f"{ports} {step} {name}"] for name in ("prune", "exact"))
         ratios += [new.work / old.work, new.peak / old.peak]
-        print(f"{step:7} {old.work:8.2f} {new.work:8.2f} {ratios[-2]:6.2f} {old.peak / 1e6:9.0f} {new.peak / 1e6:9.0f} {ratios[-1]:6.2f}")
+        print(
+            f"{step:7} {old.work:8.2f} {new.work:8.2f} {ratios[-2]:6.2f} {old.peak / 1e6:9.0f} {new.peak / 1e6:9.0f} "
+            f"{ratios[-1]:6.2f}"
+        )
     return max(ratios) <= EXACT
 
 
@@ -134,11 +150,17 @@ def main() -> int:
     """Print the results, and fail if they exceed a limit."""
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--sizes", default="1000,10000,100000", help="numbers of ports (default: %(default)s)")
-    parser.add_argument("--with", dest="names", default=",".join(COMPETITORS), help="who competes (default: %(default)s)")
+    parser.add_argument(
+        "--with", dest="names", default=",".join(COMPETITORS), help="who competes (default: %(default)s)"
+    )
     parser.add_argument("--keep", type=Path, help="a JSON file of figures to add to")
     parser.add_argument("--docs", action="store_true", help="write them into docs/speed.md, and the picture beside it")
-    parser.add_argument("--forms", action="store_true", help="only measure the ways to give a document of the largest size")
-    parser.add_argument("--against", type=Path, help="only compare exact with prune in this checkout, for the largest size")
+    parser.add_argument(
+        "--forms", action="store_true", help="only measure the ways to give a document of the largest size"
+    )
+    parser.add_argument(
+        "--against", type=Path, help="only compare exact with prune in this checkout, for the largest size"
+    )
     options = parser.parse_args()
     sizes = [int(size) for size in options.sizes.split(",")]
     if options.forms:

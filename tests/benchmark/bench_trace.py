@@ -40,7 +40,12 @@ def widen(site: Site, ports: int) -> None:
 
 def seconds(site: Site, name: str, **args: object) -> float:
     """Return the duration of one run of a module."""
-    where = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release), "timeout": 600}
+    where = {
+        "remotes": site.sb.remotes,
+        "nb_remotes": site.nb.remotes,
+        "executable": ovn_trace(site.release),
+        "timeout": 600,
+    }
     begin = time.monotonic()
     run_module(name, {**where, **args})
     return time.monotonic() - begin
@@ -58,7 +63,15 @@ def main() -> int:
         try:
             build(site)
             widen(site, ports)
-            few = [{"expect": "allow", "from": {"ports": ["web-1"]}, "to": {"ports": ["db-1"]}, "protocol": "tcp", "destination_ports": [80]}]
+            few = [
+                {
+                    "expect": "allow",
+                    "from": {"ports": ["web-1"]},
+                    "to": {"ports": ["db-1"]},
+                    "protocol": "tcp",
+                    "destination_ports": [80],
+                }
+            ]
             wanted = max(1, 1000 // (ports * ports))
             many = [
                 {

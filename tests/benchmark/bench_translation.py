@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure the translation of a Kubernetes cluster. Ten times the pods, Services and policies must take about ten times the CPU time.
+"""Measure the translation of a Kubernetes cluster.
+
+Ten times the pods, Services and policies must take about ten times the CPU time.
 
 Run it with `make bench`, or `tools/env python tests/benchmark/bench_translation.py`.
 """
@@ -29,21 +31,43 @@ def cluster(pods: int, hard: bool) -> tuple[list[dict[str, Any]], list[dict[str,
     objects, workloads = [], []
     for number in range(pods // 5):
         app, space = f"a{number}", f"s{number // 10}"
-        metadata, addresses = {"name": app, "namespace": space}, [f"10.{number // 250}.{number % 250}.{host}" for host in range(1, 6)]
-        workloads += [{"port": ip, "addresses": ip, "namespace": space, "labels": {"all": "x", "app": app}, "ports": {app: 80}} for ip in addresses]
+        metadata, addresses = (
+            {"name": app, "namespace": space},
+            [f"10.{number // 250}.{number % 250}.{host}" for host in range(1, 6)],
+        )
+        workloads += [
+            {"port": ip, "addresses": ip, "namespace": space, "labels": {"all": "x", "app": app}, "ports": {app: 80}}
+            for ip in addresses
+        ]
         service = {"clusterIP": f"10.96.{number // 250}.{number % 250}", "ports": [{"port": 80}]}
-        ends = {"addressType": "IPv4", "endpoints": [{"addresses": [ip], "conditions": {"ready": True}} for ip in addresses], "ports": [{"port": 80}]}
+        ends = {
+            "addressType": "IPv4",
+            "endpoints": [{"addresses": [ip], "conditions": {"ready": True}} for ip in addresses],
+            "ports": [{"port": 80}],
+        }
         peer = {"podSelector": {"matchLabels": {"app": f"a{number ^ 1}"}}}
-        policy: dict[str, Any] = {"podSelector": {"matchLabels": {"app": app}}, "ingress": [{"from": [peer], "ports": [{"port": 80}]}]}
+        policy: dict[str, Any] = {
+            "podSelector": {"matchLabels": {"app": app}},
+            "ingress": [{"from": [peer], "ports": [{"port": 80}]}],
+        }
         if hard:
-            policy["ingress"] = [{"from": [{"namespaceSelector": {}, "podSelector": {"matchLabels": {"all": "x", "app": f"a{number ^ 1}"}}}]}]
+            policy["ingress"] = [
+                {
+                    "from": [
+                        {"namespaceSelector": {}, "podSelector": {"matchLabels": {"all": "x", "app": f"a{number ^ 1}"}}}
+                    ]
+                }
+            ]
             policy["egress"] = [{"ports": [{"port": app}]}]
         objects += [
             {"kind": "Service", "metadata": metadata, "spec": service},
             {"kind": "EndpointSlice", "metadata": {**metadata, "labels": {"kubernetes.io/service-name": app}}, **ends},
             {"kind": "NetworkPolicy", "metadata": metadata, "spec": policy},
         ]
-    objects += [{"kind": "NetworkPolicy", "metadata": {"name": "deny", "namespace": f"s{number}"}} for number in range(pods // 50)]
+    objects += [
+        {"kind": "NetworkPolicy", "metadata": {"name": "deny", "namespace": f"s{number}"}}
+        for number in range(pods // 50)
+    ]
     return objects, workloads
 
 
@@ -63,7 +87,10 @@ def main() -> int:
     slow = False
     for hard in (False, True):
         small, large = seconds(1000, hard), seconds(10000, hard)
-        print(f"{'hard' if hard else 'usual'} policies: 1,000 pods {small:.3f} s, 10,000 pods {large:.3f} s, {large / small:.1f} times as long")
+        print(
+            f"{'hard' if hard else 'usual'} policies: 1,000 pods {small:.3f} s, 10,000 pods {large:.3f} s, "
+            f"{large / small:.1f} times as long"
+        )
         slow |= large > WANTED * small
     return int(slow)
 

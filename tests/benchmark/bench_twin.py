@@ -1,10 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure how long a twin of two chassis needs until it is ready, and how many questions it then answers in a second, beside ovn-trace.
+"""Measure how long a twin of two chassis needs until it is ready, and how many questions it then answers in a second,
+beside ovn-trace.
 
-Each workload asks one on the other chassis, through a router, for an open port and for one that an ACL closes. Run it with `make bench`, or
-`tools/env python tests/benchmark/bench_twin.py [--ports N] [--acls N]`.
+Each workload asks one on the other chassis, through a router, for an open port and for one that an ACL closes. Run it
+with `make bench`, or `tools/env python tests/benchmark/bench_twin.py [--ports N] [--acls N]`.
 """
 
 from __future__ import annotations
@@ -18,11 +19,11 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._conversation import Question
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._hosts import Population
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import layout
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import Question
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import layout
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -50,20 +51,33 @@ def network(ports: int, acls: int) -> dict[str, Any]:
             for number in range(ports // 2)
         ]
         names += [row["name"] for row in rows]
-        router = {"name": f"s{switch}-r", "type": "router", "addresses": ["router"], "options": {"router-port": f"r-s{switch}"}}
+        router = {
+            "name": f"s{switch}-r",
+            "type": "router",
+            "addresses": ["router"],
+            "options": {"router-port": f"r-s{switch}"},
+        }
         switches.append({"name": f"s{switch}", "ports": [*rows, router]})
     groups = [
         {
             "name": f"g{start}",
             "ports": names[start : start + GROUP],
             "acls": [
-                {"direction": "to-lport", "priority": 1, "match": f"outport == @g{start} && tcp.dst == {CLOSED + number}", "action": "drop"}
+                {
+                    "direction": "to-lport",
+                    "priority": 1,
+                    "match": f"outport == @g{start} && tcp.dst == {CLOSED + number}",
+                    "action": "drop",
+                }
                 for number in range(acls * GROUP // ports)
             ],
         }
         for start in range(0, ports, GROUP)
     ]
-    routers = [{"name": f"r-s{switch}", "mac": f"02:00:00:00:00:0{switch}", "networks": [f"10.{switch}.0.1/16"]} for switch in (1, 2)]
+    routers = [
+        {"name": f"r-s{switch}", "mac": f"02:00:00:00:00:0{switch}", "networks": [f"10.{switch}.0.1/16"]}
+        for switch in (1, 2)
+    ]
     return {
         "port_groups": groups,
         "logical_switches": switches,
@@ -83,7 +97,13 @@ def simulate(release: str, remote: str, questions: list[Question]) -> float:
         }
         for question in questions
     ]
-    options = {"remotes": [remote], "nb_remotes": [remote], "executable": ovn_trace(release), "answer_by": "simulation", "timeout": 300}
+    options = {
+        "remotes": [remote],
+        "nb_remotes": [remote],
+        "executable": ovn_trace(release),
+        "answer_by": "simulation",
+        "timeout": 300,
+    }
     begin = time.monotonic()
     run_module("reachability", {**options, "expectations": expectations})
     return time.monotonic() - begin
@@ -96,16 +116,25 @@ def main() -> None:
     parser.add_argument("--acls", type=int, default=100)
     given = parser.parse_args()
     names = [[f"vm{switch}-{number}" for number in range(given.ports // 2)] for switch in (1, 2)]
-    questions = [Question(name, None, address(2, number), "tcp", port) for number, name in enumerate(names[0]) for port in (OPEN, CLOSED)]
+    questions = [
+        Question(name, None, address(2, number), "tcp", port)
+        for number, name in enumerate(names[0])
+        for port in (OPEN, CLOSED)
+    ]
     print(f"Two chassis with {given.ports} ports and {given.acls} ACLs:")
     for release in suites():
         with site(release, network(given.ports, given.acls)) as (daemons, databases):
             begin = time.monotonic()
             databases.start()
-            with closing(databases.client("OVN_Southbound")) as southbound, closing(databases.client("OVN_Northbound")) as northbound:
+            with (
+                closing(databases.client("OVN_Southbound")) as southbound,
+                closing(databases.client("OVN_Northbound")) as northbound,
+            ):
                 rows = Network(southbound)
                 places = layout(southbound, rows, [*names[0], *names[1]])
-                with closing(Twin(daemons, programs(release), str(schemas("vswitch")[0]), databases, places)) as twin:
+                with closing(
+                    NetworkCopy(daemons, programs(release), str(schemas("vswitch")[0]), databases, places)
+                ) as twin:
                     hosts = Population(northbound, rows, places, []).hosts()
                     ready = time.monotonic()
                     twin.ask(hosts, questions)
@@ -113,8 +142,14 @@ def main() -> None:
                     answers = twin.examine(hosts, questions)
                     end = time.monotonic()
             simulated = simulate(release, databases.remote, questions)
-        assert all(answer.connects if question.destination_port == OPEN else answer.end for question, (answer,) in zip(questions, answers))
-        print(f"  OVN {release}: ready after {ready - begin:.1f} s, {len(questions) / (end - blind):.0f} TCP connections per second")
+        assert all(
+            answer.connects if question.destination_port == OPEN else answer.end
+            for question, (answer,) in zip(questions, answers)
+        )
+        print(
+            f"  OVN {release}: ready after {ready - begin:.1f} s, "
+            f"{len(questions) / (end - blind):.0f} TCP connections per second"
+        )
         print(f"    without watching the flows: {len(questions) / (blind - ready):.0f} per second")
         print(f"    ovn-trace: {simulated:.2f} s for the same questions")
 

@@ -16,14 +16,30 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.tests.benchmark.network import CHANGED, GROUP, OWNER, PRUNED, ROUTER, Switch, document, network
+from ansible_collections.northbound.ovn.tests.benchmark.network import (
+    CHANGED,
+    GROUP,
+    OWNER,
+    PRUNED,
+    ROUTER,
+    Switch,
+    document,
+    network,
+)
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program
 
 HERE = Path(__file__).resolve().parent
 STEPS = ("create", "again", "change", "prune", "export")
-TABLES = ("Logical_Switch", "Logical_Switch_Port", "ACL", "Logical_Router", "Logical_Router_Port", "Logical_Router_Static_Route")
+TABLES = (
+    "Logical_Switch",
+    "Logical_Switch_Port",
+    "ACL",
+    "Logical_Router",
+    "Logical_Router_Port",
+    "Logical_Router_Static_Route",
+)
 Argv = list[str]
 
 
@@ -35,7 +51,8 @@ class Figure:
     :param cpu: CPU time in seconds, without the server.
     :param server: CPU time of the ovsdb-server in seconds.
     :param peak: peak memory of the largest process in bytes.
-    :param own: `wall` and `cpu`, the times without the start of Python and the imports, and the CPU time of parts, if known.
+    :param own: `wall` and `cpu`, the times without the start of Python and the imports, and the CPU time of parts, if
+        known.
     """
 
     wall: float
@@ -46,7 +63,10 @@ class Figure:
 
     @property
     def work(self) -> float:
-        """The CPU time of all processes with the server. They wait for each other, so this is the wall time on an idle machine."""
+        """The CPU time of all processes with the server.
+
+        They wait for each other, so this is the wall time on an idle machine.
+        """
         return self.cpu + self.server
 
     @property
@@ -93,9 +113,16 @@ class Competitor(ABC):
             file.writelines(json.dumps(argv) + "\n" for argv in self.commands(step))
         self.output.touch()
         before = [cpu_seconds(pid) for pid in (self.server.daemon.pid, *([self.helper] if self.helper else []))]
-        done = subprocess.run([sys.executable, "-S", HERE / "stopwatch.py", lines, self.output], capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            [sys.executable, "-S", HERE / "stopwatch.py", lines, self.output],
+            capture_output=True,
+            text=True,
+            check=False,
+        )
         if done.returncode:
-            raise RuntimeError(f"{type(self).__name__} {step}: {done.stderr[-2000:]}{self.output.read_text(errors='replace')[-2000:]}")
+            raise RuntimeError(
+                f"{type(self).__name__} {step}: {done.stderr[-2000:]}{self.output.read_text(errors='replace')[-2000:]}"
+            )
         took = json.loads(done.stdout)
         figure = Figure(took["wall"], took["cpu"], cpu_seconds(self.server.daemon.pid) - before[0], took["peak"])
         if self.helper:
@@ -108,7 +135,10 @@ class Competitor(ABC):
         return network(self.ports, changed=step in ("change", "prune", "export"), pruned=step in ("prune", "export"))
 
     def after_change(self) -> list[Switch]:
-        """Return the network after the change. Competitors that do not compare rows take the rows to change and to remove from it."""
+        """Return the network after the change.
+
+        Competitors that do not compare rows take the rows to change and to remove from it.
+        """
         return network(self.ports, changed=True)
 
     def stop(self) -> None:
@@ -120,12 +150,21 @@ class Competitor(ABC):
 class Topology(Competitor):
     """The module topology. It gets the whole document each time, and finds the changed and removed rows itself.
 
-    :param given: the form of the document: a `json` or `yaml` file, a `dict` or `text` in the task, or a `part` with a single port.
+    :param given: the form of the document: a `json` or `yaml` file, a `dict` or `text` in the task, or a `part` with a
+        single port.
     :param removal: the option that removes rows: `prune` or `exact`.
     :param scripts: this directory, or that of another checkout, whose module then runs.
     """
 
-    def __init__(self, server: Ovsdb, ports: int, given: str = "json", pure_yaml: bool = False, removal: str = "prune", scripts: Path = HERE) -> None:
+    def __init__(
+        self,
+        server: Ovsdb,
+        ports: int,
+        given: str = "json",
+        pure_yaml: bool = False,
+        removal: str = "prune",
+        scripts: Path = HERE,
+    ) -> None:
         super().__init__(server, ports)
         self.removal = removal
         self.scripts = scripts
@@ -137,13 +176,19 @@ class Topology(Competitor):
         if step == "export":
             name, arguments = "topology_info", {}
         else:
-            name, arguments = "topology", {"owner": OWNER, self.removal: True, **self._document(document(self.state(step)))}
+            name, arguments = (
+                "topology",
+                {"owner": OWNER, self.removal: True, **self._document(document(self.state(step)))},
+            )
         yield self.module(name, arguments)
 
     def _document(self, content: dict[str, Any]) -> dict[str, Any]:
         if self.given == "part":
             switch = content["logical_switches"][-1]
-            return {"document": {"logical_switches": [{"name": switch["name"], "ports": switch["ports"][:1]}]}, self.removal: False}
+            return {
+                "document": {"logical_switches": [{"name": switch["name"], "ports": switch["ports"][:1]}]},
+                self.removal: False,
+            }
         if self.given in ("dict", "text"):
             return {"document": content if self.given == "dict" else json.dumps(content)}
         path = self.directory / f"network.{self.given}"
@@ -161,7 +206,14 @@ class Topology(Competitor):
         arguments = {"remotes": self.server.remotes, "timeout": 3600, **arguments}
         path.write_text(json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, "_ansible_remote_tmp": "/tmp"}}))
         options = ["--pure-yaml"] if self.pure_yaml else []
-        return [sys.executable, str(self.scripts / "one_module.py"), *options, name, str(path), str(self.directory / "notes")]
+        return [
+            sys.executable,
+            str(self.scripts / "one_module.py"),
+            *options,
+            name,
+            str(path),
+            str(self.directory / "notes"),
+        ]
 
     def step(self, step: str) -> Figure:
         """Run a step, and check the module's result."""
@@ -184,7 +236,17 @@ class Modules(Competitor):
         """Return one command line for each row."""
         for number, (name, arguments) in enumerate(self._tasks(step)):
             path = self.directory / f"arguments{number}"
-            path.write_text(json.dumps({"ANSIBLE_MODULE_ARGS": {"remotes": self.server.remotes, **arguments, "_ansible_remote_tmp": "/tmp"}}))
+            path.write_text(
+                json.dumps(
+                    {
+                        "ANSIBLE_MODULE_ARGS": {
+                            "remotes": self.server.remotes,
+                            **arguments,
+                            "_ansible_remote_tmp": "/tmp",
+                        }
+                    }
+                )
+            )
             yield [sys.executable, str(HERE / "one_module.py"), name, str(path), str(self.directory / "notes")]
 
     def _tasks(self, step: str) -> Iterable[tuple[str, dict[str, Any]]]:
@@ -209,7 +271,15 @@ class Modules(Competitor):
         for given in self.after_change():
             if step == "change":
                 for port in (given.ports[index] for index in CHANGED):
-                    yield "logical_switch_port", {"switch": given.name, "name": port.name, "addresses": [port.address], "port_security": [port.address]}
+                    yield (
+                        "logical_switch_port",
+                        {
+                            "switch": given.name,
+                            "name": port.name,
+                            "addresses": [port.address],
+                            "port_security": [port.address],
+                        },
+                    )
                 continue
             for port in given.ports[PRUNED * GROUP : (PRUNED + 1) * GROUP]:
                 yield "logical_switch_port", {"switch": given.name, "name": port.name, "state": "absent"}
@@ -218,7 +288,10 @@ class Modules(Competitor):
 
 
 class Nbctl(Competitor):
-    """ovn-nbctl, with one process for each switch and `--` between its commands. It gets the changed and removed ports."""
+    """ovn-nbctl, with one process for each switch and `--` between its commands.
+
+    It gets the changed and removed ports.
+    """
 
     largest = 10_000  # each process reads the whole database, so the time grows with the square of the size
 
@@ -246,7 +319,12 @@ class NbctlDaemon(Nbctl):
         super().__init__(server, ports)
         self._control = self.directory / "nbctl.ctl"
         pid = self.directory / "nbctl.pid"
-        options = [f"--unixctl={self._control}", f"--pidfile={pid}", f"--log-file={self.directory / 'nbctl.log'}", "-vconsole:off"]
+        options = [
+            f"--unixctl={self._control}",
+            f"--pidfile={pid}",
+            f"--log-file={self.directory / 'nbctl.log'}",
+            "-vconsole:off",
+        ]
         run(program("ovn-nbctl"), f"--db={server.unix}", "--detach", *options)
         self.helper = int(pid.read_text())
 
@@ -256,7 +334,10 @@ class NbctlDaemon(Nbctl):
 
 
 class Ovsdbapp(Competitor):
-    """A script that uses ovsdbapp: one process, with one transaction for each switch. It gets the changed and removed ports."""
+    """A script that uses ovsdbapp: one process, with one transaction for each switch.
+
+    It gets the changed and removed ports.
+    """
 
     largest = 100_000
 
@@ -308,4 +389,7 @@ def _change(switch: Switch) -> list[Argv]:
 
 def _prune(switch: Switch) -> list[Argv]:
     gone = switch.ports[PRUNED * GROUP : (PRUNED + 1) * GROUP]
-    return [*(["lsp-del", port.name] for port in gone), ["acl-del", switch.name, "to-lport", "1000", switch.matches[PRUNED]]]
+    return [
+        *(["lsp-del", port.name] for port in gone),
+        ["acl-del", switch.name, "to-lport", "1000", switch.matches[PRUNED]],
+    ]

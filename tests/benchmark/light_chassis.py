@@ -1,11 +1,14 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Many chassis in one process. Each follows the Southbound over a connection of its own, and reports the newest configuration, but installs no flows.
+"""Many chassis in one process.
 
-The standard input is a JSON list: the hosts and ports of the servers; for each network the uuids of its datapaths and groups of datapaths; and the number of
-chassis. The chassis use the networks in turn, or read everything if there are none. The program prints a line of JSON when all chassis have read their part
-of the database, and when all have reported a new configuration.
+Each follows the Southbound over a connection of its own, and reports the newest configuration, but installs no flows.
+
+The standard input is a JSON list: the hosts and ports of the servers; for each network the uuids of its datapaths and
+groups of datapaths; and the number of chassis. The chassis use the networks in turn, or read everything if there are
+none. The program prints a line of JSON when all chassis have read their part of the database, and when all have
+reported a new configuration.
 """
 
 from __future__ import annotations
@@ -71,7 +74,15 @@ class Chassis(asyncio.Protocol):
         own = networks[int(self.name[5:]) % len(networks)] if networks else {}
         tables: dict[str, Any] = {name: [{"where": [True]}] for name in WHOLE}
         for table, columns in PARTS.items():
-            tables[table] = [{"where": [[column, "==", ["uuid", one]] for column in columns for one in own.get(column, own["datapath"])] if own else [True]}]
+            tables[table] = [
+                {
+                    "where": [
+                        [column, "==", ["uuid", one]] for column in columns for one in own.get(column, own["datapath"])
+                    ]
+                    if own
+                    else [True]
+                }
+            ]
         self.send("monitor_cond", ["OVN_Southbound", "parts", tables])
         self.send("monitor_cond", ["OVN_Southbound", "global", {"SB_Global": [{"columns": ["nb_cfg"]}]}])
         self.send("echo", ["read"])
@@ -99,7 +110,9 @@ class Chassis(asyncio.Protocol):
         if self.number > self.reported and not self.writing:
             self.writing, self.reported = True, self.number
             where, row = [["name", "==", self.name]], {"nb_cfg": self.number}
-            self.send("transact", ["OVN_Southbound", {"op": "update", "table": "Chassis_Private", "where": where, "row": row}])
+            self.send(
+                "transact", ["OVN_Southbound", {"op": "update", "table": "Chassis_Private", "where": where, "row": row}]
+            )
         self.site.note(self, self.number if self.ready else None)
 
     def connection_lost(self, exc: Exception | None) -> None:
@@ -119,7 +132,10 @@ class Site:
         self.states = Counter({None: count})
 
     def note(self, chassis: Chassis, state: int | None) -> None:
-        """Record the configuration of a chassis, or that it has not read its part yet. When the last one has the same as all others, print it."""
+        """Record the configuration of a chassis, or that it has not read its part yet.
+
+        When the last one has the same as all others, print it.
+        """
         if state == chassis.state:
             return
         self.states[chassis.state] -= 1

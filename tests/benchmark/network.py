@@ -84,18 +84,34 @@ def document(switches: list[Switch]) -> Document:
             {
                 "name": switch.name,
                 "ports": [
-                    *({"name": port.name, "addresses": [port.address], "port_security": [port.address]} for port in switch.ports),
-                    {"name": switch.uplink, "type": "router", "addresses": ["router"], "options": {"router-port": switch.router_port}},
+                    *(
+                        {"name": port.name, "addresses": [port.address], "port_security": [port.address]}
+                        for port in switch.ports
+                    ),
+                    {
+                        "name": switch.uplink,
+                        "type": "router",
+                        "addresses": ["router"],
+                        "options": {"router-port": switch.router_port},
+                    },
                 ],
-                "acls": [{"direction": "to-lport", "priority": 1000, "match": match, "action": "allow-related"} for match in switch.matches],
+                "acls": [
+                    {"direction": "to-lport", "priority": 1000, "match": match, "action": "allow-related"}
+                    for match in switch.matches
+                ],
             }
             for switch in switches
         ],
         "logical_routers": [
             {
                 "name": ROUTER,
-                "ports": [{"name": switch.router_port, "mac": switch.mac, "networks": [switch.network]} for switch in switches],
-                "static_routes": [{"ip_prefix": switch.route[0], "nexthop": switch.route[1], "policy": "dst-ip"} for switch in switches],
+                "ports": [
+                    {"name": switch.router_port, "mac": switch.mac, "networks": [switch.network]} for switch in switches
+                ],
+                "static_routes": [
+                    {"ip_prefix": switch.route[0], "nexthop": switch.route[1], "policy": "dst-ip"}
+                    for switch in switches
+                ],
             }
         ],
     }

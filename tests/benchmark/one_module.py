@@ -5,8 +5,8 @@
 
     python one_module.py [--pure-yaml] MODULE ARGUMENTS NOTES
 
-The program writes the module's own time into the file NOTES: from the end of the imports to the end of the module, and the CPU time of its parts.
-`--pure-yaml` hides libyaml, which a managed node may lack.
+The program writes the module's own time into the file NOTES: from the end of the imports to the end of the module, and
+the CPU time of its parts. `--pure-yaml` hides libyaml, which a managed node may lack.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ def main() -> None:
         del yaml.CSafeLoader
     name, arguments, path = sys.argv[1:]
     from ansible.module_utils import basic
-    from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Client
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 
     module = importlib.import_module(f"ansible_collections.northbound.ovn.plugins.modules.{name}")
     notes: dict[str, float] = {}
@@ -61,7 +61,9 @@ def main() -> None:
     try:
         module.main()
     finally:
-        Path(path).write_text(json.dumps({"wall": time.perf_counter() - wall, "cpu": time.process_time() - cpu, **notes}))
+        Path(path).write_text(
+            json.dumps({"wall": time.perf_counter() - wall, "cpu": time.process_time() - cpu, **notes})
+        )
 
 
 if __name__ == "__main__":

@@ -31,7 +31,9 @@ def picture(title: str, how: str, groups: Mapping[str, Mapping[str, float]], nam
         parts.append(_text(LEFT - 8, y + len(shown) * BAR / 2 + 4, label, "end"))
         for name in shown:
             color = COLORS[names.index(name)]
-            parts.append(f'<rect x="{LEFT}" y="{y}" width="{x(seconds[name]) - LEFT:.1f}" height="{BAR - 2}" fill="{color}"/>')
+            parts.append(
+                f'<rect x="{LEFT}" y="{y}" width="{x(seconds[name]) - LEFT:.1f}" height="{BAR - 2}" fill="{color}"/>'
+            )
             parts.append(_text(x(seconds[name]) + 4, y + BAR - 3, f"{seconds[name]:.3g} s"))
             y += BAR
         y += GAP
@@ -41,7 +43,10 @@ def picture(title: str, how: str, groups: Mapping[str, Mapping[str, float]], nam
             legend.append(f'<rect x="{at}" y="48" width="10" height="10" fill="{color}"/>{_text(at + 14, 57, name)}')
             at += 30 + 7 * len(name)
     height = y
-    head = f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{height}" viewBox="0 0 {WIDTH} {height}" font-family="sans-serif">'
+    head = (
+        f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{height}" viewBox="0 0 {WIDTH} {height}" '
+        'font-family="sans-serif">'
+    )
     back = f'<rect width="{WIDTH}" height="{height}" fill="#fff"/>'
     return "\n".join([head, back, _text(16, 22, title, "start", 15), _text(16, 38, how), *legend, *parts, "</svg>", ""])
 

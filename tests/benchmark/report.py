@@ -50,18 +50,28 @@ def measured(figures: Figures) -> Iterable[tuple[int, str, dict[str, Figure]]]:
     """Return each size and step with the figures of the competitors."""
     for size in sizes(figures):
         for step in STEPS:
-            yield size, step, {name: figures[key] for name in COMPETITORS if (key := f"{size} {step} {name}") in figures}
+            yield (
+                size,
+                step,
+                {name: figures[key] for name in COMPETITORS if (key := f"{size} {step} {name}") in figures},
+            )
 
 
 def print_figures(figures: Figures) -> None:
     """Print the figures. Ratios compare the wall time with that of topology, both with the start of Python."""
-    print(f"\n{'ports':>7} {'step':7} {'competitor':17} {'wall s':>9} {'CPU s':>9} {'server s':>9} {'peak MB':>8} {'ratio':>7} {'own s':>7} {'own CPU':>8}")
+    print(
+        f"\n{'ports':>7} {'step':7} {'competitor':17} {'wall s':>9} {'CPU s':>9} {'server s':>9} {'peak MB':>8} "
+        f"{'ratio':>7} {'own s':>7} {'own CPU':>8}"
+    )
     for size, step, found in measured(figures):
         base = found.get("topology")
         for name, figure in found.items():
             ratio = f"{figure.wall / base.wall:7.1f}" if base else f"{'':7}"
             own = f" {figure.own['wall']:7.2f} {figure.own['cpu']:8.2f}" if figure.own and name == "topology" else ""
-            print(f"{size:7} {step:7} {name:17} {figure.wall:9.2f} {figure.cpu:9.2f} {figure.server:9.2f} {figure.peak / 1e6:8.0f} {ratio}{own}")
+            print(
+                f"{size:7} {step:7} {name:17} {figure.wall:9.2f} {figure.cpu:9.2f} {figure.server:9.2f} "
+                f"{figure.peak / 1e6:8.0f} {ratio}{own}"
+            )
     for name, kind in COMPETITORS.items():
         left_out = [f"{size}" for size in sizes(figures) if size > kind.largest]
         if left_out:
@@ -87,7 +97,11 @@ def missed(figures: Figures) -> list[str]:
     for step, size, what, limit in LIMITS:
         figure = figures.get(f"{size} {step} topology")
         if figure and figure.own:
-            check_limit(f"{size} ports, {step}, {what}", figure.own["wall"] if what == "own seconds" else figure.peak / 1e6, limit)
+            check_limit(
+                f"{size} ports, {step}, {what}",
+                figure.own["wall"] if what == "own seconds" else figure.peak / 1e6,
+                limit,
+            )
     again = figures.get("10000 again topology")
     for name, factor in FASTER:
         other = figures.get(f"10000 again {name}")
@@ -95,11 +109,17 @@ def missed(figures: Figures) -> list[str]:
             check_limit(f"10000 ports, again, times faster than {name}", other.wall / again.wall, factor, least=True)
     again = figures.get("100000 again topology")
     if again and again.own:
-        check_limit("100000 ports, again, times longer than reading", sum(again.parts.values()) / again.parts["reading"], FLOOR)
+        check_limit(
+            "100000 ports, again, times longer than reading", sum(again.parts.values()) / again.parts["reading"], FLOOR
+        )
     for step in STEPS[:2]:
         small, large = (figures.get(f"{size} {step} topology") for size in (10_000, 100_000))
         if small and large and small.own and large.own:
-            check_limit(f"{step}, growth of own seconds from 10000 to 100000 ports", large.own["wall"] / small.own["wall"], GROWTH)
+            check_limit(
+                f"{step}, growth of own seconds from 10000 to 100000 ports",
+                large.own["wall"] / small.own["wall"],
+                GROWTH,
+            )
     return found
 
 
@@ -116,6 +136,12 @@ def document(figures: Figures) -> None:
     text = DOCUMENT.read_text()
     block = "\n".join([BEGIN, *lines, END])
     DOCUMENT.write_text(re.sub(f"{re.escape(BEGIN)}.*{re.escape(END)}", lambda match: block, text, flags=re.S))
-    groups = {step: {name: figure.work for name, figure in found.items()} for size, step, found in measured(figures) if size == DRAWN}
+    groups = {
+        step: {name: figure.work for name, figure in found.items()}
+        for size, step, found in measured(figures)
+        if size == DRAWN
+    }
     if groups:
-        PICTURE.write_text(picture(f"A network of {DRAWN:,} ports", "CPU seconds of client and server", groups, list(COMPETITORS)))
+        PICTURE.write_text(
+            picture(f"A network of {DRAWN:,} ports", "CPU seconds of client and server", groups, list(COMPETITORS))
+        )

@@ -5,8 +5,8 @@
 
     python stopwatch.py COMMANDS OUTPUT
 
-Each line of COMMANDS is a command as a JSON list. OUTPUT receives the output of the commands. The program prints the wall
-time, the CPU time and the peak memory of the largest process as JSON.
+Each line of COMMANDS is a command as a JSON list. OUTPUT receives the output of the commands. The program prints the
+wall time, the CPU time and the peak memory of the largest process as JSON.
 
 It is a separate small program, since Linux includes the memory of the parent process in the peak of a new one.
 """

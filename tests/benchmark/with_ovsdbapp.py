@@ -5,8 +5,8 @@
 
     python with_ovsdbapp.py REMOTE STEP PORTS
 
-The steps are those of bench_topology. To create the network and to apply it again, the script has the whole network; to change
-and to prune it, the script has only the rows concerned.
+The steps are those of bench_topology. To create the network and to apply it again, the script has the whole network; to
+change and to prune it, the script has only the rows concerned.
 """
 
 from __future__ import annotations
@@ -22,7 +22,14 @@ from ansible_collections.northbound.ovn.tests.benchmark.network import CHANGED, 
 from ovsdbapp.backend.ovs_idl import connection
 from ovsdbapp.schema.ovn_northbound.impl_idl import OvnNbApiIdlImpl
 
-TABLES = ("Logical_Switch", "Logical_Switch_Port", "ACL", "Logical_Router", "Logical_Router_Port", "Logical_Router_Static_Route")
+TABLES = (
+    "Logical_Switch",
+    "Logical_Switch_Port",
+    "ACL",
+    "Logical_Router",
+    "Logical_Router_Port",
+    "Logical_Router_Static_Route",
+)
 
 
 def begin(api: Any, switches: list[Switch]) -> None:
@@ -38,7 +45,11 @@ def apply(api: Any, switch: Switch) -> None:
     with api.transaction(check_error=True) as txn:
         for port in switch.ports:
             txn.add(api.lsp_add(switch.name, port.name, may_exist=True))
-            txn.add(api.db_set("Logical_Switch_Port", port.name, ("addresses", [port.address]), ("port_security", [port.address])))
+            txn.add(
+                api.db_set(
+                    "Logical_Switch_Port", port.name, ("addresses", [port.address]), ("port_security", [port.address])
+                )
+            )
         txn.add(api.lsp_add(switch.name, switch.uplink, may_exist=True))
         uplink = (("type", "router"), ("addresses", ["router"]), ("options", {"router-port": switch.router_port}))
         txn.add(api.db_set("Logical_Switch_Port", switch.uplink, *uplink))
@@ -53,7 +64,11 @@ def change(api: Any, switch: Switch) -> None:
     with api.transaction(check_error=True) as txn:
         for index in CHANGED:
             port = switch.ports[index]
-            txn.add(api.db_set("Logical_Switch_Port", port.name, ("addresses", [port.address]), ("port_security", [port.address])))
+            txn.add(
+                api.db_set(
+                    "Logical_Switch_Port", port.name, ("addresses", [port.address]), ("port_security", [port.address])
+                )
+            )
 
 
 def prune(api: Any, switch: Switch) -> None:
@@ -70,7 +85,9 @@ def main() -> None:
     idl = connection.OvsdbIdl.from_server(remote, "OVN_Northbound")
     api = OvnNbApiIdlImpl(connection.Connection(idl, timeout=3600))
     if step == "export":
-        sys.stdout.write(json.dumps({table: api.db_list(table).execute(check_error=True) for table in TABLES}, default=str))
+        sys.stdout.write(
+            json.dumps({table: api.db_list(table).execute(check_error=True) for table in TABLES}, default=str)
+        )
         return
     switches = network(int(ports), changed=step in ("change", "prune"))
     if step in ("create", "again"):

@@ -21,11 +21,27 @@ class ApiServer:
     """A cluster without kubelet and controllers. `kubeconfig` has the account of the role ovn_kubernetes."""
 
     def __init__(self, directory: Path) -> None:
-        subprocess.run(["uv", "run", "--no-project", "--with", "py-rattler", ROOT / "molecule/orchestrators/files/install.py", PROGRAMS.parent], check=True)
+        subprocess.run(
+            [
+                "uv",
+                "run",
+                "--no-project",
+                "--with",
+                "py-rattler",
+                ROOT / "molecule/orchestrators/files/install.py",
+                PROGRAMS.parent,
+            ],
+            check=True,
+        )
         self._directory, self._port = directory, free_port()
         store, peer = (f"http://127.0.0.1:{free_port()}" for dummy in range(2))
         urls = [f"--listen-client-urls={store}", f"--advertise-client-urls={store}", f"--listen-peer-urls={peer}"]
-        self._etcd = Daemon([PROGRAMS / "etcd", f"--data-dir={directory}/etcd", "--unsafe-no-fsync", *urls], directory, "etcd", lambda: True)
+        self._etcd = Daemon(
+            [PROGRAMS / "etcd", f"--data-dir={directory}/etcd", "--unsafe-no-fsync", *urls],
+            directory,
+            "etcd",
+            lambda: True,
+        )
         run("openssl", "genrsa", "-out", directory / "tokens.key", "2048")
         (directory / "tokens.csv").write_text("admin,admin,1,system:masters\n")
         self._admin = self._write_kubeconfig("admin")
@@ -45,16 +61,30 @@ class ApiServer:
             "token-auth-file": directory / "tokens.csv",
         }
         argv = [PROGRAMS / "kube-apiserver", *(f"--{name}={value}" for name, value in options.items())]
-        self.daemon = Daemon(argv, directory, "kube-apiserver", lambda: self.kubectl("get", "--raw=/readyz", check=False) == "ok")
+        self.daemon = Daemon(
+            argv, directory, "kube-apiserver", lambda: self.kubectl("get", "--raw=/readyz", check=False) == "ok"
+        )
         self.kubectl("apply", "--filename", str(ROOT / "roles/ovn_kubernetes/files/cluster-objects.yml"))
         self.kubectl("wait", "--for=condition=Established", "customresourcedefinition/egressips.k8s.ovn.org")
-        self.kubeconfig = self._write_kubeconfig(self.kubectl("create", "token", "--namespace=kube-system", "northbound-ovn").strip())
+        self.kubeconfig = self._write_kubeconfig(
+            self.kubectl("create", "token", "--namespace=kube-system", "northbound-ovn").strip()
+        )
 
     def _write_kubeconfig(self, token: str) -> Path:
-        cluster = {"server": f"https://127.0.0.1:{self._port}", "certificate-authority": str(self._directory / "apiserver.crt")}
+        cluster = {
+            "server": f"https://127.0.0.1:{self._port}",
+            "certificate-authority": str(self._directory / "apiserver.crt"),
+        }
         parts = {"cluster": cluster, "user": {"token": token}, "context": {"cluster": "test", "user": "test"}}
         path = self._directory / f"{token[:5]}.kubeconfig"
-        path.write_text(json.dumps({"current-context": "test", **{f"{name}s": [{"name": "test", name: part}] for name, part in parts.items()}}))
+        path.write_text(
+            json.dumps(
+                {
+                    "current-context": "test",
+                    **{f"{name}s": [{"name": "test", name: part}] for name, part in parts.items()},
+                }
+            )
+        )
         return path
 
     def kubectl(self, *words: str, given: str = "", check: bool = True) -> str:
@@ -66,8 +96,21 @@ class ApiServer:
 
     def create(self, *objects: dict[str, Any]) -> None:
         """Create objects in their order."""
-        new = [{**one, "metadata": {key: value for key, value in one["metadata"].items() if key not in ("uid", "creationTimestamp")}} for one in objects]
-        self.kubectl("create", "--validate=false", "--filename=-", given=json.dumps({"apiVersion": "v1", "kind": "List", "items": new}))
+        new = [
+            {
+                **one,
+                "metadata": {
+                    key: value for key, value in one["metadata"].items() if key not in ("uid", "creationTimestamp")
+                },
+            }
+            for one in objects
+        ]
+        self.kubectl(
+            "create",
+            "--validate=false",
+            "--filename=-",
+            given=json.dumps({"apiVersion": "v1", "kind": "List", "items": new}),
+        )
 
     def get(self, *words: str) -> Any:
         """Return an object or a list."""

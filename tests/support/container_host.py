@@ -37,7 +37,12 @@ class DriverHost(Sandbox):
         (programs / "systemctl").write_text(f"#!/bin/sh\ncat {self.directory}/ovn-controller.pid\n")
         (programs / "systemctl").chmod(0o755)
         path = f"{programs}{os.pathsep}{os.environ['PATH']}"
-        self.environment = {**os.environ, "PATH": path, "OVS_RUNDIR": str(self.directory), "OVN_RUNDIR": str(self.directory)}
+        self.environment = {
+            **os.environ,
+            "PATH": path,
+            "OVS_RUNDIR": str(self.directory),
+            "OVN_RUNDIR": str(self.directory),
+        }
 
     def command(self, driver: str) -> list[str]:
         """Return the command that runs a driver on the host."""
@@ -50,8 +55,16 @@ class DriverHost(Sandbox):
 
     def use_tls(self, sb: Ovsdb, ca: CertificateAuthority, port: int = 6642) -> Daemon:
         """Let the host reach the Southbound by TLS, through a relay in its network namespace, and return the relay."""
-        argv = [*self.enter, program("ovsdb-server"), f"--remote=pssl:{port}:127.0.0.1", *ca.identity("relay").arguments(), f"relay:{sb.database}:{sb.unix}"]
-        self._daemons.append(Daemon(argv, self.directory, f"relay{port}", lambda: f":{port}" in self.run("ss", "-Hltn")))
+        argv = [
+            *self.enter,
+            program("ovsdb-server"),
+            f"--remote=pssl:{port}:127.0.0.1",
+            *ca.identity("relay").arguments(),
+            f"relay:{sb.database}:{sb.unix}",
+        ]
+        self._daemons.append(
+            Daemon(argv, self.directory, f"relay{port}", lambda: f":{port}" in self.run("ss", "-Hltn"))
+        )
         self.controller.stop()
         self.ovs.ctl("set", "Open_vSwitch", ".", f"external_ids:ovn-remote=ssl:127.0.0.1:{port}")
         self.controller.argv += ca.identity(self.name).arguments()
@@ -74,6 +87,14 @@ class ContainerHost(DriverHost):
         nb.ctl("ls-add", "web", "--", "lsp-add", "web", "web-edge", "--", "lsp-set-type", "web-edge", "router")
         nb.ctl("lsp-set-options", "web-edge", "router-port=edge-web", "--", "lsp-set-addresses", "web-edge", "router")
         for number in (1, 2, 3, 4):
-            nb.ctl("lsp-add", "web", f"web-{number}", "--", "lsp-set-addresses", f"web-{number}", f"{mac_of(number)} 10.1.0.{10 + number} fd00::{10 + number}")
+            nb.ctl(
+                "lsp-add",
+                "web",
+                f"web-{number}",
+                "--",
+                "lsp-set-addresses",
+                f"web-{number}",
+                f"{mac_of(number)} 10.1.0.{10 + number} fd00::{10 + number}",
+            )
         super().__init__(directory, sb, "h1")
         self._daemons.append(daemon)

@@ -12,10 +12,16 @@ HARMLESS = {
     r"(jsonrpc|reconnect)\|WARN\|.*(Connection reset by peer|Broken pipe)": "the task has closed its connection",
     r"(timeval|poll_loop)\|WARN\|": "the machine is busy",
     r"memory_trim\|WARN\|.*overflow": "the machine is busy",
-    r'multiple rows in ."MAC_Binding." table': "a chassis learns an address twice before the Southbound has confirmed it, and tries again",
-    r"MAC_Binding column datapath row .* references nonexistent": "a chassis learns an address in a network that has just been removed",
+    r'multiple rows in ."MAC_Binding." table': (
+        "a chassis learns an address twice before the Southbound has confirmed it, and tries again"
+    ),
+    r"MAC_Binding column datapath row .* references nonexistent": (
+        "a chassis learns an address in a network that has just been removed"
+    ),
     r"router port mac failed": "a chassis of OVN 23.03 has not yet processed that a router is gone",
-    r"Logical router port .* requests same tunnel key": "OVN derives a second port with the same options from each gateway port",
+    r"Logical router port .* requests same tunnel key": (
+        "OVN derives a second port with the same options from each gateway port"
+    ),
     r"No column limit in table CT_Zone": "the chassis has the schema of an older Open vSwitch",
     r"Duplicate IP set": "OVN 23.03 complains about static addresses in exclude_ips, which is where they belong",
     r"Service monitor not found": "a packet of a health check was still on its way when the check was removed",
@@ -23,13 +29,26 @@ HARMLESS = {
 }
 # Faults of the collection that are not mended yet, and limits that the documentation names.
 KNOWN = {
-    r"sparse_array_add_at": "OVN 26.03.0 and 26.03.1 restart ovn-northd if a transaction removes and creates switches or routers (docs/owners.md)",
+    r"sparse_array_add_at": (
+        "OVN 26.03.0 and 26.03.1 restart ovn-northd if a transaction removes and creates switches or routers "
+        "(docs/owners.md)"
+    ),
     r"expecting port group name": "OVN skips rules with a port group that has no ports in their switch (docs/match.md)",
-    r"error parsing .*= \^\w+|bad IP address \"\^?\w+\"": "a chassis has no value for a template variable (module chassis_template_var)",
-    r"NetworkFunction.*([Ss]ervice.monitor|No healthy)|No active network function": "health checks need options of nb_global (module network_function)",
-    r"Ports not found for network_function": "the switch of an ACL lacks the ports of the network function (module acl)",
-    r"Load-balancer is not supported yet when there is more than one distributed": "several gateway ports before OVN 24.03 (module load_balancer)",
-    r"consider_container_lport": "the interface of a container's host has another version than its port (module logical_switch_port)",
+    r"error parsing .*= \^\w+|bad IP address \"\^?\w+\"": (
+        "a chassis has no value for a template variable (module chassis_template_var)"
+    ),
+    r"NetworkFunction.*([Ss]ervice.monitor|No healthy)|No active network function": (
+        "health checks need options of nb_global (module network_function)"
+    ),
+    r"Ports not found for network_function": (
+        "the switch of an ACL lacks the ports of the network function (module acl)"
+    ),
+    r"Load-balancer is not supported yet when there is more than one distributed": (
+        "several gateway ports before OVN 24.03 (module load_balancer)"
+    ),
+    r"consider_container_lport": (
+        "the interface of a container's host has another version than its port (module logical_switch_port)"
+    ),
     r"ICMP action on non-IP packet": "OVN only drops ARP packets that a rule rejects (module acl)",
     r"skip_snat_for_lb = 1; drop": "no working backends in OVN 23.03 (module load_balancer)",
 }
@@ -57,7 +76,9 @@ def is_finding(line: str) -> bool:
 
 
 def kind_of(complaint: str) -> str:
-    """Return the constant parts of a complaint: its source, its first and last words, and the action that it concerns."""
+    """Return the constant parts of a complaint: its source, its first and last words, and the action that it
+    concerns.
+    """
     *source, text = complaint.splitlines()[0].split("|", 2)
     action = re.search(r"\w+(?=\()", text)
     words = re.sub(r"\S*[^!-/:-~]\S*", "0", re.sub(r'"(\\.|[^"\\])*"', "", text)).split()

@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hosts with a database server, whose files and sockets have the names that ovn-ctl uses, and clusters of such hosts."""
+"""Hosts with a database server, whose files and sockets have the names that ovn-ctl uses, and clusters of such
+hosts.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +42,9 @@ class DatabaseHost:
         """The remote for clients."""
         return f"tcp:127.0.0.1:{self.port}"
 
-    def module(self, name: str, *, check: bool = False, fails: bool = False, warnings: bool = False, **args: Any) -> Result:
+    def module(
+        self, name: str, *, check: bool = False, fails: bool = False, warnings: bool = False, **args: Any
+    ) -> Result:
         """Run a module on this host."""
         given = {"database": DB, "run_directory": str(self.directory), **args}
         return run_module(name, given, check=check, fails=fails, warnings=warnings)
@@ -111,13 +115,20 @@ def cluster(directory: Path, schema: Path, size: int, suite: str | None = None) 
 
 
 def play(directory: Path, hosts: list[DatabaseHost], task: dict[str, Any]) -> str:
-    """Run a task on several hosts in parallel with ansible-playbook, and return the output. In the task, `directory` is the directory of each host."""
+    """Run a task on several hosts in parallel with ansible-playbook, and return the output.
+
+    In the task, `directory` is the directory of each host.
+    """
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    inventory = {"all": {"vars": local, "hosts": {host.directory.name: {"directory": str(host.directory)} for host in hosts}}}
+    inventory = {
+        "all": {"vars": local, "hosts": {host.directory.name: {"directory": str(host.directory)} for host in hosts}}
+    }
     (directory / "hosts.yml").write_text(yaml.safe_dump(inventory))
     (directory / "play.yml").write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": [task]}]))
     environment = ansible(directory)
     command = [program("ansible-playbook"), "-i", "hosts.yml", "play.yml"]
-    done = subprocess.run(command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False)
+    done = subprocess.run(
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+    )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout

@@ -8,15 +8,15 @@ from __future__ import annotations
 import importlib
 import pkgutil
 
-from ansible_collections.northbound.ovn.plugins.module_utils import _tables
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._declare import Entity
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn import tables
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Entity
 
 
 def entities() -> list[Entity]:
     """Return all declarations, sorted by database and table."""
     found: dict[tuple[str, str], Entity] = {}
-    for info in pkgutil.iter_modules(_tables.__path__):
-        module = importlib.import_module(f"{_tables.__name__}.{info.name}")
+    for info in pkgutil.iter_modules(tables.__path__):
+        module = importlib.import_module(f"{tables.__name__}.{info.name}")
         for value in vars(module).values():
             if isinstance(value, Entity):
                 key = (value.database, value.table)

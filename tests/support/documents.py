@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Generate topology documents from the declarations: the network of referenced_rows.py, with random rows of any kind."""
+"""Generate topology documents from the declarations: the network of referenced_rows.py, with random rows of any
+kind.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +12,7 @@ import random
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._kinds import ROOTS, Branch, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Branch, Kind
 from ansible_collections.northbound.ovn.tests.support.values import identity, options
 from hypothesis import strategies as st
 
@@ -20,7 +22,12 @@ Schema = dict[str, Any]
 # The lists of rows that have their own module, by path. A list appears under each of its parents.
 PLACES: dict[str, tuple[Kind, Branch | None]] = {
     **{name: (kind, None) for name, kind in ROOTS.items() if not kind.entity.singleton},
-    **{f"{name}.{branch.option}": (kind, branch) for name, kind in ROOTS.items() for branch in kind.branches.values() if branch.parent},
+    **{
+        f"{name}.{branch.option}": (kind, branch)
+        for name, kind in ROOTS.items()
+        for branch in kind.branches.values()
+        if branch.parent
+    },
 }
 
 
@@ -30,34 +37,46 @@ def has(place: str, schema: Schema) -> bool:
     tables = schema["tables"]
     if kind.entity.table not in tables:
         return False
-    return branch is None or (branch.column in tables[kind.entity.table]["columns"] and branch.kind.entity.table in tables)
+    return branch is None or (
+        branch.column in tables[kind.entity.table]["columns"] and branch.kind.entity.table in tables
+    )
 
 
 def rows(kind: Kind, schema: Schema, *, least: int = 0, required: bool = True) -> st.SearchStrategy[list[Document]]:
     """Generate rows of one kind, without the lists below them."""
     entity = kind.entity
     parents = {parent.option for parent in entity.parents}
-    who = identity(entity, schema).map(lambda drawn: {option: value for option, value in drawn.items() if option not in parents})
+    who = identity(entity, schema).map(
+        lambda drawn: {option: value for option, value in drawn.items() if option not in parents}
+    )
     row = st.builds(lambda one, other: {**one, **other}, who, options(entity, schema, required=required))
-    return st.lists(row, min_size=least, max_size=3, unique_by=lambda one: repr([one.get(option) for option in entity.identity]))
+    return st.lists(
+        row, min_size=least, max_size=3, unique_by=lambda one: repr([one.get(option) for option in entity.identity])
+    )
 
 
 def with_random_rows(data: st.DataObject, network: Document, schema: Schema, place: str) -> Document:
     """Add random rows to one list of the network, and to some other lists."""
     document = copy.deepcopy(network)
-    others = data.draw(st.lists(st.sampled_from([other for other in PLACES if has(other, schema)]), max_size=2, unique=True))
+    others = data.draw(
+        st.lists(st.sampled_from([other for other in PLACES if has(other, schema)]), max_size=2, unique=True)
+    )
     for other in (place, *(other for other in others if other != place)):
         kind, branch = PLACES[other]
         holders = document.setdefault(other.partition(".")[0], [])
         if branch is None:
             holders += data.draw(rows(kind, schema, least=other == place))
         elif holders:
-            data.draw(st.sampled_from(holders)).setdefault(branch.option, []).extend(data.draw(rows(branch.kind, schema, least=other == place)))
+            data.draw(st.sampled_from(holders)).setdefault(branch.option, []).extend(
+                data.draw(rows(branch.kind, schema, least=other == place))
+            )
     return document
 
 
 def changed(data: st.DataObject, document: Document, schema: Schema, inline: bool = False) -> Document:
-    """Generate a later version of a document: some rows are removed, others are changed. A changed row keeps all its options.
+    """Generate a later version of a document: some rows are removed, others are changed.
+
+    A changed row keeps all its options.
 
     :param inline: also change inline rows.
     """
@@ -73,7 +92,9 @@ def changed(data: st.DataObject, document: Document, schema: Schema, inline: boo
         row = data.draw(st.sampled_from(siblings)) if siblings else {}
         for option, value in data.draw(options(kind.entity, schema, required=False)).items() if siblings else ():
             if option not in kind.branches or option not in row:  # inline rows keep the columns that are not given
-                row[option] = {**dict.fromkeys(row.get(option, {})), **value} if _is_map(kind, option) and value else value
+                row[option] = (
+                    {**dict.fromkeys(row.get(option, {})), **value} if _is_map(kind, option) and value else value
+                )
     for kind, row in [(kind, row) for kind, siblings in lists for row in siblings] if inline else ():
         for branch in (branch for branch in kind.branches.values() if branch.child and row.get(branch.option)):
             for one in [row[branch.option]] if branch.child.single else row[branch.option]:

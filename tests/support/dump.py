@@ -16,7 +16,9 @@ _JOURNAL = "northbound.ovn:journal"
 
 
 def canonical(schema: dict[str, Any], tables: dict[str, list[Row]]) -> dict[str, list[Row]]:
-    """Return the rows by table. References become the names or the content of their rows, and empty tables are left out.
+    """Return the rows by table.
+
+    References become the names or the content of their rows, and empty tables are left out.
 
     The journal of documents is left out too, and a row of NB_Global that has nothing else.
     """
@@ -45,7 +47,11 @@ def canonical(schema: dict[str, Any], tables: dict[str, list[Row]]) -> dict[str,
         hidden = {"_uuid", "_version"} | _COUNTERS
         return {column: native(value) for column, value in sorted(row.items()) if column not in hidden}
 
-    found = {name: sorted((content(row) for row in content_of), key=_order) for name, content_of in sorted(tables.items()) if content_of}
+    found = {
+        name: sorted((content(row) for row in content_of), key=_order)
+        for name, content_of in sorted(tables.items())
+        if content_of
+    }
     if "NB_Global" in found and not any(found["NB_Global"][0].values()):
         del found["NB_Global"]
     return found

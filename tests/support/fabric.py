@@ -9,7 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames import mac_bytes
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frames import mac_bytes
 from ansible_collections.northbound.ovn.tests.support.frames import answer, end, ends, packet, vlan_of
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site
@@ -23,13 +23,14 @@ WORLD = "world"
 PATIENCE = 1.0  # seconds until a packet that does not arrive counts as lost
 Place = tuple[str, Optional[int]]  # an interface, and the VLAN of its packets
 Question = dict[str, Any]
-Answer = set[tuple[str, str]]  # a port, and what it receives: the type of an answer, the addresses of the packet, or "packet" for a request
+# a port, and what it receives: the type of an answer, the addresses of the packet, or "packet" for a request
+Answer = set[tuple[str, str]]
 
 
 class Fabric:
     """A network on several chassis.
 
-    :param plan: the network and its places, as in tests/integration/trace/network.yml.
+    :param plan: the network and its places, as in tests/integration/verify/trace/questions/network.yml.
     """
 
     def __init__(self, directory: Path, release: str, plan: dict[str, Any]) -> None:
@@ -43,19 +44,32 @@ class Fabric:
         later = [part["document"] for part in plan["later"] if str(part["since"]) <= release]
         for document in (plan["document"], *later):
             run_module("topology", {"remotes": self.site.nb.remotes, "document": document}, warnings=True)
-        ports: dict[str, Ovsdb] = {port: self.site.chassis[name].ovs for name, names in plan["places"].items() for port in names}
+        ports: dict[str, Ovsdb] = {
+            port: self.site.chassis[name].ovs for name, names in plan["places"].items() for port in names
+        }
         for name, names in plan["places"].items():
             for port in names:
                 self.site.plug(name, port)
         self.site.settle("hv")
-        wait_for(lambda: all(row["status"] == "offline" for row in self.site.sb.rows("Service_Monitor")), "the health checks have failed")
+        wait_for(
+            lambda: all(row["status"] == "offline" for row in self.site.sb.rows("Service_Monitor")),
+            "the health checks have failed",
+        )
         self.site.settle("hv")
         wait_for(self._tunnels, "the tunnels to the gateways are up")
         self.wire = Wire({**ports, WORLD: self.lines.ovs})
-        self._places: dict[str, Place] = {**{port: (port, None) for port in ports}, **{port: (place[0], place[1]) for port, place in plan["behind"].items()}}
+        self._places: dict[str, Place] = {
+            **{port: (port, None) for port in ports},
+            **{port: (place[0], place[1]) for port, place in plan["behind"].items()},
+        }
         self._ports = {place: port for port, place in reversed(self._places.items())}
         self._outside = {mac_bytes(host["source_mac"]) for host in plan["outside"]}
-        self.options = {"remotes": self.site.sb.remotes, "nb_remotes": self.site.nb.remotes, "executable": ovn_trace(release), "answer_by": "simulation"}
+        self.options = {
+            "remotes": self.site.sb.remotes,
+            "nb_remotes": self.site.nb.remotes,
+            "executable": ovn_trace(release),
+            "answer_by": "simulation",
+        }
         self._mirrors = set(plan["mirrors"])
         self._numbers = iter(range(1, 60000))
         for host in plan["outside"]:
@@ -65,7 +79,10 @@ class Fabric:
             self._claim(port, ip)
 
     def _introduce(self, source: str, source_mac: str, to: str, vlan: int | None = None) -> None:
-        """Let an outside host ask for the address of a router, which then knows it. Since OVN 26.09, the switch may answer, so it also announces itself."""
+        """Let an outside host ask for the address of a router, which then knows it.
+
+        Since OVN 26.09, the switch may answer, so it also announces itself.
+        """
         fields = {
             "source": source,
             "source_mac": source_mac,
@@ -98,7 +115,9 @@ class Fabric:
         said = self._said(result, question["from"])
         shown = self._send(question["from"], result["packet"], number, said)
         choices = [choice for entry in result["load_balancing"] for choice in entry["backends"]]
-        chosen = next((choice for choice in choices if any(what.endswith(f" > {choice}") for dummy, what in shown)), None)
+        chosen = next(
+            (choice for choice in choices if any(what.endswith(f" > {choice}") for dummy, what in shown)), None
+        )
         if chosen and said != shown:  # the datapath chooses any backend
             result = run_module("trace_info", {**self.options, **ported, **question, "backend": chosen})
             said = self._said(result, question["from"])
@@ -121,7 +140,11 @@ class Fabric:
         before = {port: size for port, size in self.wire.sizes().items() if port not in self._mirrors}
         self.wire.send(interface, data)
         with suppress(TimeoutError):
-            wait_for(lambda: expected <= self._shown(sender, mac_bytes(fields["source_mac"]), mark, before), "the expected packets", PATIENCE)
+            wait_for(
+                lambda: expected <= self._shown(sender, mac_bytes(fields["source_mac"]), mark, before),
+                "the expected packets",
+                PATIENCE,
+            )
         self.wire.settle(0.05)
         return self._shown(sender, mac_bytes(fields["source_mac"]), mark, before)
 
@@ -132,9 +155,18 @@ class Fabric:
 
     def _claim(self, port: str, ip: str) -> None:
         """Let the host at a port claim an address, as keepalived does."""
-        fields = {**self._host(port), "source": ip, "destination": ip, "destination_mac": "ff:ff:ff:ff:ff:ff", "protocol": "arp"}
+        fields = {
+            **self._host(port),
+            "source": ip,
+            "destination": ip,
+            "destination_mac": "ff:ff:ff:ff:ff:ff",
+            "protocol": "arp",
+        }
         self.wire.send(port, packet(fields, b""))
-        wait_for(lambda: [row for row in self.site.sb.rows("Port_Binding") if row["virtual_parent"] == port], f"{port} has {ip}")
+        wait_for(
+            lambda: [row for row in self.site.sb.rows("Port_Binding") if row["virtual_parent"] == port],
+            f"{port} has {ip}",
+        )
 
     def _said(self, result: dict[str, Any], sender: str) -> Answer:
         """What the module says."""
@@ -147,10 +179,16 @@ class Fabric:
                 destination = end(entry["address"], fields["destination_port"])
         for entry in result["load_balancing"]:
             destination = (
-                entry["backend"] if entry["backend"].count(":") in (1, 8) or "]" in entry["backend"] else end(entry["backend"], fields["destination_port"])
+                entry["backend"]
+                if entry["backend"].count(":") in (1, 8) or "]" in entry["backend"]
+                else end(entry["backend"], fields["destination_port"])
             )
         what = "packet" if fields["protocol"] in ("arp", "dhcp", "rs") else f"{source} > {destination}"
-        found = {(self._name(output["port"]), what) for output in result["delivered_to"] if output["port"] in self._places or output["port"] not in limits}
+        found = {
+            (self._name(output["port"]), what)
+            for output in result["delivered_to"]
+            if output["port"] in self._places or output["port"] not in limits
+        }
         if result["verdict"] == "answered":
             return found | {(self._name(sender), result["answer"])}
         if result["verdict"] == "unresolved":  # the request reaches these ports, and not the packet
@@ -164,7 +202,9 @@ class Fabric:
         return self._ports[self._places[port]] if port in self._places else port
 
     def _shown(self, sender: str, own: bytes, mark: bytes, before: dict[str, int]) -> Answer:
-        """What has happened to a packet: where frames with `mark` arrived, and which answers the MAC address `own` received."""
+        """What has happened to a packet: where frames with `mark` arrived, and which answers the MAC address `own`
+        received.
+        """
         found: Answer = set()
         for port, size in before.items():
             for frame in self.wire.seen(port, size):
@@ -172,8 +212,13 @@ class Fabric:
                 kind = answer(frame)
                 if kind and frame[:6] == own and name == self._name(sender):
                     found.add((name, kind))
-                elif mark in frame and frame[:6] != bytes(6) and (port != WORLD or frame[0] & 1 or frame[:6] in (*self._outside, own)):
-                    # Routers send packets to 00:00:00:00:00:00 while they request the MAC address, and the physical network floods unknown addresses.
+                elif (
+                    mark in frame
+                    and frame[:6] != bytes(6)
+                    and (port != WORLD or frame[0] & 1 or frame[:6] in (*self._outside, own))
+                ):
+                    # Routers send packets to 00:00:00:00:00:00 while they request the MAC address, and the physical
+                    # network floods unknown addresses.
                     found.add((name, "packet" if mark == frame[-20:] else ends(frame)))
         return found
 

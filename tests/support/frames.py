@@ -8,8 +8,8 @@ from __future__ import annotations
 import struct
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._formats import sctp, tcp, udp
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames import (
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.formats import sctp, tcp, udp
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frames import (
     ICMP,
     ICMPV6,
     SCTP,
@@ -21,21 +21,29 @@ from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames im
     mac_bytes,
     request,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._message import Phase, Said
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._services import write_dhcp, write_dhcp6
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.message import Phase, Said
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.services import write_dhcp, write_dhcp6
 
 _SYN, _RST, _INIT, _ABORT = 2, 4, 1, 6
-_ANSWERS = {ICMP: {0: "echo", 3: "rejected", 11: "rejected"}, ICMPV6: {129: "echo", 134: "ra", 1: "rejected", 3: "rejected"}}
+_ANSWERS = {
+    ICMP: {0: "echo", 3: "rejected", 11: "rejected"},
+    ICMPV6: {129: "echo", 134: "ra", 1: "rejected", 3: "rejected"},
+}
 
 
 def packet(fields: dict[str, Any], payload: bytes, number: int = 1) -> bytes:
-    """Return the bytes of a packet that the module trace has described. `number` distinguishes the connections of echo requests."""
+    """Return the bytes of a packet that the module trace has described.
+
+    `number` distinguishes the connections of echo requests.
+    """
     source, destination, mac, vlan = fields["source"], fields["destination"], fields["source_mac"], fields.get("vlan")
     if fields["protocol"] == "arp":
         return request(mac, source, destination).frame(vlan)._replace(destination=fields["destination_mac"]).pack()
     protocol, body = _body(fields, payload, number)
     return (
-        IpPacket(source, destination, protocol, body, 255 if fields["protocol"] == "rs" else fields["ttl"]).frame(fields["destination_mac"], mac, vlan).pack()
+        IpPacket(source, destination, protocol, body, 255 if fields["protocol"] == "rs" else fields["ttl"])
+        .frame(fields["destination_mac"], mac, vlan)
+        .pack()
     )
 
 

@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A site for ordinary guests, and the networks of the manual for it. Its chassis has no interface to the machine, so no packet leaves the test."""
+"""A site for ordinary guests, and the networks of the manual for it.
+
+Its chassis has no interface to the machine, so no packet leaves the test.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +43,11 @@ class Lab:
 
     def apply(self, network: dict[str, Any]) -> dict[str, Any]:
         """Run the module network, which may warn."""
-        return run_module("network", {"remotes": self.site.nb.remotes, "sb_remotes": self.site.sb.remotes, "wait": "hv", **network}, warnings=True)
+        return run_module(
+            "network",
+            {"remotes": self.site.nb.remotes, "sb_remotes": self.site.sb.remotes, "wait": "hv", **network},
+            warnings=True,
+        )
 
     def boot(self, name: str, system: System, mac: str, bridge: str = "br-int") -> Guest:
         """Start a guest as soon as its port works."""
@@ -55,7 +62,9 @@ class Lab:
 
     def boot_world(self) -> Guest:
         """Start the host outside: the physical router, with a DNS server and a web server."""
-        addresses = f"ip address add {WORLD[0]}/24 dev eth0; ip address add {WORLD[1]}/64 dev eth0 nodad; ip link set eth0 up"
+        addresses = (
+            f"ip address add {WORLD[0]}/24 dev eth0; ip address add {WORLD[1]}/64 dev eth0 nodad; ip link set eth0 up"
+        )
         dns = f"dnsmasq --no-daemon --no-resolv --no-hosts --local=/#/ --host-record={OUTSIDE_NAME},{WORLD[0]}"
         return self.boot("world", System(f"{addresses}; {SERVE}; {dns}", {}), "02:00:00:00:99:01", "br-ex")
 
@@ -73,7 +82,12 @@ def shop(versions: int, clients: list[str]) -> dict[str, Any]:
     workloads = {name: {"subnet": "web", "groups": ["web"]} for name in ("web-2", *clients)}
     return {
         "name": "shop",
-        "uplink": {"network": "public", "gateway": gateways[:versions], "addresses": addresses[:versions], "dns": WORLD[:1]},
+        "uplink": {
+            "network": "public",
+            "gateway": gateways[:versions],
+            "addresses": addresses[:versions],
+            "dns": WORLD[:1],
+        },
         "subnets": {"web": {"cidr": WEB[:versions]}, "db": {"cidr": DB[:versions]}},
         "workloads": {**workloads, "db-1": {"subnet": "db", "groups": ["db"]}},
         "load_balancers": {"website": {"port": 80, "to": {"workloads": ["web-2"]}}},

@@ -37,14 +37,22 @@ SYSTEMS = {
     "dhclient": System(f"ip link set eth0 up; dhclient -d eth0 & {_LINK_LOCAL}; dhclient -6 -d eth0", {}),
     "dhcpcd": System("dhcpcd --nobackground eth0", {}),
     "udhcpc": System(
-        f"ip link set eth0 up; busybox udhcpc -f -p /run/udhcpc.pid & {_LINK_LOCAL}; chmod +x /etc/udhcpc6; busybox udhcpc6 -f -s /etc/udhcpc6",
-        {"etc/udhcpc6": '#!/bin/sh\n[ "$1" != bound ] || ip address add "$ipv6" dev eth0\n'},  # Debian has no script for it
+        (
+            f"ip link set eth0 up; busybox udhcpc -f -p /run/udhcpc.pid & {_LINK_LOCAL}; chmod +x /etc/udhcpc6; "
+            "busybox udhcpc6 -f -s /etc/udhcpc6"
+        ),
+        # Debian has no script for it
+        {"etc/udhcpc6": '#!/bin/sh\n[ "$1" != bound ] || ip address add "$ipv6" dev eth0\n'},
     ),
     "NetworkManager": System(f"{_DBUS}; NetworkManager --debug", {}),
     # As netplan and the cloud images configure it.
     "networkd": System(
         f"{_SYSTEMD}; {_DBUS}; /usr/lib/systemd/systemd-resolved & /usr/lib/systemd/systemd-networkd",
-        {"etc/systemd/network/eth0.network": "[Match]\nName=eth0\n[Network]\nDHCP=yes\nUseDomains=yes\n[DHCPv4]\nUseMTU=yes\n"},
+        {
+            "etc/systemd/network/eth0.network": (
+                "[Match]\nName=eth0\n[Network]\nDHCP=yes\nUseDomains=yes\n[DHCPv4]\nUseMTU=yes\n"
+            )
+        },
     ),
 }
 
@@ -71,10 +79,17 @@ class Guest:
         self._pid = Path(f"/proc/{self._daemon.pid}/task/{self._daemon.pid}/children").read_text().strip()
 
     def plug(self, bridge: str, mac: str) -> None:
-        """Give the guest its interface, with the MTU of Ethernet. On br-int, its switch port has the name of the guest."""
-        self.host.run("ip", "link", "add", self.name, "up", "type", "veth", "peer", "eth0", "address", mac, "netns", self._pid)
+        """Give the guest its interface, with the MTU of Ethernet.
+
+        On br-int, its switch port has the name of the guest.
+        """
+        self.host.run(
+            "ip", "link", "add", self.name, "up", "type", "veth", "peer", "eth0", "address", mac, "netns", self._pid
+        )
         self.run("ethtool", "--offload", "eth0", "tx", "off")  # the userspace datapath does not complete checksums
-        self.host.ovs.ctl("add-port", bridge, self.name, "--", "set", "Interface", self.name, f"external_ids:iface-id={self.name}")
+        self.host.ovs.ctl(
+            "add-port", bridge, self.name, "--", "set", "Interface", self.name, f"external_ids:iface-id={self.name}"
+        )
 
     def start(self) -> None:
         """Let the guest configure its network."""
@@ -87,7 +102,18 @@ class Guest:
     def run(self, *argv: str, check: bool = True) -> str:
         """Run a program in the guest."""
         assert self._daemon.code is None, f"{self.name} has stopped\n{self.log()}"
-        enter = ["nsenter", f"--target={self._pid}", "--user", "--net", "--mount", "--uts", "--pid", "--root", "--wd", "--preserve-credentials"]
+        enter = [
+            "nsenter",
+            f"--target={self._pid}",
+            "--user",
+            "--net",
+            "--mount",
+            "--uts",
+            "--pid",
+            "--root",
+            "--wd",
+            "--preserve-credentials",
+        ]
         return run(*enter, *argv, env={"PATH": "/usr/sbin:/usr/bin"}, check=check)
 
     def interface(self) -> dict[str, Any]:
@@ -96,7 +122,11 @@ class Guest:
 
     def addresses(self) -> set[str]:
         """Return the addresses that the guest can use, without link-local ones."""
-        return {address["local"] for address in self.interface()["addr_info"] if address["scope"] == "global" and not address.get("tentative")}
+        return {
+            address["local"]
+            for address in self.interface()["addr_info"]
+            if address["scope"] == "global" and not address.get("tentative")
+        }
 
     def until(self, ready: Callable[[], object], what: str) -> None:
         """Wait until `ready()` is true. The error has the log of the guest."""

@@ -30,6 +30,12 @@ class Trap:
 
 def play(core: Path, directory: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     """Run ansible-playbook of an ansible-core in `directory`."""
-    environment = {**ansible(directory), "ANSIBLE_INVENTORY_UNPARSED_FAILED": "true", "ANSIBLE_LOCALHOST_WARNING": "false"}
+    environment = {
+        **ansible(directory),
+        "ANSIBLE_INVENTORY_UNPARSED_FAILED": "true",
+        "ANSIBLE_LOCALHOST_WARNING": "false",
+    }
     command = [str(core / "bin/ansible-playbook"), *arguments]
-    return subprocess.run(command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False)
+    return subprocess.run(
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+    )

@@ -27,7 +27,8 @@ from ansible_collections.northbound.ovn.tests.support.runner import Result, run_
 Document = dict[str, Any]
 _COMPLAINT = re.compile(r"\|(?:WARN|ERR|EMER)\||assertion .* failed")
 _UUID = "[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{22}"
-_NAME = re.compile(r"[\w-]*(?:[a-z]_[a-z]|[a-z][A-Z0-9]|[A-Z][a-zA-Z]*[0-9]|[a-z]-[a-z]|[A-Z]{3})[\w-]*")  # of an option, a column or a protocol
+# of an option, a column or a protocol
+_NAME = re.compile(r"[\w-]*(?:[a-z]_[a-z]|[a-z][A-Z0-9]|[A-Z][a-zA-Z]*[0-9]|[a-z]-[a-z]|[A-Z]{3})[\w-]*")
 _NOT_A_WORD = re.compile("[^a-z]")
 _PATIENCE = 30  # seconds
 
@@ -53,7 +54,9 @@ class Log:
             text = output.read()
         whole = text[: text.rfind(b"\n") + 1]
         self._read += len(whole)
-        lines = [line.split("|", 2)[-1] for line in whole.decode(errors="replace").splitlines() if _COMPLAINT.search(line)]
+        lines = [
+            line.split("|", 2)[-1] for line in whole.decode(errors="replace").splitlines() if _COMPLAINT.search(line)
+        ]
         return [f"{self.daemon.name}: {line}" for line in lines]
 
 
@@ -84,7 +87,15 @@ class Judge:
         directory.mkdir()
         self.site = Site(directory, self.release)
         chassis = self.site.add(CHASSIS, suites()[self.release])
-        chassis.ovs.ctl("add-br", "br-ex", "--", "set", "Open_vSwitch", ".", f"external_ids:ovn-bridge-mappings={PHYSICAL_NETWORK}:br-ex")
+        chassis.ovs.ctl(
+            "add-br",
+            "br-ex",
+            "--",
+            "set",
+            "Open_vSwitch",
+            ".",
+            f"external_ids:ovn-bridge-mappings={PHYSICAL_NETWORK}:br-ex",
+        )
         for port in PLUGGED:
             self.site.plug(CHASSIS, port)
         (controller,) = chassis.directory.glob("ovn-controller.*.ctl")
@@ -99,7 +110,15 @@ class Judge:
 
     def _apply(self, document: Document, wait: str) -> Result:
         nb, sb = self.site.nb, self.site.sb
-        args = {"remotes": nb.remotes, "sb_remotes": sb.remotes, "wait": wait, "timeout": _PATIENCE, "owner": "judge", "prune": True, "document": document}
+        args = {
+            "remotes": nb.remotes,
+            "sb_remotes": sb.remotes,
+            "wait": wait,
+            "timeout": _PATIENCE,
+            "owner": "judge",
+            "prune": True,
+            "document": document,
+        }
         return run_module("topology", args, diff=False, fails=None, warnings=True)
 
     def _accept(self, document: Document) -> tuple[Document, Result]:
@@ -121,7 +140,9 @@ class Judge:
         if self._running:
             return [line for line in found if is_finding(line) and not self._is_told(line)]
         ended = [log.daemon for log in self.logs if log.daemon.code is not None]
-        last = [line for line in found if " failed in " in line] or [f"{daemon.name} has ended with code {daemon.code}" for daemon in ended if not self._ended]
+        last = [line for line in found if " failed in " in line] or [
+            f"{daemon.name} has ended with code {daemon.code}" for daemon in ended if not self._ended
+        ]
         self._ended = True
         return [line for line in last if is_finding(line)]
 
@@ -138,14 +159,22 @@ class Judge:
         """Return whether a warning of a task has a value of a document or a name of OVN in common with a complaint."""
         if "transaction error" in line:
             return False  # this stops more than the row
-        if any(re.search(pattern, line) and words in warning for pattern, words in TOLD.items() for warning in self.told):
+        if any(
+            re.search(pattern, line) and words in warning for pattern, words in TOLD.items() for warning in self.told
+        ):
             return True
         text = re.sub(_UUID, "", line.split("|", 2)[-1])
         common = {*_NAME.findall(text), *(value for value in self._given if _has(text, value))}
-        return any(_has(warning, value if _NOT_A_WORD.search(value) else f'"{value}"') for value in common for warning in self.told)
+        return any(
+            _has(warning, value if _NOT_A_WORD.search(value) else f'"{value}"')
+            for value in common
+            for warning in self.told
+        )
 
     def _late(self) -> list[str]:
-        """Wait until the Southbound and the chassis have processed the Northbound, and return a complaint if they do not."""
+        """Wait until the Southbound and the chassis have processed the Northbound, and return a complaint if they do
+        not.
+        """
         nb, sb = self.site.nb, self.site.sb
         nb.transact({"op": "mutate", "table": "NB_Global", "where": [], "mutations": [["nb_cfg", "+=", 1]]})
         row = nb.row("NB_Global")
@@ -165,7 +194,9 @@ class Judge:
     def clean(self) -> list[str]:
         """Remove all rows, and return the complaints about that. Restart the daemons if they do not recover."""
         nb = self.site.nb
-        deletions = [{"op": "delete", "table": table, "where": []} for table in nb.schema["tables"] if table != "NB_Global"]
+        deletions = [
+            {"op": "delete", "table": table, "where": []} for table in nb.schema["tables"] if table != "NB_Global"
+        ]
         columns = {"name": "", "ipsec": False, "external_ids": ["map", []], "options": self._options}
         change = {"op": "update", "table": "NB_Global", "where": [], "row": columns}
         nb.transact(*deletions, change)
@@ -178,11 +209,16 @@ class Judge:
             self._start()
         return found
 
-    def judge(self, versions: Sequence[Document], *, repair: bool = False, wait: str = "hv") -> tuple[list[Document], list[str]]:
-        """Apply versions of a document one after another to an empty database. Return the accepted versions, and the complaints.
+    def judge(
+        self, versions: Sequence[Document], *, repair: bool = False, wait: str = "hv"
+    ) -> tuple[list[Document], list[str]]:
+        """Apply versions of a document one after another to an empty database.
+
+        Return the accepted versions, and the complaints.
 
         :param repair: leave out what the module refuses.
-        :param wait: what the task waits for; without it, there are fewer warnings, but a daemon that has ended costs no time.
+        :param wait: what the task waits for; without it, there are fewer warnings, but a daemon that has ended costs no
+            time.
         """
         accepted, found = [], []
         self.told, self._given = [], set()
@@ -198,7 +234,10 @@ class Judge:
         return accepted, [*found, *self.clean()]
 
     def smallest(self, versions: Sequence[Document], complaint: str, seconds: float = 90) -> list[Document]:
-        """Return the smallest versions that still cause a complaint of the same kind. This removes many values at once while possible."""
+        """Return the smallest versions that still cause a complaint of the same kind.
+
+        This removes many values at once while possible.
+        """
         wanted, until = kind_of(complaint), time.monotonic() + seconds
         wait = "hv" if "|" in complaint else "none"
         small: Any = list(versions)
@@ -216,7 +255,9 @@ class Judge:
                     shorter = copy.deepcopy(small)
                     for path in paths[start : start + size]:
                         _put(shorter, path, None)
-                    if shorter != small and any(kind_of(line) == wanted for line in self.judge(_without_none(shorter), wait=wait)[1]):
+                    if shorter != small and any(
+                        kind_of(line) == wanted for line in self.judge(_without_none(shorter), wait=wait)[1]
+                    ):
                         small = shorter
                 size //= 2
         return _without_none(small)

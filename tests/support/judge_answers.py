@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ask whether packets arrive in three ways, and compare the answers: ovn-trace, the proofs for all packets, and real packets."""
+"""Ask whether packets arrive in three ways, and compare the answers: ovn-trace, the proofs for all packets, and real
+packets.
+"""
 
 from __future__ import annotations
 
@@ -15,20 +17,32 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._isolation._source import Source
-from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network, is_address
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._client import Client
-from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import OvsdbError
-from ansible_collections.northbound.ovn.plugins.module_utils._preview._packets import probe
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._ends import Ends
-from ansible_collections.northbound.ovn.plugins.module_utils._questions._every_packet import PROVEN, Proof, prove
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._addressing import Request, resolve
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._limits import limits
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._program import Program, Server
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._tracer import Tracer
-from ansible_collections.northbound.ovn.plugins.module_utils._trace._verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, Verdict
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._delivery import deliver
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._hosts import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network, is_address
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.delivery import deliver
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.packets import probe
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.proof.source import FlowSource
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.ends import Ends
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.every_packet import (
+    PROVEN,
+    Proof,
+    prove,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request, resolve
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.limits import limits
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import Program, TracedServer
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.tracer import Tracer
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdict import (
+    ANSWERED,
+    DELIVERED,
+    DROPPED,
+    REJECTED,
+    UNKNOWN,
+    UNRESOLVED,
+    Verdict,
+)
 from ansible_collections.northbound.ovn.tests.support.judge_faults import Disturbance, disturbed
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
@@ -66,9 +80,17 @@ class Case:
         return sorted(self.denied["delivered_to"])
 
     def __str__(self) -> str:
-        said = [f"{one.verdict} {[output.port for output in one.outputs]} {one.reason}" for one in self.verdicts] or [self.error]
-        seen = f"allow {self.allowed['passed']}, deny {self.denied['passed']}, {self.denied['verdict']} {self.arrived} ({self.denied['summary']})"
-        return f"{self.denied['title']} IPv{self.request.ip_version} {self.request.source or ''}: {seen}, and ovn-trace says {'; '.join(said)}"
+        said = [f"{one.verdict} {[output.port for output in one.outputs]} {one.reason}" for one in self.verdicts] or [
+            self.error
+        ]
+        seen = (
+            f"allow {self.allowed['passed']}, deny {self.denied['passed']}, "
+            f"{self.denied['verdict']} {self.arrived} ({self.denied['summary']})"
+        )
+        return (
+            f"{self.denied['title']} IPv{self.request.ip_version} {self.request.source or ''}: {seen}, "
+            f"and ovn-trace says {'; '.join(said)}"
+        )
 
 
 # Where OVN and its tools differ from each other, with the reason.
@@ -79,7 +101,10 @@ DIFFERENCES: dict[str, Callable[[Case], bool]] = {
     "connection tracking takes the answer to a packet that it does not know for invalid, and ovn-trace does not": lambda case: (
         not case.allowed["passed"] and any("does not know the packet" in limit for limit in case.limits)
     ),
-    "ovn-trace does not exchange the ports of a reset, and changes its protocol for SCTP over IPv6, so other rules match on its way back": lambda case: (
+    (
+        "ovn-trace does not exchange the ports of a reset, and changes its protocol for SCTP over IPv6, "
+        "so other rules match on its way back"
+    ): lambda case: (
         case.denied["passed"] and any({"tcp_reset", "sctp_abort"}.intersection(_forks(one)) for one in case.verdicts)
     ),
     "ovn-trace crashes at some packets to load balancers": lambda case: case.error.startswith("ovn-trace crashed"),
@@ -124,7 +149,10 @@ class Report:
 
 
 def _agrees(case: Case) -> bool:
-    """Return whether the checks are those that follow from ovn-trace. The site knows the MAC address of each host that exists."""
+    """Return whether the checks are those that follow from ovn-trace.
+
+    The site knows the MAC address of each host that exists.
+    """
     verdicts = case.verdicts or [Verdict(DROPPED)]
     stopped = [one.verdict in (DROPPED, REJECTED, UNRESOLVED) for one in verdicts]
     if case.denied["passed"] != all(stopped) or (case.allowed["passed"] and any(stopped)):
@@ -141,8 +169,15 @@ def _is_seen(verdict: Verdict, case: Case) -> bool:
 
 def _expectations(requests: Sequence[Request]) -> Iterator[Row]:
     for request in requests:
-        ends = {"from": {"ports": [request.sender]}, "to": {"addresses" if is_address(request.to or "") else "ports": [request.to]}}
-        options = {name: value for name in ("protocol", "ip_version", "source", "source_mac") if (value := getattr(request, name))}
+        ends = {
+            "from": {"ports": [request.sender]},
+            "to": {"addresses" if is_address(request.to or "") else "ports": [request.to]},
+        }
+        options = {
+            name: value
+            for name in ("protocol", "ip_version", "source", "source_mac")
+            if (value := getattr(request, name))
+        }
         ports = [request.destination_port] if request.destination_port else []
         yield from ({**ends, **options, "destination_ports": ports, "expect": expect} for expect in ("allow", "deny"))
 
@@ -162,7 +197,12 @@ class Trial:
         self._checks = result["checks"]
 
     def _ask(self, timeout: int) -> Result:
-        args = {"remotes": self._site.sb.remotes, "nb_remotes": self._site.nb.remotes, "timeout": timeout, "expectations": [*_expectations(self._requests)]}
+        args = {
+            "remotes": self._site.sb.remotes,
+            "nb_remotes": self._site.nb.remotes,
+            "timeout": timeout,
+            "expectations": [*_expectations(self._requests)],
+        }
         return run_module("reachability", args, fails=True, warnings=True)
 
     def compare(self, document: Row, pairs: Sequence[Pair]) -> list[Case]:
@@ -170,22 +210,41 @@ class Trial:
         report, site = self._report, self._site
         report.networks += 1
         with ExitStack() as stack:
-            northbound, southbound = (stack.enter_context(closing(Client(one.database, one.remotes, timeout=_PATIENCE))) for one in (site.nb, site.sb))
-            network, program = Network(southbound, northbound), Program(run, ovn_trace(site.release), Server((site.sb.unix,)), southbound)
+            northbound, southbound = (
+                stack.enter_context(closing(Client(one.database, one.remotes, timeout=_PATIENCE)))
+                for one in (site.nb, site.sb)
+            )
+            network, program = (
+                Network(southbound, northbound),
+                Program(run, ovn_trace(site.release), TracedServer((site.sb.unix,)), southbound),
+            )
             daemon = stack.enter_context(closing(program.daemon(["new"])))
             tracer = stack.enter_context(closing(Tracer(southbound, network, program, ["new"], 1, daemon.trace)))
             cases = [
-                Case(request, network.port(request.sender, "from")["virtual_parent"] or request.sender, allowed, denied, *_trace(network, tracer, request))
+                Case(
+                    request,
+                    network.port(request.sender, "from")["virtual_parent"] or request.sender,
+                    allowed,
+                    denied,
+                    *_trace(network, tracer, request),
+                )
                 for request, allowed, denied in zip(self._requests, self._checks[::2], self._checks[1::2], strict=True)
             ]
-            expectations = [{"packets": "any", "expect": "deny", "from": {"ports": [sender]}, "to": {"ports": [receiver]}} for sender, receiver in pairs]
-            proofs = prove(Source(southbound), Ends(network), tracer, enumerate(expectations), program.deadline)
+            expectations = [
+                {"packets": "any", "expect": "deny", "from": {"ports": [sender]}, "to": {"ports": [receiver]}}
+                for sender, receiver in pairs
+            ]
+            proofs = prove(FlowSource(southbound), Ends(network), tracer, enumerate(expectations), program.deadline)
         for case in cases:
             report.compare(case)
         for (sender, receiver), proof in zip(pairs, proofs):
             report.proofs[proof.result] += 1
             if proof.result == PROVEN:
-                report.faults += [f"{case}, although no packet can arrive" for case in cases if case.port == sender and receiver in case.arrived]
+                report.faults += [
+                    f"{case}, although no packet can arrive"
+                    for case in cases
+                    if case.port == sender and receiver in case.arrived
+                ]
         if examples := [(pair, proof) for pair, proof in zip(pairs, proofs) if proof.example]:
             # ovn-northd draws this MAC address, and its packets bypass the ACLs.
             options = {key: value for key, value in site.nb.row("NB_Global")["options"][1] if key == "svc_monitor_mac"}
@@ -193,20 +252,29 @@ class Trial:
         return cases
 
     def disturb(self, disturbance: Disturbance, directory: Path, dice: random.Random) -> None:
-        """Ask again while a daemon of the copy is disturbed. The task must fail with an error, or give the same answers.
+        """Ask again while a daemon of the copy is disturbed.
+
+        The task must fail with an error, or give the same answers.
 
         :param directory: the value of TMPDIR.
         """
         with disturbed(disturbance, directory, dice):
             result = self._ask(int(6 * self.seconds + 2 * disturbance.stall) + 10)
-        self._report.disturbances["too late" if not disturbance.has_happened else "same answers" if "checks" in result else "error"] += 1
+        self._report.disturbances[
+            "too late" if not disturbance.has_happened else "same answers" if "checks" in result else "error"
+        ] += 1
         if "checks" not in result and not result.get("failure"):
             self._report.faults.append(f"{disturbance}: the error has no code: {result['msg']}")
         if result.get("answered_by") == "simulation":
             self._report.faults.append(f"{disturbance}: the simulation answers instead: {result['simulated_because']}")
-        changed = [(old, new) for old, new in zip(self._checks, result.get("checks", ())) if _answer(old) != _answer(new)]
+        changed = [
+            (old, new) for old, new in zip(self._checks, result.get("checks", ())) if _answer(old) != _answer(new)
+        ]
         for old, new in changed[:1]:
-            self._report.faults.append(f"{disturbance}: {len(changed)} answers change, such as {_answer(old)} to {_answer(new)}: {new['summary']}")
+            self._report.faults.append(
+                f"{disturbance}: {len(changed)} answers change, such as {_answer(old)} to {_answer(new)}: "
+                f"{new['summary']}"
+            )
 
 
 def _answer(check: Row) -> tuple[Any, ...]:
@@ -214,11 +282,16 @@ def _answer(check: Row) -> tuple[Any, ...]:
 
 
 def _lost(release: str, document: Row, examples: Sequence[tuple[Pair, Proof]]) -> Iterator[str]:
-    """Send the packets that disprove isolation, and return those that do not arrive. No option of a module describes such a packet."""
+    """Send the packets that disprove isolation, and return those that do not arrive.
+
+    No option of a module describes such a packet.
+    """
     ports = [row["name"] for switch in document["logical_switches"] for row in switch["ports"] if "type" not in row]
     with ExitStack() as stack:
         running, databases, places = stack.enter_context(twin(release, document, ports))
-        northbound, southbound = (stack.enter_context(closing(databases.client(name))) for name in ("OVN_Northbound", "OVN_Southbound"))
+        northbound, southbound = (
+            stack.enter_context(closing(databases.client(name))) for name in ("OVN_Northbound", "OVN_Southbound")
+        )
         hosts = Population(northbound, Network(southbound, northbound), places, []).hosts()
         running.ask(hosts, [])  # waits for the health checks
         for (sender, receiver), proof in examples:
@@ -241,4 +314,8 @@ def _trace(network: Network, tracer: Tracer, request: Request) -> tuple[list[Ver
         every = tracer.ways(packet)
     except OvsdbError as e:
         return [], [], str(e)
-    return [one.verdict for one in every], [limit for one in every for limit in limits(packet, one.path, one.verdict, tracer.places)], ""
+    return (
+        [one.verdict for one in every],
+        [limit for one in every for limit in limits(packet, one.path, one.verdict, tracer.places)],
+        "",
+    )

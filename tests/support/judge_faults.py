@@ -34,7 +34,9 @@ class Disturbance:
     has_happened: bool = False
 
     def __str__(self) -> str:
-        return f"{self.daemon} is {f'stalled for {self.stall:.1f} s' if self.stall else 'killed'} after {self.delay:.1f} s"
+        return (
+            f"{self.daemon} is {f'stalled for {self.stall:.1f} s' if self.stall else 'killed'} after {self.delay:.1f} s"
+        )
 
 
 def _running(name: str, directory: Path) -> Iterator[int]:

@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Random sets of NetworkPolicies for nine pods and two other hosts, and the connections that they allow according to network-config-analyzer."""
+"""Random sets of NetworkPolicies for nine pods and two other hosts, and the connections that they allow according to
+network-config-analyzer.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +30,8 @@ _RULE_PORTS: list[Row] = [
     {"port": 80, "protocol": "SCTP"},
     {"port": 79, "endPort": 80},
     {"port": 81, "endPort": 90, "protocol": "UDP"},
-    *({"port": name, "protocol": protocol} for name, protocol in product(("web", "dns"), ("TCP", "UDP"))),  # each name exists for one protocol
+    # each name exists for one protocol
+    *({"port": name, "protocol": protocol} for name, protocol in product(("web", "dns"), ("TCP", "UDP"))),
 ]
 
 
@@ -44,8 +47,14 @@ class Generator:
         self.policies = [self._policy(number) for number in range(self._dice.randint(3, 6))]
 
     def case(self, directory: Path, most: int | None = None) -> Case:
-        """Return the objects with the answers of the analyzer, for all connections or a sample. Some go through a Service, which must not change them."""
-        namespaces = [_object("v1", "Namespace", name, labels={"ns": name, **({"odd": "1"} if name == "y" else {})}) for name in "xyz"]
+        """Return the objects with the answers of the analyzer, for all connections or a sample.
+
+        Some go through a Service, which must not change them.
+        """
+        namespaces = [
+            _object("v1", "Namespace", name, labels={"ns": name, **({"odd": "1"} if name == "y" else {})})
+            for name in "xyz"
+        ]
         pods = [_pod(number, name) for number, name in enumerate(PODS)]
         lines = _analyzed([*namespaces, *pods, *self.policies], directory)
         fronts = {name: self._form.format(96, 10 + number) for number, name in enumerate(PODS)}
@@ -55,16 +64,28 @@ class Generator:
             for port in PORTS
             if sender in PODS or receiver in PODS
         ]
-        allowed = {probe: any(self._allows(line, probe) for line in lines) for probe in (self._dice.sample(probes, most) if most else probes)}
+        allowed = {
+            probe: any(self._allows(line, probe) for line in lines)
+            for probe in (self._dice.sample(probes, most) if most else probes)
+        }
         workloads = [
-            {"port": name, "namespace": name[0], "labels": pod["metadata"]["labels"], "ports": pod["spec"]["containers"][0]["ports"]}
+            {
+                "port": name,
+                "namespace": name[0],
+                "labels": pod["metadata"]["labels"],
+                "ports": pod["spec"]["containers"][0]["ports"],
+            }
             for name, pod in zip(PODS, pods)
         ]
         services = [_service(name, front) for name, front in fronts.items()]
         return Case(f"seed {self._seed}", [*namespaces, *services, *self.policies], self.hosts, workloads, allowed)
 
     def _allows(self, line: tuple[str, ...], probe: Probe) -> bool:
-        return self._is(line[0], probe.sender) and self._is(line[1], probe.receiver) and _has(line[2], probe.protocol, probe.port)
+        return (
+            self._is(line[0], probe.sender)
+            and self._is(line[1], probe.receiver)
+            and _has(line[2], probe.protocol, probe.port)
+        )
 
     def _is(self, end: str, host: str) -> bool:
         """Whether a pod, a network or a range of addresses in the analyzer's output means a host."""
@@ -83,30 +104,47 @@ class Generator:
             rules = [self._rule(key) for dummy in range(dice.randrange(3))]
             if rules and direction in spec.get("policyTypes", [direction]):
                 spec[direction.lower()] = rules
-        return {**_object("networking.k8s.io/v1", "NetworkPolicy", f"p{number}", namespace=dice.choice("xyz")), "spec": spec}
+        return {
+            **_object("networking.k8s.io/v1", "NetworkPolicy", f"p{number}", namespace=dice.choice("xyz")),
+            "spec": spec,
+        }
 
     def _rule(self, key: str) -> Row:
-        rule = {key: [self._peer() for dummy in range(self._dice.randrange(3))], "ports": self._dice.sample(_RULE_PORTS, self._dice.randrange(3))}
+        rule = {
+            key: [self._peer() for dummy in range(self._dice.randrange(3))],
+            "ports": self._dice.sample(_RULE_PORTS, self._dice.randrange(3)),
+        }
         return {name: value for name, value in rule.items() if value}
 
     def _peer(self) -> Row:
-        """Return a peer. Kubernetes leaves open whether a network also means pods, so the networks have only other hosts."""
+        """Return a peer.
+
+        Kubernetes leaves open whether a network also means pods, so the networks have only other hosts.
+        """
         subnet = ipaddress.ip_interface(f"{self.hosts[OTHERS[0]]}/{64 if ':' in self._form else 24}").network
         excepted = {"except": [str(ipaddress.ip_network(self.hosts[self._dice.choice(OTHERS)]))]}
         spaces = {"namespaceSelector": self._selector("ns", "xyz")}
         peers: list[Row] = [
             {"podSelector": self._selector("pod", "abc")},
             spaces,
-            {"podSelector": self._selector("pod", "abc", exists=False), **spaces},  # the analyzer applies Exists only in the namespace of the policy
+            # the analyzer applies Exists only in the namespace of the policy
+            {"podSelector": self._selector("pod", "abc", exists=False), **spaces},
             {"ipBlock": {"cidr": str(subnet), **self._dice.choice([{}, excepted])}},
         ]
         return self._dice.choice(peers)
 
     def _selector(self, key: str, values: str, exists: bool = True) -> Row:
         dice = self._dice
-        terms: list[Row] = [{"key": key, "operator": dice.choice(["In", "NotIn"]), "values": dice.sample(values, dice.randint(1, 2))}]
+        terms: list[Row] = [
+            {"key": key, "operator": dice.choice(["In", "NotIn"]), "values": dice.sample(values, dice.randint(1, 2))}
+        ]
         terms += [{"key": "odd", "operator": dice.choice(["Exists", "DoesNotExist"])}] * exists
-        forms: list[Row] = [{}, {"matchLabels": {key: dice.choice(values)}}, {"matchExpressions": [dice.choice(terms)]}, {"matchExpressions": terms}]
+        forms: list[Row] = [
+            {},
+            {"matchLabels": {key: dice.choice(values)}},
+            {"matchExpressions": [dice.choice(terms)]},
+            {"matchExpressions": terms},
+        ]
         return dice.choice(forms)
 
 
@@ -115,18 +153,30 @@ def _object(version: str, kind: str, name: str, **metadata: Any) -> Row:
 
 
 def _pod(number: int, name: str) -> Row:
-    ports = [{"name": "web", "containerPort": 81 if name[0] == "z" else 80}, {"name": "dns", "containerPort": 81, "protocol": "UDP"}]
+    ports = [
+        {"name": "web", "containerPort": 81 if name[0] == "z" else 80},
+        {"name": "dns", "containerPort": 81, "protocol": "UDP"},
+    ]
     labels = {"pod": name[2], **({"odd": "1"} if number % 2 else {})}
-    return {**_object("v1", "Pod", name[2], namespace=name[0], labels=labels), "spec": {"containers": [{"name": "box", "ports": ports}]}}
+    return {
+        **_object("v1", "Pod", name[2], namespace=name[0], labels=labels),
+        "spec": {"containers": [{"name": "box", "ports": ports}]},
+    }
 
 
 def _service(pod: str, address: str) -> Row:
     ports = [{"protocol": protocol.upper(), "port": port} for protocol, port in PORTS]
-    return {**_object("v1", "Service", pod[2], namespace=pod[0]), "spec": {"clusterIP": address, "selector": {"pod": pod[2]}, "ports": ports}}
+    return {
+        **_object("v1", "Service", pod[2], namespace=pod[0]),
+        "spec": {"clusterIP": address, "selector": {"pod": pod[2]}, "ports": ports},
+    }
 
 
 def _analyzed(objects: list[Row], directory: Path) -> list[tuple[str, ...]]:
-    """Return the senders, receivers and connections that the analyzer allows. Without a PATH, it cannot ask a cluster through kubectl."""
+    """Return the senders, receivers and connections that the analyzer allows.
+
+    Without a PATH, it cannot ask a cluster through kubectl.
+    """
     assert PYTHON.exists(), f"{PYTHON} does not exist: run tools/bootstrap"
     file = directory / "objects.yaml"
     file.write_text("\n---\n".join(map(json.dumps, objects)))
@@ -146,6 +196,9 @@ def _has(text: str, protocol: str, port: int) -> bool:
     assert re.fullmatch(f"({part},?)+", text), text
     return any(
         (protocol.upper() in re.split(", ?", protocols)) != bool(negated)
-        and any(int(first) <= port <= int(last or first) for first, last in re.findall(r"(\d+)(?:-(\d+))?", ports or "1-65535"))
+        and any(
+            int(first) <= port <= int(last or first)
+            for first, last in re.findall(r"(\d+)(?:-(\d+))?", ports or "1-65535")
+        )
         for negated, protocols, ports in re.findall(part, text)
     )

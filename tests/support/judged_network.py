@@ -21,7 +21,12 @@ NETWORK: dict[str, Any] = {
         {
             "name": "leases",
             "cidr": "10.1.0.0/24",
-            "options": {"server_id": "10.1.0.1", "server_mac": "02:00:00:00:01:02", "lease_time": 3600, "router": "10.1.0.1"},
+            "options": {
+                "server_id": "10.1.0.1",
+                "server_mac": "02:00:00:00:01:02",
+                "lease_time": 3600,
+                "router": "10.1.0.1",
+            },
         },
         {"name": "leases6", "cidr": "2001:db8:1::/64", "options": {"server_id": "02:00:00:00:01:02"}},
     ],
@@ -40,7 +45,12 @@ NETWORK: dict[str, Any] = {
             "ip_port_mappings": {"10.1.0.11": "web-1:10.1.0.2", "10.1.0.12": "web-2:10.1.0.2"},
             "health_checks": [{"vip": "10.9.0.4:80", "options": {"interval": 5}}],
         },
-        {"name": "dns", "protocol": "udp", "vips": {"10.9.0.5:53": "10.1.0.11:53"}, "options": {"affinity_timeout": 60}},
+        {
+            "name": "dns",
+            "protocol": "udp",
+            "vips": {"10.9.0.5:53": "10.1.0.11:53"},
+            "options": {"affinity_timeout": 60},
+        },
         {"name": "each", "vips": {"^vip:80": "10.1.0.11:80"}, "options": {"template": True}},
     ],
     "load_balancer_groups": [{"name": "balancers", "load_balancer": ["dns"]}],
@@ -65,29 +75,82 @@ NETWORK: dict[str, Any] = {
                 {"name": "fw-out", "options": {"is-nf": True, "nf-linked-port": "fw-in"}},
             ],
             "acls": [
-                {"direction": "to-lport", "priority": 1000, "match": 'outport == "web-1" && tcp.dst == 443', "action": "allow-related"},
-                {"direction": "from-lport", "priority": 900, "match": "ip4.dst == $admins", "action": "reject", "log": True, "meter": "slow"},
-                {"direction": "to-lport", "priority": 900, "match": "ip6", "action": "drop", "sample_new": {"metadata": 7, "collectors": ["ipfix"]}},
+                {
+                    "direction": "to-lport",
+                    "priority": 1000,
+                    "match": 'outport == "web-1" && tcp.dst == 443',
+                    "action": "allow-related",
+                },
+                {
+                    "direction": "from-lport",
+                    "priority": 900,
+                    "match": "ip4.dst == $admins",
+                    "action": "reject",
+                    "log": True,
+                    "meter": "slow",
+                },
+                {
+                    "direction": "to-lport",
+                    "priority": 900,
+                    "match": "ip6",
+                    "action": "drop",
+                    "sample_new": {"metadata": 7, "collectors": ["ipfix"]},
+                },
             ],
-            "qos_rules": [{"direction": "to-lport", "priority": 5, "match": 'outport == "web-2"', "action": {"dscp": 10}, "bandwidth": {"rate": 1000}}],
-            "forwarding_groups": [{"name": "cluster", "vip": "10.1.0.99", "vmac": "02:00:00:00:01:99", "child_port": ["web-1", "web-2"]}],
+            "qos_rules": [
+                {
+                    "direction": "to-lport",
+                    "priority": 5,
+                    "match": 'outport == "web-2"',
+                    "action": {"dscp": 10},
+                    "bandwidth": {"rate": 1000},
+                }
+            ],
+            "forwarding_groups": [
+                {"name": "cluster", "vip": "10.1.0.99", "vmac": "02:00:00:00:01:99", "child_port": ["web-1", "web-2"]}
+            ],
         },
         {
             "name": "app",
-            "other_config": {"mcast_snoop": True, "mcast_querier": True, "mcast_eth_src": "02:00:00:00:02:01", "mcast_ip4_src": "10.2.0.1"},
+            "other_config": {
+                "mcast_snoop": True,
+                "mcast_querier": True,
+                "mcast_eth_src": "02:00:00:00:02:01",
+                "mcast_ip4_src": "10.2.0.1",
+            },
             "load_balancer_group": ["balancers"],
             "ports": [
                 {"name": "app-1", "addresses": ["02:00:00:00:02:11 10.2.0.11"]},
-                {"name": "app-2", "addresses": ["02:00:00:00:02:12 10.2.0.12"], "parent_name": "app-1", "tag_request": 7},
-                {"name": "shared", "type": "virtual", "options": {"virtual-ip": "10.2.0.99", "virtual-parents": "app-1"}},
-                {"name": "bare", "type": "external", "addresses": ["02:00:00:00:02:13 10.2.0.13"], "ha_chassis_group": "gateways", **_WORKLOAD},
+                {
+                    "name": "app-2",
+                    "addresses": ["02:00:00:00:02:12 10.2.0.12"],
+                    "parent_name": "app-1",
+                    "tag_request": 7,
+                },
+                {
+                    "name": "shared",
+                    "type": "virtual",
+                    "options": {"virtual-ip": "10.2.0.99", "virtual-parents": "app-1"},
+                },
+                {
+                    "name": "bare",
+                    "type": "external",
+                    "addresses": ["02:00:00:00:02:13 10.2.0.13"],
+                    "ha_chassis_group": "gateways",
+                    **_WORKLOAD,
+                },
                 {"name": "app-up", "type": "router", "addresses": ["router"], "options": {"router-port": "edge-app"}},
             ],
         },
         {
             "name": "wan",
             "ports": [
-                {"name": "wan-net", "type": "localnet", "addresses": ["unknown"], "options": {"network_name": PHYSICAL_NETWORK}},
+                {
+                    "name": "wan-net",
+                    "type": "localnet",
+                    "addresses": ["unknown"],
+                    "options": {"network_name": PHYSICAL_NETWORK},
+                },
                 {"name": "wan-up", "type": "router", "addresses": ["router"], "options": {"router-port": "edge-wan"}},
                 {"name": "wan-core", "type": "router", "addresses": ["router"], "options": {"router-port": "core-wan"}},
             ],
@@ -104,7 +167,12 @@ NETWORK: dict[str, Any] = {
                     "networks": ["192.0.2.1/24", "2001:db8:f::1/64"],
                     "gateway_chassis": [{"chassis_name": CHASSIS, "priority": 10}],
                 },
-                {"name": "edge-web", "mac": "02:00:00:00:01:01", "networks": ["10.1.0.1/24", "2001:db8:1::1/64"], "dhcp_relay": "relay"},
+                {
+                    "name": "edge-web",
+                    "mac": "02:00:00:00:01:01",
+                    "networks": ["10.1.0.1/24", "2001:db8:1::1/64"],
+                    "dhcp_relay": "relay",
+                },
                 {
                     "name": "edge-app",
                     "mac": "02:00:00:00:02:01",
@@ -117,7 +185,9 @@ NETWORK: dict[str, Any] = {
                 {"ip_prefix": "10.3.0.0/16", "nexthop": "10.1.0.11"},
                 {"ip_prefix": "10.3.0.0/16", "nexthop": "10.1.0.12"},
             ],
-            "policies": [{"priority": 10, "match": "ip4.src == 10.1.0.0/24", "action": "reroute", "nexthops": ["192.0.2.253"]}],
+            "policies": [
+                {"priority": 10, "match": "ip4.src == 10.1.0.0/24", "action": "reroute", "nexthops": ["192.0.2.253"]}
+            ],
             "nat": [
                 {"type": "snat", "external_ip": "192.0.2.1", "logical_ip": "10.1.0.0/24"},
                 {
@@ -139,6 +209,14 @@ NETWORK: dict[str, Any] = {
     ],
     "static_mac_bindings": [{"logical_port": "edge-wan", "ip": "192.0.2.254", "mac": "02:00:00:00:00:fe"}],
     "port_groups": [{"name": "group", "ports": ["web-1", "web-2", "app-1"]}],
-    "network_functions": [{"name": "firewall", "id": 7, "inport": "fw-in", "outport": "fw-out", "health_check": {"options": {"interval": 5}}}],
+    "network_functions": [
+        {
+            "name": "firewall",
+            "id": 7,
+            "inport": "fw-in",
+            "outport": "fw-out",
+            "health_check": {"options": {"interval": 5}},
+        }
+    ],
     "network_function_groups": [{"name": "firewalls", "id": 7, "mode": "inline", "network_function": ["firewall"]}],
 }

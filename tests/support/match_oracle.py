@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ask OVN's own parser about a match expression: ovn-trace, with a Southbound of the test.
 
-The daemon of ovn-trace reads a microflow with the parser for the matches of logical flows, and returns its error message. That
-takes a fraction of a millisecond. The slower way uses a logical flow and a run of ovn-trace for each expression, and confirms the results.
+The daemon of ovn-trace reads a microflow with the parser for the matches of logical flows, and returns its error
+message. That takes a fraction of a millisecond. The slower way uses a logical flow and a run of ovn-trace for each
+expression, and confirms the results.
 """
 
 from __future__ import annotations
@@ -22,12 +23,18 @@ from ansible_collections.northbound.ovn.tests.support.programs import CACHE, pro
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 
 # The names to which expressions can refer: address sets, and port groups with their ports.
-ADDRESS_SETS = {"v4": ["10.0.0.1", "10.0.1.0/24"], "v6": ["2001:db8::1", "2001:db8:1::/64"], "macs": ["02:00:00:00:00:01"], "none": []}
+ADDRESS_SETS = {
+    "v4": ["10.0.0.1", "10.0.1.0/24"],
+    "v6": ["2001:db8::1", "2001:db8:1::/64"],
+    "macs": ["02:00:00:00:00:01"],
+    "none": [],
+}
 PORT_GROUPS = {"pg": ["p", "q"], "empty_pg": []}
 PORTS = ("p", "q")
 _DATAPATH = "v"
 _CONTRADICTION = "error parsing flow: Constraints are contradictory."
-_SOUND = (_CONTRADICTION, "error parsing flow: Constraints are ambiguous")  # errors about a microflow whose expression is valid
+# errors about a microflow whose expression is valid
+_SOUND = (_CONTRADICTION, "error parsing flow: Constraints are ambiguous")
 _COMPLAINTS = ("error parsing flow: ", "failed to parse flow expression")
 _INVALID = ("parsing expression failed", "match annotation failed")
 
@@ -81,10 +88,19 @@ class Oracle:
         where = {"op": "select", "table": "Datapath_Binding", "where": []}
         datapath = self._sb.transact(where)[0]["rows"][0]["_uuid"]
         ids = ["map", [["stage-name", "s"], ["source", "x:1"]]]
-        row = {"logical_datapath": datapath, "pipeline": "ingress", "table_id": 0, "priority": 1, "match": text, "actions": "drop;", "external_ids": ids}
+        row = {
+            "logical_datapath": datapath,
+            "pipeline": "ingress",
+            "table_id": 0,
+            "priority": 1,
+            "match": text,
+            "actions": "drop;",
+            "external_ids": ids,
+        }
         self._sb.transact({"op": "insert", "table": "Logical_Flow", "row": row})
         output = self._trace(_DATAPATH, 'inport == "p" && eth.src == 00:00:00:00:00:01').stderr
-        self._sb.transact({"op": "delete", "table": "Logical_Flow", "where": []})  # the expression could crash the next daemon
+        # the expression could crash the next daemon
+        self._sb.transact({"op": "delete", "table": "Logical_Flow", "where": []})
         return Verdict(output.strip() if any(words in output for words in _INVALID) else "")
 
     def stop(self) -> None:
@@ -103,24 +119,37 @@ class Oracle:
         ids = [["logical-switch", "00000000-0000-0000-0000-000000000001"], ["name", _DATAPATH]]
         datapath = {"tunnel_key": 1, "external_ids": ["map", ids]}
         ports = [
-            {"op": "insert", "table": "Port_Binding", "row": {"datapath": ["named-uuid", "dp"], "logical_port": name, "tunnel_key": key}}
+            {
+                "op": "insert",
+                "table": "Port_Binding",
+                "row": {"datapath": ["named-uuid", "dp"], "logical_port": name, "tunnel_key": key},
+            }
             for key, name in enumerate(PORTS, 1)
         ]
-        sets = [{"op": "insert", "table": "Address_Set", "row": {"name": n, "addresses": ["set", list(a)]}} for n, a in ADDRESS_SETS.items()]
-        # ovn-northd prefixes the name of a group with the key of its datapath; the daemon searches for the name with prefix 0, and without one
+        sets = [
+            {"op": "insert", "table": "Address_Set", "row": {"name": n, "addresses": ["set", list(a)]}}
+            for n, a in ADDRESS_SETS.items()
+        ]
+        # ovn-northd prefixes the name of a group with the key of its datapath; the daemon searches for the name with
+        # prefix 0, and without one
         groups = [
             {"op": "insert", "table": "Port_Group", "row": {"name": f"{prefix}{name}", "ports": ["set", list(ports)]}}
             for name, ports in PORT_GROUPS.items()
             for prefix in ("", "0_", "1_")
         ]
-        self._sb.transact({"op": "insert", "table": "Datapath_Binding", "uuid-name": "dp", "row": datapath}, *ports, *sets, *groups)
+        self._sb.transact(
+            {"op": "insert", "table": "Datapath_Binding", "uuid-name": "dp", "row": datapath}, *ports, *sets, *groups
+        )
 
     def _start(self) -> Rpc:
         self._trace("--detach", f"--unixctl={self._control}", f"--pidfile={self._pidfile}", "--no-chdir")
         wait_for(lambda: answers(self._control), "ovn-trace is ready")
-        return Rpc(self._control, timeout=20, errors="replace")  # an error message may contain an incomplete UTF-8 character
+        # an error message may contain an incomplete UTF-8 character
+        return Rpc(self._control, timeout=20, errors="replace")
 
     def _trace(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         environment = {**os.environ, "OVN_RUNDIR": str(self._directory), "OVS_RUNDIR": str(self._directory)}
         argv = [program_of(self._suite, "ovn-trace"), f"--db={self._sb.unix}", *arguments]
-        return subprocess.run(argv, env=environment, capture_output=True, text=True, errors="replace", timeout=120, check=False)
+        return subprocess.run(
+            argv, env=environment, capture_output=True, text=True, errors="replace", timeout=120, check=False
+        )

@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""For each field of a match, a packet that matches and one that does not, and a switch that shows which of them OVN selects."""
+"""For each field of a match, a packet that matches and one that does not, and a switch that shows which of them OVN
+selects.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +12,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.module_utils._match._fields import FIELDS
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields import FIELDS
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -64,7 +66,9 @@ _VALUES: dict[str, Any] = {
 
 
 class Case(NamedTuple):
-    """A match, a packet that matches, and one that does not, each as its kind and the values that differ from the others."""
+    """A match, a packet that matches, and one that does not, each as its kind and the values that differ from the
+    others.
+    """
 
     match: str
     selected: tuple[str, dict[str, Any]]
@@ -126,18 +130,30 @@ CASES: dict[str, Case] = {
     "ip6.mcast_all_nodes": _one("ip6.mcast_all_nodes", "tcp6", **_TO_ALL_NODES),
     "ip6.mcast_all_rtrs": Case("ip6.mcast_all_rtrs", ("tcp6", {"ip6.dst": "ff02::2"}), ("tcp6", _TO_ALL_NODES)),
     "ip6.mcast_sol_node": Case("ip6.mcast_sol_node", ("tcp6", {"ip6.dst": "ff02::1:ff00:9"}), ("tcp6", _TO_ALL_NODES)),
-    "ip6.mcast_flood": Case("ip6.mcast_flood", ("tcp6", _TO_ALL_NODES), ("tcp6", {**_TO_ALL_NODES, "ip6.dst": "ff02::9"})),
+    "ip6.mcast_flood": Case(
+        "ip6.mcast_flood", ("tcp6", _TO_ALL_NODES), ("tcp6", {**_TO_ALL_NODES, "ip6.dst": "ff02::9"})
+    ),
     "ip6.mcast": _one("ip6.mcast", "tcp6", **{**_TO_ALL_NODES, "ip6.dst": "ff02::9"}),
     "arp": Case("arp", ("arp", {}), ("tcp", {})),
     "rarp": Case("rarp", ("arp", {"ether": _ARP["rarp"], "op": 3}), ("arp", {})),
     "nd": Case("nd", ("nd", _NA), ("nd", {**_NA, "ttl": 64})),
     "nd_ns": Case("nd_ns", ("nd", _NS), ("nd", _NA)),
-    "nd_ns_mcast": Case("nd_ns_mcast", ("nd", {**_NS, "dst": "33:33:ff:00:00:09", "ip6.dst": "ff02::1:ff00:9"}), ("nd", _NS)),
+    "nd_ns_mcast": Case(
+        "nd_ns_mcast", ("nd", {**_NS, "dst": "33:33:ff:00:00:09", "ip6.dst": "ff02::1:ff00:9"}), ("nd", _NS)
+    ),
     "nd_na": Case("nd_na", ("nd", _NA), ("nd", _NS)),
     "nd_rs": Case("nd_rs", ("icmp6", {"type": 133, "ttl": 255}), ("nd", _NS)),
     "nd_ra": Case("nd_ra", ("icmp6", {"type": 134, "ttl": 255}), ("nd", _NS)),
-    "mldv1": Case("mldv1", ("icmp6", {**_TO_ALL_NODES, "type": 131, "ip6.src": "fe80::1"}), ("icmp6", {**_TO_ALL_NODES, "type": 131})),
-    "mldv2": Case("mldv2", ("icmp6", {"dst": "33:33:00:00:00:16", "type": 143, "ip6.dst": "ff02::16"}), ("icmp6", {**_TO_ALL_NODES, "type": 143})),
+    "mldv1": Case(
+        "mldv1",
+        ("icmp6", {**_TO_ALL_NODES, "type": 131, "ip6.src": "fe80::1"}),
+        ("icmp6", {**_TO_ALL_NODES, "type": 131}),
+    ),
+    "mldv2": Case(
+        "mldv2",
+        ("icmp6", {"dst": "33:33:00:00:00:16", "type": 143, "ip6.dst": "ff02::16"}),
+        ("icmp6", {**_TO_ALL_NODES, "type": 143}),
+    ),
     "tcp": Case("tcp", ("tcp6", {}), ("udp", {})),
     "udp": Case("udp", ("udp", {}), ("sctp", {})),
     "sctp": Case("sctp", ("sctp", {}), ("udp", {})),
@@ -148,7 +164,9 @@ CASES: dict[str, Case] = {
     ),
     **dict(_value(f"{kind}.{end}", kind, f"l4.{end}", 80) for kind in ("tcp", "udp", "sctp") for end in ("src", "dst")),
     **{
-        f"{name}.{key}": Case(f"{name}.{key} == {value}", ("arp", {"ether": ether, key: value}), ("arp", {"ether": ether}))
+        f"{name}.{key}": Case(
+            f"{name}.{key} == {value}", ("arp", {"ether": ether, key: value}), ("arp", {"ether": ether})
+        )
         for name, ether in _ARP.items()
         for key, value in (("op", 4), ("spa", _IP), ("tpa", _IP), ("sha", _MAC), ("tha", _MAC))
     },
@@ -172,7 +190,22 @@ COMBINATIONS = (
     _one("tcp.dst == 80 || ip.ecn == 2", "tcp", **_HTTP),
 )
 # OVN or connection tracking set these fields, and packets do not have them. Each rule of the test names the ports.
-INTERNAL = ("reg", "xreg", "xxreg", "flags", "ct", "pkt.mark", "inport", "outport", "__", "remote_outport", "from_evpn", "to_evpn", "icmp4.frag", "icmp6.frag")
+INTERNAL = (
+    "reg",
+    "xreg",
+    "xxreg",
+    "flags",
+    "ct",
+    "pkt.mark",
+    "inport",
+    "outport",
+    "__",
+    "remote_outport",
+    "from_evpn",
+    "to_evpn",
+    "icmp4.frag",
+    "icmp6.frag",
+)
 
 
 def uncovered() -> set[str]:
@@ -188,19 +221,50 @@ class Selection:
         self.site = Site(directory, release)
         ovs = self.site.add("hv1", suites()[release]).ovs
         ports = [*(port for port, _case in self._cases), "sink"]
-        ovs.ctl(*(word for port in ports for word in ("--", "add-port", "br-int", port, "--", "set", "Interface", port, f"external_ids:iface-id={port}")))
-        rules = [{"priority": 2, "match": f'inport == "{port}" && outport == "sink" && ({case.match})'} for port, case in self._cases]
+        ovs.ctl(
+            *(
+                word
+                for port in ports
+                for word in (
+                    "--",
+                    "add-port",
+                    "br-int",
+                    port,
+                    "--",
+                    "set",
+                    "Interface",
+                    port,
+                    f"external_ids:iface-id={port}",
+                )
+            )
+        )
+        rules = [
+            {"priority": 2, "match": f'inport == "{port}" && outport == "sink" && ({case.match})'}
+            for port, case in self._cases
+        ]
         switch = {
             "name": "lab",
             "other_config": {"vlan-passthru": True},
-            "ports": [{"name": port, "addresses": ["unknown"] if port != "sink" else [SINK, "unknown"]} for port in ports],
+            "ports": [
+                {"name": port, "addresses": ["unknown"] if port != "sink" else [SINK, "unknown"]} for port in ports
+            ],
             "acls": [
                 {**rule, "direction": "to-lport"}
-                for rule in (*({**rule, "action": "allow"} for rule in rules), {"priority": 1, "match": "1", "action": "drop"})
+                for rule in (
+                    *({**rule, "action": "allow"} for rule in rules),
+                    {"priority": 1, "match": "1", "action": "drop"},
+                )
             ],
-            "qos_rules": [{**rule, "direction": "to-lport", "action": {"dscp": _MARK}} for rule, (_port, case) in zip(rules, self._cases) if _is_marked(case)],
+            "qos_rules": [
+                {**rule, "direction": "to-lport", "action": {"dscp": _MARK}}
+                for rule, (_port, case) in zip(rules, self._cases)
+                if _is_marked(case)
+            ],
         }
-        document = {"address_sets": [{"name": "hosts", "addresses": [_IP, "10.8.0.0/16"]}], "logical_switches": [switch]}
+        document = {
+            "address_sets": [{"name": "hosts", "addresses": [_IP, "10.8.0.0/16"]}],
+            "logical_switches": [switch],
+        }
         run_module("topology", {"remotes": self.site.nb.remotes, "document": document}, warnings=True)
         self._wire = Wire({"sink": ovs})
         self._vswitchd = control(ovs.directory)
@@ -209,15 +273,22 @@ class Selection:
     def wrong(self) -> Iterator[tuple[str, str]]:
         """Send all packets, and return the matches that select another one than they say, with what happened."""
         numbers = count(1)
-        sent = {next(numbers): (port, case, packet) for port, case in self._cases for packet in (case.selected, case.other)}
+        sent = {
+            next(numbers): (port, case, packet) for port, case in self._cases for packet in (case.selected, case.other)
+        }
         for number, (port, _case, packet) in sent.items():
             self._vswitchd.call("netdev-dummy/receive", port, _flow(*packet, number))
         self._wire.settle()
         arrived = {int.from_bytes(frame[10:12], "big"): frame for frame in self._wire.seen("sink")}
         for number, (_port, case, packet) in sent.items():
-            selected = number in arrived and (not _is_marked(case) or int.from_bytes(arrived[number][14:16], "big") >> 6 & 63 == _MARK)
+            selected = number in arrived and (
+                not _is_marked(case) or int.from_bytes(arrived[number][14:16], "big") >> 6 & 63 == _MARK
+            )
             if selected is not (packet is case.selected):
-                yield case.match, f"{case.match}: {'selects' if selected else 'does not select'} {_flow(*packet, number)}"
+                yield (
+                    case.match,
+                    f"{case.match}: {'selects' if selected else 'does not select'} {_flow(*packet, number)}",
+                )
 
     def stop(self) -> None:
         """Stop all daemons."""

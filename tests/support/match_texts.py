@@ -8,18 +8,121 @@ from __future__ import annotations
 import random
 from collections.abc import Callable, Iterator
 
-from ansible_collections.northbound.ovn.plugins.module_utils._match._fields import BOOLEAN, FIELDS, NOMINAL, ORDINAL, Field
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields import (
+    BOOLEAN,
+    FIELDS,
+    NOMINAL,
+    ORDINAL,
+    Field,
+)
 from ansible_collections.northbound.ovn.tests.support.match_oracle import ADDRESS_SETS, PORT_GROUPS
 
 _RELATIONS = ("==", "!=", "<", "<=", ">", ">=")
 _PIECES = (
     *_RELATIONS,
-    *("&&", "||", "!", "(", ")", "{", "}", "[", "]", ",", ";", "=", "..", "-", "--", "<->", ":", "/", "&", "|", ".", "^", "$", "@", "'", '"'),
-    *("0", "1", "00", "2", "0x", "0x1f", "0x0", "1.2.3", "1.2.3.4", "10.0.0.0/8", "10.0.0.0/33", "1.2.3.4/255.0.255.0", "0/0x1", "1/1", "::", "::1/64"),
-    *("fe80::1", "::ffff:1.2.3.4", "::1/129", "1:2", "aa:bb:cc:dd:ee:ff", "0:1:2:3:4:5", "02:00:00:00:00:01/ff:ff:ff:ff:00:00", "18446744073709551616"),
-    *('"p"', '"a b"', '"\\u0041"', '"\\q"', '"\\ud800"', '"', "$v4", "$none", "$nothing", "@pg", "@nothing", "@empty_pg", "$v6", "$macs"),
-    *("// end", "/* in */", "/*", "\n", "\t", "é", "is_chassis_resident", 'is_chassis_resident("p")', "is_chassis_resident(p)", "f(1)"),
-    *("tcp.dport", "ip.src", "ip4", "inport", "reg0", "eth.type", "tcp", "tcp.dst", "[0]", "[0..7]", "[7..0]", "[31]", "[128]", "ct.new", "and", "or", "not"),
+    *(
+        "&&",
+        "||",
+        "!",
+        "(",
+        ")",
+        "{",
+        "}",
+        "[",
+        "]",
+        ",",
+        ";",
+        "=",
+        "..",
+        "-",
+        "--",
+        "<->",
+        ":",
+        "/",
+        "&",
+        "|",
+        ".",
+        "^",
+        "$",
+        "@",
+        "'",
+        '"',
+    ),
+    *(
+        "0",
+        "1",
+        "00",
+        "2",
+        "0x",
+        "0x1f",
+        "0x0",
+        "1.2.3",
+        "1.2.3.4",
+        "10.0.0.0/8",
+        "10.0.0.0/33",
+        "1.2.3.4/255.0.255.0",
+        "0/0x1",
+        "1/1",
+        "::",
+        "::1/64",
+    ),
+    *(
+        "fe80::1",
+        "::ffff:1.2.3.4",
+        "::1/129",
+        "1:2",
+        "aa:bb:cc:dd:ee:ff",
+        "0:1:2:3:4:5",
+        "02:00:00:00:00:01/ff:ff:ff:ff:00:00",
+        "18446744073709551616",
+    ),
+    *(
+        '"p"',
+        '"a b"',
+        '"\\u0041"',
+        '"\\q"',
+        '"\\ud800"',
+        '"',
+        "$v4",
+        "$none",
+        "$nothing",
+        "@pg",
+        "@nothing",
+        "@empty_pg",
+        "$v6",
+        "$macs",
+    ),
+    *(
+        "// end",
+        "/* in */",
+        "/*",
+        "\n",
+        "\t",
+        "é",
+        "is_chassis_resident",
+        'is_chassis_resident("p")',
+        "is_chassis_resident(p)",
+        "f(1)",
+    ),
+    *(
+        "tcp.dport",
+        "ip.src",
+        "ip4",
+        "inport",
+        "reg0",
+        "eth.type",
+        "tcp",
+        "tcp.dst",
+        "[0]",
+        "[0..7]",
+        "[7..0]",
+        "[31]",
+        "[128]",
+        "ct.new",
+        "and",
+        "or",
+        "not",
+    ),
 )
 # ovn-trace crashes on the first two, and takes a minute for the negation of the others.
 _UNFIT = ("icmp4.frag_mtu", "icmp6.frag_mtu", "ip6.mcast_flood", "ip6.mcast_all_rtrs", "ip6.mcast_all_nodes")
@@ -103,7 +206,13 @@ class Writer:
         name, bits = self._bits(field)
         if field.level == ORDINAL and field.width < _HEAVY and self._random.random() < 0.15:
             return self._range(name, bits)
-        relations = _RELATIONS if field.level == ORDINAL and bits <= 16 else ("==", "==", "==", "!=") if bits < _HEAVY else ("==",)
+        relations = (
+            _RELATIONS
+            if field.level == ORDINAL and bits <= 16
+            else ("==", "==", "==", "!=")
+            if bits < _HEAVY
+            else ("==",)
+        )
         relation = self._random.choice(relations)
         if field.level == NOMINAL and self._random.random() < 0.9:
             relation = "!=" if self._negated else "=="
@@ -124,7 +233,10 @@ class Writer:
         if field.level == NOMINAL or self._random.random() < 0.8:
             return field.name, field.width
         low, high = sorted((self._random.randrange(field.width), self._random.randrange(field.width)))
-        return f"{field.name}[{low}..{high}]" if low != high or self._random.random() < 0.5 else f"{field.name}[{low}]", high - low + 1
+        return (
+            f"{field.name}[{low}..{high}]" if low != high or self._random.random() < 0.5 else f"{field.name}[{low}]",
+            high - low + 1,
+        )
 
     def _range(self, name: str, bits: int) -> str:
         bits = min(bits, 10)
@@ -132,7 +244,11 @@ class Writer:
         if self._random.random() < 0.1:
             low, high = high, low
         less = self._random.choice(("<", "<="))
-        return f"{low} {less} {name} {self._random.choice(('<', '<='))} {high}" if self._random.random() < 0.7 else f"{high} >= {name} > {low}"
+        return (
+            f"{low} {less} {name} {self._random.choice(('<', '<='))} {high}"
+            if self._random.random() < 0.7
+            else f"{high} >= {name} > {low}"
+        )
 
     def _constants(self, field: Field, bits: int, relation: str) -> str:
         chance = self._random.random()
@@ -142,20 +258,36 @@ class Writer:
         return self._constant(field, bits, relation)
 
     def _constant(self, field: Field, bits: int, relation: str) -> str:
-        if self._random.random() < 0.04 and relation in ("==", "!="):  # ovn-trace crashes on some sets with other relations
+        # ovn-trace crashes on some sets with other relations
+        if self._random.random() < 0.04 and relation in ("==", "!="):
             return self._random.choice([f"${name}" for name in ADDRESS_SETS] + ['"p"'])
-        number = self._random.randrange(1 << self._random.randint(1, bits)) if field.level != NOMINAL or not field.predicate else 1
+        number = (
+            self._random.randrange(1 << self._random.randint(1, bits))
+            if field.level != NOMINAL or not field.predicate
+            else 1
+        )
         if self._random.random() < 0.02:
             number = (1 << field.width) + self._random.randrange(3)
         ways = [str(number) if number < 1 << 64 else hex(number), hex(number)]
         if field.width == 32:
-            ways += [_ip4(number), f"{_ip4(number)}/{self._random.randint(0, 32)}", f"{_ip4(number)}/{_ip4(self._random.randrange(1 << 32))}"]
+            ways += [
+                _ip4(number),
+                f"{_ip4(number)}/{self._random.randint(0, 32)}",
+                f"{_ip4(number)}/{_ip4(self._random.randrange(1 << 32))}",
+            ]
         elif field.width == 48:
             ways += [_mac(number), f"{_mac(number)}/{_mac(self._random.randrange(1 << 48))}"]
         elif field.width == 128:
-            ways += [_ip6(number), f"{_ip6(number)}/{self._random.randint(0, 128)}", f"{_ip6(number)}/{_ip6(self._random.randrange(1 << 128))}"]
+            ways += [
+                _ip6(number),
+                f"{_ip6(number)}/{self._random.randint(0, 128)}",
+                f"{_ip6(number)}/{_ip6(self._random.randrange(1 << 128))}",
+            ]
         if self._random.random() < 0.1:
-            ways = [f"{hex(number)}/{hex(self._random.randrange(1 << bits))}", f"{min(number, 99)}/{self._random.randrange(1 << min(bits, 8))}"]
+            ways = [
+                f"{hex(number)}/{hex(self._random.randrange(1 << bits))}",
+                f"{min(number, 99)}/{self._random.randrange(1 << min(bits, 8))}",
+            ]
         return self._random.choice(ways)
 
     def _changed(self, text: str) -> str:

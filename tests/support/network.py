@@ -60,7 +60,10 @@ lr-lb-add edge www
 
 def _attach(switch: str, port: str) -> str:
     up = f"{switch}-up"
-    return f"lsp-add {switch} {up}\nlsp-set-type {up} router\nlsp-set-addresses {up} router\nlsp-set-options {up} router-port={port}\n"
+    return (
+        f"lsp-add {switch} {up}\nlsp-set-type {up} router\nlsp-set-addresses {up} router\n"
+        f"lsp-set-options {up} router-port={port}\n"
+    )
 
 
 def nbctl(site: Site, *lines: str) -> None:
@@ -97,7 +100,12 @@ def site_with(release: str, document: dict[str, Any]) -> Iterator[Site]:
 
 def simulation(site: Site) -> dict[str, Any]:
     """Return the options with which modules ask the ovn-trace of a site."""
-    return {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release), "answer_by": "simulation"}
+    return {
+        "remotes": site.sb.remotes,
+        "nb_remotes": site.nb.remotes,
+        "executable": ovn_trace(site.release),
+        "answer_by": "simulation",
+    }
 
 
 def ovn_trace(release: str) -> str:

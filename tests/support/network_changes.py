@@ -22,14 +22,20 @@ SUBNETS = {
     "alone": {"cidr": "10.1.0.0/28", "isolated": True},
     "vlan": {"cidr": "198.51.100.0/27", "physical": "public", "vlan": 7},
 }
-RULES = {"web": [{"direction": "ingress", "protocol": "tcp", "ports": [80]}], "admin": [{"direction": "egress", "to": {"subnet": "both"}}]}
+RULES = {
+    "web": [{"direction": "ingress", "protocol": "tcp", "ports": [80]}],
+    "admin": [{"direction": "egress", "to": {"subnet": "both"}}],
+}
 Addresses = dict[tuple[str, str], list[str]]
 
 
 def _change(network: dict[str, Any], chance: random.Random, new: str) -> dict[str, str]:
     """Change a network, and return the old name of a workload that was renamed."""
     workloads, balancers = network["workloads"], network["load_balancers"]
-    old, action = chance.choice([*workloads] or [None]), chance.choice(["add", "add", "add", "remove", "rename", "floating", "balancer"])
+    old, action = (
+        chance.choice([*workloads] or [None]),
+        chance.choice(["add", "add", "add", "remove", "rename", "floating", "balancer"]),
+    )
     if old is None or (action == "add" and len(workloads) < 9):
         workloads[new] = {"subnet": chance.choice([*SUBNETS]), "groups": chance.sample([*RULES], chance.randint(0, 2))}
     elif action in ("add", "remove", "rename"):
@@ -47,13 +53,24 @@ def _change(network: dict[str, Any], chance: random.Random, new: str) -> dict[st
 
 
 def flat(addresses: dict[str, Any]) -> Addresses:
-    return {(kind, name): words for kind, some in addresses.items() for name, words in (some.items() if kind != "uplink" else [("", some)])}
+    return {
+        (kind, name): words
+        for kind, some in addresses.items()
+        for name, words in (some.items() if kind != "uplink" else [("", some)])
+    }
 
 
 def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any], Addresses]:
     """Change one network step by step, and return its last options and addresses."""
     chance = random.Random(f"{name} {seed}")
-    network: dict[str, Any] = {"name": name, "uplink": UPLINK, "subnets": SUBNETS, "workloads": {}, "load_balancers": {}, "security_groups": RULES}
+    network: dict[str, Any] = {
+        "name": name,
+        "uplink": UPLINK,
+        "subnets": SUBNETS,
+        "workloads": {},
+        "load_balancers": {},
+        "security_groups": RULES,
+    }
     before: Addresses = {}
     for step in range(STEPS):
         renamed = _change(network, chance, f"{name}{step}")
@@ -62,8 +79,14 @@ def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any],
         assert not warnings or (step == 0 and all("shares its physical network" in text for text in warnings)), warnings
         after = flat(result["addresses"])
         for (kind, entry), words in after.items():
-            assert kind == "subnets" or before.get((kind, renamed.get(entry, entry)), words) == words, f"{kind} {entry} has moved"
-        counts = Counter((word, network["workloads"].get(entry, {}).get("subnet") == "alone") for (_kind, entry), words in after.items() for word in words)
+            assert kind == "subnets" or before.get((kind, renamed.get(entry, entry)), words) == words, (
+                f"{kind} {entry} has moved"
+            )
+        counts = Counter(
+            (word, network["workloads"].get(entry, {}).get("subnet") == "alone")
+            for (_kind, entry), words in after.items()
+            for word in words
+        )
         assert max(counts.values()) == 1
         before = after
     return network, before

@@ -11,16 +11,26 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
 
 UPLINK = {"network": "public", "gateway": "192.0.2.254/24", "addresses": "192.0.2.10-192.0.2.99", "dns": ["192.0.2.53"]}
-DUAL_UPLINK = {**UPLINK, "gateway": ["192.0.2.254/24", "2001:db8::1/64"], "addresses": ["192.0.2.10-192.0.2.99", "2001:db8::10-2001:db8::99"]}
+DUAL_UPLINK = {
+    **UPLINK,
+    "gateway": ["192.0.2.254/24", "2001:db8::1/64"],
+    "addresses": ["192.0.2.10-192.0.2.99", "2001:db8::10-2001:db8::99"],
+}
 
 
 def shop(**changes: Any) -> dict[str, Any]:
-    """Return the options of a network with two subnets. A dictionary adds entries to its key, and `None` in it removes one."""
+    """Return the options of a network with two subnets.
+
+    A dictionary adds entries to its key, and `None` in it removes one.
+    """
     options: dict[str, Any] = {
         "name": "shop",
         "uplink": UPLINK,
         "subnets": {"web": {"cidr": "10.1.0.0/24"}, "db": {"cidr": "10.2.0.0/24"}},
-        "workloads": {"web-1": {"subnet": "web", "groups": ["web"], "floating_ip": "auto"}, "db-1": {"subnet": "db", "groups": ["db"]}},
+        "workloads": {
+            "web-1": {"subnet": "web", "groups": ["web"], "floating_ip": "auto"},
+            "db-1": {"subnet": "db", "groups": ["db"]},
+        },
         "load_balancers": {"website": {"port": 80, "to": {"group": "web"}}},
         "security_groups": {
             "web": [{"direction": "ingress", "protocol": "tcp", "ports": [22, 80]}, {"direction": "egress"}],
@@ -28,14 +38,25 @@ def shop(**changes: Any) -> dict[str, Any]:
         },
     }
     for key, value in changes.items():
-        options[key] = {name: one for name, one in {**options.get(key, {}), **value}.items() if one is not None} if isinstance(value, dict) else value
+        options[key] = (
+            {name: one for name, one in {**options.get(key, {}), **value}.items() if one is not None}
+            if isinstance(value, dict)
+            else value
+        )
     return options
 
 
 def team(name: str, **changes: Any) -> dict[str, Any]:
     """Return the options of a network with one subnet and one closed workload. Each change replaces a key."""
     workloads = {f"{name}-1": {"groups": ["db"]}}
-    return {"name": name, "uplink": UPLINK, "subnets": {"main": {"cidr": "10.1.0.0/24"}}, "workloads": workloads, "security_groups": {"db": []}, **changes}
+    return {
+        "name": name,
+        "uplink": UPLINK,
+        "subnets": {"main": {"cidr": "10.1.0.0/24"}},
+        "workloads": workloads,
+        "security_groups": {"db": []},
+        **changes,
+    }
 
 
 def add_gateways(sb: Ovsdb, *names: str, network: str = "public", encap: str = "geneve") -> None:
@@ -45,7 +66,11 @@ def add_gateways(sb: Ovsdb, *names: str, network: str = "public", encap: str = "
         tunnel = {"type": encap, "ip": f"198.51.100.{len(sb.rows('Encap')) + 1}", "chassis_name": name}
         sb.transact(
             {"op": "insert", "table": "Encap", "uuid-name": "encap", "row": tunnel},
-            {"op": "insert", "table": "Chassis", "row": {"name": name, "encaps": ["named-uuid", "encap"], "other_config": config}},
+            {
+                "op": "insert",
+                "table": "Chassis",
+                "row": {"name": name, "encaps": ["named-uuid", "encap"], "other_config": config},
+            },
         )
 
 

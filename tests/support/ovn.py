@@ -14,7 +14,10 @@ from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 
 
 def northd(directory: Path, nb: Ovsdb | Cluster, sb: Ovsdb | Cluster, suite: str | None = None) -> Daemon:
-    """Start an ovn-northd between two databases, and wait until it has filled the Southbound. `suite` selects the release of a Debian suite."""
+    """Start an ovn-northd between two databases, and wait until it has filled the Southbound.
+
+    `suite` selects the release of a Debian suite.
+    """
     argv = [
         program_of(suite, "ovn-northd") if suite else program("ovn-northd"),
         f"--ovnnb-db={nb.unix}",
@@ -44,17 +47,26 @@ def late_chassis(sb: Ovsdb, name: str, ip: str = "192.0.2.200") -> None:
 def vswitchd(directory: Path, ovs: Ovsdb, suite: str | None = None) -> Daemon:
     """Start an ovs-vswitchd: the installed one, or that of a Debian suite.
 
-    It does not use the interfaces of the machine, and its own network namespace hides their changes, after which it would forget the addresses of tunnels.
+    It does not use the interfaces of the machine, and its own network namespace hides their changes, after which it
+    would forget the addresses of tunnels.
     """
     alone = ["unshare", "--user", "--map-root-user", "--net", *LEASH]
-    command = [program_of(suite, "ovs-vswitchd") if suite else program("ovs-vswitchd"), "--enable-dummy=system", "--disable-system", "--pidfile", ovs.unix]
+    command = [
+        program_of(suite, "ovs-vswitchd") if suite else program("ovs-vswitchd"),
+        "--enable-dummy=system",
+        "--disable-system",
+        "--pidfile",
+        ovs.unix,
+    ]
     return Daemon([*alone, *command], directory, "ovs-vswitchd", lambda: bool(ovs.row("Open_vSwitch")["cur_cfg"] >= 0))
 
 
 class Chassis:
     """Open vSwitch without a datapath, and its ovn-controller: the installed one, or that of a Debian suite."""
 
-    def __init__(self, directory: Path, sb: Ovsdb | Cluster, name: str, ip: str = "127.0.0.1", suite: str | None = None) -> None:
+    def __init__(
+        self, directory: Path, sb: Ovsdb | Cluster, name: str, ip: str = "127.0.0.1", suite: str | None = None
+    ) -> None:
         self.name = name
         self.directory = directory / name
         self.directory.mkdir()
@@ -70,7 +82,9 @@ class Chassis:
         )
         self.vswitchd = vswitchd(self.directory, self.ovs, suite)
         argv = [program_of(suite, "ovn-controller") if suite else program("ovn-controller"), "--pidfile", self.ovs.unix]
-        self.controller = Daemon(argv, self.directory, "ovn-controller", lambda: any(row["name"] == name for row in sb.rows("Chassis")))
+        self.controller = Daemon(
+            argv, self.directory, "ovn-controller", lambda: any(row["name"] == name for row in sb.rows("Chassis"))
+        )
 
     def stop(self) -> None:
         """Stop the daemons."""
@@ -89,7 +103,10 @@ class Site:
         self.directory = directory
         self.release = release
         suite = suites()[release]
-        self.nb, self.sb = (Ovsdb(directory, CACHE / "schemas" / suite / f"ovn-{name}.ovsschema", suite=suite, own_rows=own_rows) for name in ("nb", "sb"))
+        self.nb, self.sb = (
+            Ovsdb(directory, CACHE / "schemas" / suite / f"ovn-{name}.ovsschema", suite=suite, own_rows=own_rows)
+            for name in ("nb", "sb")
+        )
         self.northd = northd(directory, self.nb, self.sb, suite)
         self.chassis: dict[str, Chassis] = {}
 
@@ -102,7 +119,16 @@ class Site:
         """Add an interface for a logical port to a chassis, and wait until it has an ofport."""
         keys = {"iface-id": port, **{key.replace("_", "-"): value for key, value in external_ids.items()}}
         ovs = self.chassis[chassis].ovs
-        ovs.ctl("add-port", "br-int", port, "--", "set", "Interface", port, *(f"external_ids:{key}={value}" for key, value in keys.items()))
+        ovs.ctl(
+            "add-port",
+            "br-int",
+            port,
+            "--",
+            "set",
+            "Interface",
+            port,
+            *(f"external_ids:{key}={value}" for key, value in keys.items()),
+        )
         wait_for(lambda: ovs.row("Interface", ["name", "==", port])["ofport"] != ["set", []], f"{port} has an ofport")
 
     def settle(self, wait: str = "sb") -> None:
@@ -111,7 +137,10 @@ class Site:
 
     def until(self, port: str, column: str, value: object) -> None:
         """Wait until a column of a port binding has a value, in the form of the protocol."""
-        wait_for(lambda: self.sb.row("Port_Binding", ["logical_port", "==", port])[column] == value, f"{column} of {port} is {value}")
+        wait_for(
+            lambda: self.sb.row("Port_Binding", ["logical_port", "==", port])[column] == value,
+            f"{column} of {port} is {value}",
+        )
 
     def uuid(self, chassis: str) -> list[str]:
         """Return the reference to a chassis."""

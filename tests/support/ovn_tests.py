@@ -3,16 +3,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read the networks that are rebuilt from OVN's own tests, and compare `reachability` with what these tests assert.
 
-A file of tests/integration/ovn_tests is a list of networks. Each has its `source`, the file and the title of a test of OVN 26.03, and these keys:
+A file of tests/integration/verify/ovn_tests is a list of networks. Each has its `source`, the file and the title of a
+test of OVN 26.03, and these keys:
 
-- `switches`: ports and other columns, by switch. A port is `localnet NETWORK [VLAN]`, or its IP addresses with `unknown`, `secured` (port security) and its
-  chassis, by default hv1. For more columns, write a map with these words as `host`. `<port>` is the MAC address of a port.
-- `routers`: ports and other columns, by router. A port has the name of its switch or peer router, its networks, and optionally its gateway chassis.
-- `port_groups`, `address_sets` and `load_balancers` by name, other `rows` of a document, `default_acl_drop`, and the first release as `since`.
+- `switches`: ports and other columns, by switch. A port is `localnet NETWORK [VLAN]`, or its IP addresses with
+  `unknown`, `secured` (port security) and its chassis, by default hv1. For more columns, write a map with these words
+  as `host`. `<port>` is the MAC address of a port.
+- `routers`: ports and other columns, by router. A port has the name of its switch or peer router, its networks, and
+  optionally its gateway chassis.
+- `port_groups`, `address_sets` and `load_balancers` by name, other `rows` of a document, `default_acl_drop`, and the
+  first release as `since`.
 - `states`: changes to the network, each with its own expectations.
-- `allow` and `deny`, as in the module. `arrives` is for packets whose reply the source does not test, and `misses` for those that leave OVN and do not reach
-  their destination. Each is `SENDERS to DESTINATIONS PROTOCOL[/PORT]... [KEY=VALUE]...`. Keys are options of an expectation, or results: `at` is
-  `delivered_to`, `by` a part of the stage in `decided_by`, and `verdict`.
+- `allow` and `deny`, as in the module. `arrives` is for packets whose reply the source does not test, and `misses` for
+  those that leave OVN and do not reach their destination. Each is `SENDERS to DESTINATIONS PROTOCOL[/PORT]...
+  [KEY=VALUE]...`. Keys are options of an expectation, or results: `at` is `delivered_to`, `by` a part of the stage in
+  `decided_by`, and `verdict`.
 
 Many networks share one copy. Each gets its number in its names, and in place of the 0 in `10.0.` and `fd00:0:`.
 """
@@ -31,7 +36,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 Row = dict[str, Any]
-FILES = sorted((ROOT / "tests/integration/ovn_tests").glob("*.yml"))
+FILES = sorted((ROOT / "tests/integration/verify/ovn_tests").glob("*.yml"))
 # Rows of these tables are lists of these columns, and optionally a map of others.
 _LISTS = {
     "acls": ("direction", "priority", "action", "match"),
@@ -40,7 +45,8 @@ _LISTS = {
     "nat": ("type", "external_ip", "logical_ip"),
 }
 _COLUMNS = (*_LISTS, "load_balancer", "options", "enabled")
-_PASSES = {"allow": (True, False), "deny": (False, True), "arrives": (None, False), "misses": (False, None)}  # whether allow and deny pass
+# whether allow and deny pass
+_PASSES = {"allow": (True, False), "deny": (False, True), "arrives": (None, False), "misses": (False, None)}
 _RESULTS = ("at", "by", "verdict")
 
 
@@ -75,17 +81,32 @@ class Fact:
 
 def networks(path: Path, release: str) -> list[Row]:
     """Return each state of each network of a file that a release supports, with distinct names and addresses."""
-    states = [_merged(network, state) for network in yaml.safe_load(path.read_text()) for state in network.pop("states", [{}])]
+    states = [
+        _merged(network, state) for network in yaml.safe_load(path.read_text()) for state in network.pop("states", [{}])
+    ]
     return [_numbered(state, number) for number, state in enumerate(states, 1) if state.get("since", "") <= release]
 
 
 def _merged(old: Any, new: Any) -> Any:
-    return {**old, **{key: _merged(old.get(key), value) for key, value in new.items()}} if isinstance(old, dict) and isinstance(new, dict) else new
+    return (
+        {**old, **{key: _merged(old.get(key), value) for key, value in new.items()}}
+        if isinstance(old, dict) and isinstance(new, dict)
+        else new
+    )
 
 
 def _numbered(network: Row, number: int) -> Row:
-    ports = {name: port for switch in network["switches"].values() for name, port in switch.items() if name not in _COLUMNS}
-    names = [*ports, *(name for kind in ("switches", "routers", "port_groups", "address_sets", "load_balancers") for name in network.get(kind, ()))]
+    ports = {
+        name: port for switch in network["switches"].values() for name, port in switch.items() if name not in _COLUMNS
+    }
+    names = [
+        *ports,
+        *(
+            name
+            for kind in ("switches", "routers", "port_groups", "address_sets", "load_balancers")
+            for name in network.get(kind, ())
+        ),
+    ]
     names += [port.split()[1] for port in ports.values() if str(port).startswith("localnet")]
     macs = {name: f"02:00:00:{number:02x}:00:{index:02x}" for index, name in enumerate(ports, 1)}
     text = re.sub(r"<(\w+)>", lambda found: macs[found[1]], json.dumps({**network, "source": None, "macs": macs}))
@@ -100,7 +121,11 @@ def _columns(row: Row) -> Row:
     def child(names: Sequence[str], values: list[Any]) -> Row:
         return {**dict(zip(names, values)), **dict(*values[len(names) :])}
 
-    return {key: [child(_LISTS[key], values) for values in value] if key in _LISTS else value for key, value in row.items() if key in _COLUMNS}
+    return {
+        key: [child(_LISTS[key], values) for values in value] if key in _LISTS else value
+        for key, value in row.items()
+        if key in _COLUMNS
+    }
 
 
 def _words(port: str | Row) -> tuple[list[str], list[str], Row]:
@@ -128,7 +153,13 @@ def _switch_port(name: str, port: str | Row, mac: str) -> Row:
 def document(network: Row) -> Row:
     """Return a network as a document."""
     switches = {
-        name: {"name": name, **_columns(row), "ports": [_switch_port(key, port, network["macs"][key]) for key, port in row.items() if key not in _COLUMNS]}
+        name: {
+            "name": name,
+            **_columns(row),
+            "ports": [
+                _switch_port(key, port, network["macs"][key]) for key, port in row.items() if key not in _COLUMNS
+            ],
+        }
         for name, row in network["switches"].items()
     }
     routers = []
@@ -140,7 +171,14 @@ def document(network: Row) -> Row:
             gateways = [{"chassis_name": word, "priority": 1} for word in words if word not in ips]
             ports.append({"name": name, "mac": mac, "networks": ips, "gateway_chassis": gateways, **columns})
             if other in switches:
-                switches[other]["ports"].append({"name": f"{other}-{router}", "type": "router", "addresses": ["router"], "options": {"router-port": name}})
+                switches[other]["ports"].append(
+                    {
+                        "name": f"{other}-{router}",
+                        "type": "router",
+                        "addresses": ["router"],
+                        "options": {"router-port": name},
+                    }
+                )
             else:
                 ports[-1]["peer"] = f"{other}-{router}"
         routers.append({"name": router, "ports": ports, **_columns(row)})
@@ -148,7 +186,9 @@ def document(network: Row) -> Row:
         "logical_switches": [*switches.values()],
         "logical_routers": routers,
         "port_groups": [{"name": name, **row, **_columns(row)} for name, row in network.get("port_groups", {}).items()],
-        "address_sets": [{"name": name, "addresses": addresses} for name, addresses in network.get("address_sets", {}).items()],
+        "address_sets": [
+            {"name": name, "addresses": addresses} for name, addresses in network.get("address_sets", {}).items()
+        ],
         "load_balancers": [{"name": name, **row} for name, row in network.get("load_balancers", {}).items()],
         **network.get("rows", {}),
     }
@@ -162,14 +202,24 @@ def facts(network: Row) -> Iterator[Fact]:
             options = dict(word.split("=") for word in words if "=" in word)
             results = {key: options.pop(key) for key in _RESULTS if key in options}
             for to in destinations.split(","):
-                ends = {"from": {"ports": senders.split(",")}, "to": {"ports" if to in network["macs"] else "addresses": [to]}}
+                ends = {
+                    "from": {"ports": senders.split(",")},
+                    "to": {"ports" if to in network["macs"] else "addresses": [to]},
+                }
                 for protocol, *port in (word.split("/") for word in words if "=" not in word):
-                    yield Fact(f"{network['source']}: {kind} {line}", kind, {**ends, "protocol": protocol, "destination_ports": port, **options}, results)
+                    yield Fact(
+                        f"{network['source']}: {kind} {line}",
+                        kind,
+                        {**ends, "protocol": protocol, "destination_ports": port, **options},
+                        results,
+                    )
 
 
 def differences(some: Sequence[Row], directory: Path) -> list[str]:
     """Test the facts of networks and their opposites in one copy, and return the differences."""
-    joined: Row = {"nb_global": {"options": {"default_acl_drop": any(network.get("default_acl_drop") for network in some)}}}
+    joined: Row = {
+        "nb_global": {"options": {"default_acl_drop": any(network.get("default_acl_drop") for network in some)}}
+    }
     for network in some:
         for kind, rows in document(network).items():
             joined.setdefault(kind, []).extend(rows)
@@ -177,13 +227,22 @@ def differences(some: Sequence[Row], directory: Path) -> list[str]:
     path.write_text(json.dumps(joined))
     known = [fact for network in some for fact in facts(network)]
     expectations = [{**fact.expectation, "expect": expect} for fact in known for expect in ("allow", "deny")]
-    result = run_module("reachability", {"src": str(path), "answer_by": "packets", "timeout": 300, "expectations": expectations}, fails=True, warnings=True)
+    result = run_module(
+        "reachability",
+        {"src": str(path), "answer_by": "packets", "timeout": 300, "expectations": expectations},
+        fails=True,
+        warnings=True,
+    )
     assert "checks" in result, result["msg"]
     found = []
     for number, fact in enumerate(known):
-        allowed, denied = ([check for check in result["checks"] if check["expectation"] == 2 * number + offset] for offset in (0, 1))
+        allowed, denied = (
+            [check for check in result["checks"] if check["expectation"] == 2 * number + offset] for offset in (0, 1)
+        )
         assert len(allowed) == len(denied) > 0, fact.title
         for pair in zip(allowed, denied):
             if faults := ", ".join(fact.faults(*pair)):
-                found.append(f"{fact.title}\n    {pair[0]['title']}: {faults}\n    {pair[fact.kind != 'allow']['summary']}")
+                found.append(
+                    f"{fact.title}\n    {pair[0]['title']}: {faults}\n    {pair[fact.kind != 'allow']['summary']}"
+                )
     return found

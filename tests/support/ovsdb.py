@@ -46,8 +46,8 @@ _TOOLS = {
 def free_port() -> int:
     """Return an unused TCP port of the loopback address.
 
-    Each call returns another port. All are below 32768, where the kernel takes no ports for outgoing connections, so that a server
-    can start later or restart on its port.
+    Each call returns another port. All are below 32768, where the kernel takes no ports for outgoing connections, so
+    that a server can start later or restart on its port.
     """
     while True:
         port = _dice.randrange(10000, 32768)
@@ -68,12 +68,20 @@ def answers(path: Path) -> bool:
 class Ovsdb:
     """An ovsdb-server. It listens on a unix socket, and with `port` also on TCP, or on TLS if it has an identity.
 
-    With `suite`, the server and the tools are those of a Debian suite, otherwise the installed ones. With `own_rows`, the server also
-    uses the remotes in its table Connection and the files in its table SSL, as if ovn-ctl had started it.
+    With `suite`, the server and the tools are those of a Debian suite, otherwise the installed ones. With `own_rows`,
+    the server also uses the remotes in its table Connection and the files in its table SSL, as if ovn-ctl had started
+    it.
     """
 
     def __init__(
-        self, directory: Path, schema: Path, *, port: int | None = None, identity: Identity | None = None, suite: str | None = None, own_rows: bool = False
+        self,
+        directory: Path,
+        schema: Path,
+        *,
+        port: int | None = None,
+        identity: Identity | None = None,
+        suite: str | None = None,
+        own_rows: bool = False,
     ) -> None:
         number = next(_numbers)
         self._program = partial(program_of, suite) if suite else program
@@ -84,7 +92,11 @@ class Ovsdb:
         self.socket = directory / f"{number}.sock"
         self.control = directory / f"{number}.ctl"
         run(self._program("ovsdb-tool"), "create", self.file, schema)
-        argv: list[str | Path] = [self._program("ovsdb-server"), f"--unixctl={self.control}", f"--remote=punix:{self.socket}"]
+        argv: list[str | Path] = [
+            self._program("ovsdb-server"),
+            f"--unixctl={self.control}",
+            f"--remote=punix:{self.socket}",
+        ]
         self.remotes = [f"unix:{self.socket}"]
         if identity is not None:
             argv += identity.arguments()
@@ -93,7 +105,10 @@ class Ovsdb:
             self.remotes = [f"{'tcp' if identity is None else 'ssl'}:127.0.0.1:{port}"]
         if own_rows:
             argv.append(f"--remote=db:{self.database},{GLOBAL[self.database]},connections")
-            argv += [f"--{column.replace('_', '-')}=db:{self.database},SSL,{column}" for column in ("private_key", "certificate", "ca_cert")]
+            argv += [
+                f"--{column.replace('_', '-')}=db:{self.database},SSL,{column}"
+                for column in ("private_key", "certificate", "ca_cert")
+            ]
         self.daemon = Daemon([*argv, self.file], directory, f"ovsdb{number}", lambda: answers(self.socket))
         self._rpc: Rpc | None = None
         self.init()

@@ -12,7 +12,8 @@ from pathlib import Path
 
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, ansible
 
-# Unpacks the Python libraries among the packages, with those that they need. The programs of the others are on this machine.
+# Unpacks the Python libraries among the packages, with those that they need. The programs of the others are on this
+# machine.
 APT = """#!/bin/sh -e
 [ "$1" = install ] || exit 0
 named=$(printf '%s\\n' "$@" | grep ^python3-) || exit 0
@@ -25,7 +26,10 @@ for package in *.deb; do dpkg-deb -x "$package" .; done
 
 
 def run(repository: Path, script: str, **variables: str) -> str:
-    """Run the commands of a pipeline, and return their output. The collection is this checkout, and `gh` prints its arguments."""
+    """Run the commands of a pipeline, and return their output.
+
+    The collection is this checkout, and `gh` prints its arguments.
+    """
     programs, tools = repository.parent / "programs", repository.parent / "tools"
     packages = repository.parent / "packages"
     programs.mkdir()
@@ -43,9 +47,23 @@ def run(repository: Path, script: str, **variables: str) -> str:
     for name, text in texts.items():
         (programs / name).write_text(text)
         (programs / name).chmod(0o755)
-    environment = {**os.environ, **ansible(repository.parent), "PIPX_HOME": f"{tools}/pipx", "PIPX_BIN_DIR": str(programs), **variables}
+    environment = {
+        **os.environ,
+        **ansible(repository.parent),
+        "PIPX_HOME": f"{tools}/pipx",
+        "PIPX_BIN_DIR": str(programs),
+        **variables,
+    }
     environment |= {"PYTHONPATH": str(ROOT / "tools/startup"), "PIP_COMPILE": "false"}
     environment["PATH"] = f"{programs}:{tools}/bin:{environment['PATH']}"
-    done = subprocess.run(["bash", "-e", "-c", script], cwd=repository, env=environment, capture_output=True, text=True, timeout=600, check=False)
+    done = subprocess.run(
+        ["bash", "-e", "-c", script],
+        cwd=repository,
+        env=environment,
+        capture_output=True,
+        text=True,
+        timeout=600,
+        check=False,
+    )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout

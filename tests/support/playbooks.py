@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run many ansible-playbook commands in parallel.
 
-Loading Ansible takes longer than a playbook that fails early. This file is also a program that loads Ansible once, and forks for each command.
+Loading Ansible takes longer than a playbook that fails early. This file is also a program that loads Ansible once, and
+forks for each command.
 """
 
 from __future__ import annotations
@@ -20,7 +21,10 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 def ansible(directory: Path) -> dict[str, str]:
-    """Return the environment of Ansible's programs. This tree is a collection, and their own files are in `directory`."""
+    """Return the environment of Ansible's programs.
+
+    This tree is a collection, and their own files are in `directory`.
+    """
     return {
         **os.environ,
         "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".cache"),
@@ -31,9 +35,20 @@ def ansible(directory: Path) -> dict[str, str]:
 
 
 def run_playbooks(directory: Path, calls: Sequence[Sequence[str]]) -> list[tuple[int, str]]:
-    """Call ansible-playbook with each list of arguments in `directory`; return the exit status and the output of each."""
+    """Call ansible-playbook with each list of arguments in `directory`; return the exit status and the output of
+    each.
+    """
     command = [sys.executable, "-P", __file__]
-    done = subprocess.run(command, cwd=directory, env=ansible(directory), input=json.dumps(calls), capture_output=True, text=True, timeout=600, check=True)
+    done = subprocess.run(
+        command,
+        cwd=directory,
+        env=ansible(directory),
+        input=json.dumps(calls),
+        capture_output=True,
+        text=True,
+        timeout=600,
+        check=True,
+    )
     statuses = json.loads(done.stdout)
     return [(status, (directory / f"{number}.log").read_text()) for number, status in enumerate(statuses)]
 

@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send packets between pods under Kubernetes policies, in a copy with real daemons. Each case has its own network there, with a switch for each subnet."""
+"""Send packets between pods under Kubernetes policies, in a copy with real daemons.
+
+Each case has its own network there, with a switch for each subnet.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +12,8 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._objects import translate
-from ansible_collections.northbound.ovn.plugins.plugin_utils._policy._places import Places
+from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.objects import translate
+from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.places import UsableSite
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 Row = dict[str, Any]
@@ -47,20 +50,40 @@ def differences(cases: Sequence[Case], strict: bool = True) -> list[str]:
     for number, case in enumerate(cases):
         prefix = f"n{number}"
         network = _network(prefix, case.hosts)
-        workloads = [{**pod, "port": f"{prefix}-{pod['port']}", "addresses": case.hosts[pod["port"]]} for pod in case.pods]
-        places = Places([switch["name"] for switch in network["logical_switches"]])
-        for kind, rows in (*network.items(), *translate(case.objects, workloads, {}, prefix, places, {}, strict=strict).document.items()):
+        workloads = [
+            {**pod, "port": f"{prefix}-{pod['port']}", "addresses": case.hosts[pod["port"]]} for pod in case.pods
+        ]
+        places = UsableSite([switch["name"] for switch in network["logical_switches"]])
+        for kind, rows in (
+            *network.items(),
+            *translate(case.objects, workloads, {}, prefix, places, {}, strict=strict).document.items(),
+        ):
             document.setdefault(kind, []).extend(rows)
         for probe, allowed in case.allowed.items():
             to = {"addresses": [probe.through]} if probe.through else {"ports": [f"{prefix}-{probe.receiver}"]}
-            packet = {"protocol": probe.protocol, "destination_ports": [probe.port], "ip_version": ipaddress.ip_address(case.hosts[probe.sender]).version}
+            packet = {
+                "protocol": probe.protocol,
+                "destination_ports": [probe.port],
+                "ip_version": ipaddress.ip_address(case.hosts[probe.sender]).version,
+            }
             expect = "allow" if allowed else "deny"
-            expectations.append({"name": case.title, "from": {"ports": [f"{prefix}-{probe.sender}"]}, "to": to, **packet, "expect": expect})
+            expectations.append(
+                {
+                    "name": case.title,
+                    "from": {"ports": [f"{prefix}-{probe.sender}"]},
+                    "to": to,
+                    **packet,
+                    "expect": expect,
+                }
+            )
     arguments = {"document": document, "answer_by": "packets", "timeout": 600, "expectations": expectations}
     result = run_module("reachability", arguments, fails=None, warnings=True)
     assert result.get("total") == len(expectations), result.get("msg")
     assert {check["answered_by"] for check in result["checks"]} == {"packets"}
-    return [f"{check['name']}: {check['title']}, expected {check['expect']}: {check['summary']}" for check in result["failures"]]
+    return [
+        f"{check['name']}: {check['title']}, expected {check['expect']}: {check['summary']}"
+        for check in result["failures"]
+    ]
 
 
 def _network(prefix: str, hosts: Mapping[str, str]) -> Row:
@@ -71,9 +94,24 @@ def _network(prefix: str, hosts: Mapping[str, str]) -> Row:
         subnet = ipaddress.ip_interface(f"{ip}/{64 if ':' in ip else 24}").network
         if subnet not in switches:
             switch = f"{prefix}-s{len(switches)}"
-            gateways.append({"name": f"{switch}-gateway", "mac": f"02:00:00:00:01:{number:02x}", "networks": [f"{subnet[1]}/{subnet.prefixlen}"]})
-            up = {"name": f"{switch}-up", "type": "router", "addresses": ["router"], "options": {"router-port": f"{switch}-gateway"}}
+            gateways.append(
+                {
+                    "name": f"{switch}-gateway",
+                    "mac": f"02:00:00:00:01:{number:02x}",
+                    "networks": [f"{subnet[1]}/{subnet.prefixlen}"],
+                }
+            )
+            up = {
+                "name": f"{switch}-up",
+                "type": "router",
+                "addresses": ["router"],
+                "options": {"router-port": f"{switch}-gateway"},
+            }
             switches[subnet] = {"name": switch, "ports": [up]}
-        port = {"name": f"{prefix}-{name}", "addresses": [f"02:00:00:00:02:{number:02x} {ip}"], "options": {"requested-chassis": f"h{number % 2}"}}
+        port = {
+            "name": f"{prefix}-{name}",
+            "addresses": [f"02:00:00:00:02:{number:02x} {ip}"],
+            "options": {"requested-chassis": f"h{number % 2}"},
+        }
         switches[subnet]["ports"].append(port)
     return {"logical_switches": [*switches.values()], "logical_routers": [{"name": prefix, "ports": gateways}]}

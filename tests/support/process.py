@@ -61,9 +61,12 @@ class Daemon:
     def start(self) -> None:
         """Start the program, and wait until it is ready."""
         with self.output.open("ab") as output:
-            self._process = subprocess.Popen([*LEASH, *self.argv], env=self.env, stdout=output, stderr=output, stdin=subprocess.DEVNULL)
+            self._process = subprocess.Popen(
+                [*LEASH, *self.argv], env=self.env, stdout=output, stderr=output, stdin=subprocess.DEVNULL
+            )
         try:
-            wait_for(self._ready_or_dead, f"{self.name} is ready", 300)  # a start can need seconds of CPU, of which a busy machine gives little
+            # a start can need seconds of CPU, of which a busy machine gives little
+            wait_for(self._ready_or_dead, f"{self.name} is ready", 300)
         except TimeoutError as error:
             self.kill()
             raise TimeoutError(f"{error}\n{self.log()}") from error

@@ -26,7 +26,10 @@ def run_concurrently(playbooks: Sequence[Sequence[Task]], *, fails: bool | None 
     context = multiprocessing.get_context("fork")
     barrier = context.Barrier(len(playbooks))
     queue: multiprocessing.Queue[tuple[int, list[Result] | str]] = context.Queue()
-    workers = [context.Process(target=_work, args=(number, tasks, fails, barrier, queue)) for number, tasks in enumerate(playbooks)]
+    workers = [
+        context.Process(target=_work, args=(number, tasks, fails, barrier, queue))
+        for number, tasks in enumerate(playbooks)
+    ]
     for worker in workers:
         worker.start()
     results = dict(queue.get(timeout=120) for dummy in workers)
@@ -38,7 +41,13 @@ def run_concurrently(playbooks: Sequence[Sequence[Task]], *, fails: bool | None 
     return [list(results[number]) for number in range(len(workers))]
 
 
-def _work(number: int, tasks: Sequence[Task], fails: bool | None, barrier: Barrier, queue: multiprocessing.Queue[tuple[int, list[Result] | str]]) -> None:
+def _work(
+    number: int,
+    tasks: Sequence[Task],
+    fails: bool | None,
+    barrier: Barrier,
+    queue: multiprocessing.Queue[tuple[int, list[Result] | str]],
+) -> None:
     try:
         barrier.wait(60)
         queue.put((number, [run_module(name, args, fails=fails) for name, args in tasks]))

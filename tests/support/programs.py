@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the programs and schemas of OVN and Open vSwitch: on PATH, or in the packages that tools/bootstrap has unpacked."""
+"""Find the programs and schemas of OVN and Open vSwitch: on PATH, or in the packages that tools/bootstrap has
+unpacked.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +14,9 @@ from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-CACHE = Path(os.environ.get("OVN_CACHE") or Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "northbound.ovn")
+CACHE = Path(
+    os.environ.get("OVN_CACHE") or Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "northbound.ovn"
+)
 _UNPACKED = CACHE / "ovn" / "usr"
 _DIRECTORIES = [_UNPACKED / "bin", _UNPACKED / "sbin", _UNPACKED / "lib" / "openvswitch-switch"]
 _SYSTEM = [Path("/usr/bin"), Path("/usr/sbin"), Path("/usr/share/openvswitch/scripts")]

@@ -98,7 +98,9 @@ class Cluster:
         def found() -> bool:
             states = {m.port: self._status(m) for m in self.members if answers(m.socket)}
             # A leader with a full disk still reports that it leads.
-            leaders[:] = [m for m in self.members if m.port in states and states[m.port]["leader"] and states[m.port]["connected"]]
+            leaders[:] = [
+                m for m in self.members if m.port in states and states[m.port]["leader"] and states[m.port]["connected"]
+            ]
             return bool(leaders)
 
         wait_for(found, "a leader is elected")

@@ -29,12 +29,19 @@ def ip(port: str) -> str:
 
 
 def _rules(tiers: bool) -> st.SearchStrategy[Document]:
-    """Generate ACLs that can decide whether a packet arrives. Their parts are those in which the packets below differ."""
+    """Generate ACLs that can decide whether a packet arrives.
+
+    Their parts are those in which the packets below differ.
+    """
     sources = [f"ip4.src == {value}" for value in (*map(ip, SENDERS), ip("b2"), "10.1.0.0/24", "$some")]
     targets = [f"ip4.dst == {value}" for value in (*map(ip, RECEIVERS), "{10.1.0.11, 10.2.0.11}")]
     addresses = st.none() | st.sampled_from([*sources, *targets, "!(ip4.src == 10.1.0.11)"])
-    protocols = st.none() | st.sampled_from(["tcp", "udp", "icmp4", "tcp.dst == 1", "tcp.dst == {1, 2}", "tcp.dst != 1", "tcp.dst >= 2"])
-    actions = st.sampled_from(["drop", "reject", "allow", "allow-related", "allow-stateless", *(["pass"] if tiers else [])])
+    protocols = st.none() | st.sampled_from(
+        ["tcp", "udp", "icmp4", "tcp.dst == 1", "tcp.dst == {1, 2}", "tcp.dst != 1", "tcp.dst >= 2"]
+    )
+    actions = st.sampled_from(
+        ["drop", "reject", "allow", "allow-related", "allow-stateless", *(["pass"] if tiers else [])]
+    )
 
     def rule(port: str, address: str | None, protocol: str | None, action: str, tier: int, late: bool) -> Document:
         to = port.startswith("outport")
@@ -46,36 +53,78 @@ def _rules(tiers: bool) -> st.SearchStrategy[Document]:
             row["apply_after_lb"] = True
         return row
 
-    ends = [f'outport == "{port}"' for port in RECEIVERS] + [f'inport == "{port}"' for port in SENDERS] + ["outport == @one", "inport == @other"]
+    ends = (
+        [f'outport == "{port}"' for port in RECEIVERS]
+        + [f'inport == "{port}"' for port in SENDERS]
+        + ["outport == @one", "inport == @other"]
+    )
     return st.builds(rule, st.sampled_from(ends), addresses, protocols, actions, st.integers(0, 1), st.booleans())
 
 
 @st.composite
 def networks(draw: st.DrawFn, tiers: bool) -> Document:
-    """Generate a topology document: two switches, usually with a router between them, ACLs, and sometimes a load balancer, NAT or routing policies."""
+    """Generate a topology document: two switches, usually with a router between them, ACLs, and sometimes a load
+    balancer, NAT or routing policies.
+    """
     # OVN applies any one of several rules with the same priority.
     rules = [{**rule, "priority": number} for number, rule in enumerate(draw(st.lists(_rules(tiers), max_size=7)), 1)]
     if draw(st.integers(0, 3)):  # most real networks drop by default
-        rules.append({"direction": "to-lport", "priority": 0, "match": "outport == @one && ip", "action": "drop", **({"tier": 1} if tiers else {})})
+        rules.append(
+            {
+                "direction": "to-lport",
+                "priority": 0,
+                "match": "outport == @one && ip",
+                "action": "drop",
+                **({"tier": 1} if tiers else {}),
+            }
+        )
     holders: dict[str, list[Document]] = {name: [] for name in ("a", "b", "one", "other")}
     for rule in rules:
-        holders[draw(st.sampled_from(["b" if rule["direction"] == "to-lport" else "a", "one" if rule["direction"] == "to-lport" else "other"]))].append(rule)
+        holders[
+            draw(
+                st.sampled_from(
+                    [
+                        "b" if rule["direction"] == "to-lport" else "a",
+                        "one" if rule["direction"] == "to-lport" else "other",
+                    ]
+                )
+            )
+        ].append(rule)
     secured = draw(st.sets(st.sampled_from(PORTS)))
     joined = draw(st.integers(0, 5)) > 0
     switches = []
     for name in SWITCHES:
         ports: list[Document] = [
-            {"name": port, "addresses": [f"{mac(port)} {ip(port)}"], "port_security": [f"{mac(port)} {ip(port)}"] if port in secured else []}
+            {
+                "name": port,
+                "addresses": [f"{mac(port)} {ip(port)}"],
+                "port_security": [f"{mac(port)} {ip(port)}"] if port in secured else [],
+            }
             for port in PORTS
             if port[0] == name
         ]
         if joined:
-            ports.append({"name": f"{name}-up", "type": "router", "addresses": ["router"], "options": {"router-port": f"r-{name}"}})
+            ports.append(
+                {
+                    "name": f"{name}-up",
+                    "type": "router",
+                    "addresses": ["router"],
+                    "options": {"router-port": f"r-{name}"},
+                }
+            )
         switches.append({"name": name, "ports": ports, "acls": holders[name], "load_balancer": []})
     document: Document = {
         "logical_switches": switches,
-        "port_groups": [{"name": name, "ports": sorted(draw(st.sets(st.sampled_from(PORTS), min_size=1))), "acls": holders[name]} for name in ("one", "other")],
-        "address_sets": [{"name": "some", "addresses": sorted(draw(st.sets(st.sampled_from([ip(port) for port in PORTS]), min_size=1)))}],
+        "port_groups": [
+            {"name": name, "ports": sorted(draw(st.sets(st.sampled_from(PORTS), min_size=1))), "acls": holders[name]}
+            for name in ("one", "other")
+        ],
+        "address_sets": [
+            {
+                "name": "some",
+                "addresses": sorted(draw(st.sets(st.sampled_from([ip(port) for port in PORTS]), min_size=1))),
+            }
+        ],
     }
     if joined:
         document["logical_routers"] = [_router(draw)]
@@ -88,7 +137,10 @@ def networks(draw: st.DrawFn, tiers: bool) -> Document:
 def _router(draw: st.DrawFn) -> Document:
     router: Document = {
         "name": "r",
-        "ports": [{"name": f"r-{name}", "mac": mac(f"{name}9"), "networks": [f"10.{number}.0.1/24"]} for name, number in SWITCHES.items()],
+        "ports": [
+            {"name": f"r-{name}", "mac": mac(f"{name}9"), "networks": [f"10.{number}.0.1/24"]}
+            for name, number in SWITCHES.items()
+        ],
     }
     policies = st.sampled_from(["ip4.src == 10.1.0.11", "tcp", "ip4.dst == 10.2.0.12 && tcp.dst == 1"])
     if draw(st.integers(0, 2)) == 0:

@@ -38,7 +38,11 @@ class Type:
     def __str__(self) -> str:
         value = self.value["type"] + (" reference" if self.target else "") if self.value else ""
         key = self.key["type"] + (" reference" if self.target and not self.value else "")
-        return f"map of {key} to {value}" if self.is_map else f"{'set of ' if self.is_set else 'optional ' if self.is_optional else ''}{key}"
+        return (
+            f"map of {key} to {value}"
+            if self.is_map
+            else f"{'set of ' if self.is_set else 'optional ' if self.is_optional else ''}{key}"
+        )
 
 
 def _base(text: Any) -> Base:
@@ -54,9 +58,18 @@ def parent_columns(db: Ovsdb, table: str) -> list[tuple[str, str]]:
     """Return the columns of other tables that can hold rows of a table. Rows of a root table need none."""
     if db.schema["tables"][table].get("isRoot"):
         return []
-    columns = [(other, name, text) for other, content in db.schema["tables"].items() for name, text in content["columns"].items() if text.get("mutable", True)]
+    columns = [
+        (other, name, text)
+        for other, content in db.schema["tables"].items()
+        for name, text in content["columns"].items()
+        if text.get("mutable", True)
+    ]
     places = [(other, name, Type(text["type"])) for other, name, text in columns]
-    return [(other, name) for other, name, type_ in places if type_.target == table and type_.is_strong and (type_.least, type_.most) != (1, 1)]
+    return [
+        (other, name)
+        for other, name, type_ in places
+        if type_.target == table and type_.is_strong and (type_.least, type_.most) != (1, 1)
+    ]
 
 
 class RowFactory:
@@ -74,14 +87,23 @@ class RowFactory:
         self._create_parent(table, name)
         operations, self._operations = self._operations, []
         results = self.db.transact(*operations)
-        return next(str(result["uuid"][1]) for operation, result in zip(operations, results, strict=True) if operation.get("uuid-name") == name)
+        return next(
+            str(result["uuid"][1])
+            for operation, result in zip(operations, results, strict=True)
+            if operation.get("uuid-name") == name
+        )
 
     def _row(self, table: str, **columns: Any) -> str:
         row = dict(columns)
         indexed = {name for index in self.db.schema["tables"][table].get("indexes", []) for name in index}
         for column, text in self.db.schema["tables"][table]["columns"].items():
             type_ = Type(text["type"])
-            if column not in row and type_.least and (least := self._minimal_value(type_, self._numbers[column] if column in indexed else None)) is not None:
+            if (
+                column not in row
+                and type_.least
+                and (least := self._minimal_value(type_, self._numbers[column] if column in indexed else None))
+                is not None
+            ):
                 row[column] = least
         name = next(self._names)
         self._operations.append({"op": "insert", "table": table, "row": row, "uuid-name": name})
@@ -108,7 +130,11 @@ class RowFactory:
             member = ["map", [[at, ["named-uuid", name]]]] if type_.is_map else ["named-uuid", name]
             if self.db.schema["tables"][holder].get("maxRows") == 1:
                 value = member if type_.is_map else ["set", [member]]
-                operation = {"op": "mutate", "mutations": [[column, "insert", value]]} if type_.most > 1 else {"op": "update", "row": {column: member}}
+                operation = (
+                    {"op": "mutate", "mutations": [[column, "insert", value]]}
+                    if type_.most > 1
+                    else {"op": "update", "row": {column: member}}
+                )
                 self._operations.append({**operation, "table": holder, "where": []})
             else:
                 self._create_parent(holder, self._row(holder, **{column: member}))
@@ -135,7 +161,11 @@ def _atoms(base: Base, targets: list[str]) -> Strategy:
         return st.booleans() if base["type"] == "boolean" else TEXT
     kind = base["type"].capitalize()
     low, high = base.get(f"min{kind}", bounds[0]), base.get(f"max{kind}", bounds[1])
-    return st.integers(low, high) if kind == "Integer" else st.floats(low, high).map(lambda number: float(f"{number:.15g}")).filter(_is_exact)
+    return (
+        st.integers(low, high)
+        if kind == "Integer"
+        else st.floats(low, high).map(lambda number: float(f"{number:.15g}")).filter(_is_exact)
+    )
 
 
 def _is_exact(number: float) -> bool:

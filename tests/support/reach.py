@@ -1,14 +1,16 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What generated documents contain: options, keys of maps, and words, as `TABLE.option`, `TABLE.option:key` and `TABLE.option=word`."""
+"""What generated documents contain: options, keys of maps, and words, as `TABLE.option`, `TABLE.option:key` and
+`TABLE.option=word`.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Kind
 from ansible_collections.northbound.ovn.tests.support.unusual_documents import rows_in
 
 
@@ -38,7 +40,11 @@ def _reachable(kind: Kind, tables: dict[str, Any]) -> Iterator[str]:
             name = f"{table}.{option}"
             yield name
             yield from (f"{name}:{key}" for key in column.keys if not key.endswith("*"))
-            yield from (f"{name}{':' if column.type == 'dict' else '='}{word}" for word in column.choices if word not in column.later)
+            yield from (
+                f"{name}{':' if column.type == 'dict' else '='}{word}"
+                for word in column.choices
+                if word not in column.later
+            )
     for option, branch in kind.branches.items():
         if branch.column in columns:
             yield f"{table}.{option}"

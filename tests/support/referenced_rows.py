@@ -39,8 +39,16 @@ _ROWS: list[tuple[str, str, Row]] = [
     ("Mirror", "mirror", {"name": "tap", "type": "gre", "filter": "to-lport", "sink": "192.0.2.9", "index": 1}),
     ("DHCP_Relay", "relay", {"name": "relay", "servers": "192.0.2.8"}),
     ("Sample_Collector", "collector", {"name": "ipfix", "id": TAKEN_ID, "set_id": 1, "probability": 100}),
-    ("Network_Function", "nf", {"name": "firewall", "id": TAKEN_ID, "inport": ["named-uuid", "web1"], "outport": ["named-uuid", "web2"]}),
-    ("Network_Function_Group", "nfg", {"name": "firewalls", "id": TAKEN_ID, "mode": "inline", "network_function": _set("nf")}),
+    (
+        "Network_Function",
+        "nf",
+        {"name": "firewall", "id": TAKEN_ID, "inport": ["named-uuid", "web1"], "outport": ["named-uuid", "web2"]},
+    ),
+    (
+        "Network_Function_Group",
+        "nfg",
+        {"name": "firewalls", "id": TAKEN_ID, "mode": "inline", "network_function": _set("nf")},
+    ),
 ]
 # The names of these rows in tasks.
 NAMES: dict[str, list[str]] = {
@@ -68,5 +76,9 @@ NAMES: dict[str, list[str]] = {
 def build(db: Ovsdb) -> None:
     """Replace the content of the database by this network, as far as the release has the tables."""
     db.wipe()
-    operations = [{"op": "insert", "table": t, "uuid-name": name, "row": row} for t, name, row in _ROWS if t in db.schema["tables"]]
+    operations = [
+        {"op": "insert", "table": t, "uuid-name": name, "row": row}
+        for t, name, row in _ROWS
+        if t in db.schema["tables"]
+    ]
     db.transact(*operations)

@@ -11,13 +11,20 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils import _tables
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn import tables
 
 Document = dict[str, Any]
 # These refuse a change, which an unchanged row is not.
 OF_CHANGES = ("type: ovn-northd can no longer apply changes", "health_checks: OVN would no longer check")
 # These say nothing about the values that others wrote, or warn about them in other words.
-KEPT = ("policies[0]: nexthops", "policies[0]: output_port", "policies[0]: jump_chain", "mirrors[0]: ", "action, bandwidth: ", "bfd[0].logical_port: no ")
+KEPT = (
+    "policies[0]: nexthops",
+    "policies[0]: output_port",
+    "policies[0]: jump_chain",
+    "mirrors[0]: ",
+    "action, bandwidth: ",
+    "bfd[0].logical_port: no ",
+)
 
 
 def _switch(column: str, *rows: Document) -> Document:
@@ -50,11 +57,22 @@ def _route(**values: Any) -> Document:
 
 
 def _policy(**values: Any) -> Document:
-    return _router("policies", {"priority": 1, "match": "ip4", "action": "reroute", "nexthops": ["192.0.2.9"], **values})
+    return _router(
+        "policies", {"priority": 1, "match": "ip4", "action": "reroute", "nexthops": ["192.0.2.9"], **values}
+    )
 
 
 def _nat(**values: Any) -> Document:
-    return _router("nat", {"type": "snat", "external_ip": "192.0.2.1", "logical_ip": "10.1.0.0/24", "options": {"stateless": "false"}, **values})
+    return _router(
+        "nat",
+        {
+            "type": "snat",
+            "external_ip": "192.0.2.1",
+            "logical_ip": "10.1.0.0/24",
+            "options": {"stateless": "false"},
+            **values,
+        },
+    )
 
 
 def _balancer(**values: Any) -> Document:
@@ -66,7 +84,9 @@ def _leases(cidr: str, **options: Any) -> Document:
 
 
 def _mirror(**values: Any) -> Document:
-    return {"mirrors": [{"name": "new", "type": "gre", "filter": "to-lport", "sink": "192.0.2.9", "index": 1, **values}]}
+    return {
+        "mirrors": [{"name": "new", "type": "gre", "filter": "to-lport", "sink": "192.0.2.9", "index": 1, **values}]
+    }
 
 
 _DHCP = {"server_id": "10.1.0.1", "server_mac": "02:00:00:00:01:01", "lease_time": "3600"}
@@ -114,7 +134,9 @@ DOCUMENTS: list[Document] = [
     _route(nexthop=""),
     _route(nexthop="discard", bfd="edge-wan 192.0.2.254"),
     _route(bfd="edge-wan 192.0.2.254"),
-    _router("static_routes", *({"ip_prefix": "10.9.0.0/24", "nexthop": nexthop} for nexthop in ("discard", "192.0.2.9"))),
+    _router(
+        "static_routes", *({"ip_prefix": "10.9.0.0/24", "nexthop": nexthop} for nexthop in ("discard", "192.0.2.9"))
+    ),
     _port(addresses=["router"]),
     _port(addresses=["dynamic", "02:00:00:00:00:01 dynamic"]),
     _port(tag=1, tag_request=2),
@@ -122,7 +144,9 @@ DOCUMENTS: list[Document] = [
     _probe(port=0),
     _probe(src_ip="2001:db8::2"),
     _probe(address="10.1.0.3"),
-    _port(type="localport", health_checks=[{"protocol": "tcp", "port": 80, "address": "10.1.0.1", "src_ip": "10.1.0.2"}]),
+    _port(
+        type="localport", health_checks=[{"protocol": "tcp", "port": 80, "address": "10.1.0.1", "src_ip": "10.1.0.2"}]
+    ),
     _mirror(mirror_rules=[{"priority": 1, "match": "ip4", "action": "mirror"}]),
     _mirror(type="local", sink="port"),
     _mirror(sink="port"),
@@ -135,7 +159,11 @@ DOCUMENTS: list[Document] = [
     _nat(priority=5),
     _nat(options={"stateless": "true"}),
     _nat(options={"stateless": "false", "add_route": "true"}),
-    {"network_functions": [{"name": "new", "id": 9, "inport": "web-1", "outport": "web-2", "health_check": {"name": ""}}]},
+    {
+        "network_functions": [
+            {"name": "new", "id": 9, "inport": "web-1", "outport": "web-2", "health_check": {"name": ""}}
+        ]
+    },
     _qos(action={"dscp": 64}),
     _qos(bandwidth={"burst": 5}),
     _qos(),
@@ -145,13 +173,18 @@ DOCUMENTS: list[Document] = [
 
 
 def rules() -> Iterator[tuple[str, re.Pattern[str]]]:
-    """Return the place of each rule about several values of a row, with a pattern for its message. Those about a single value begin with that value."""
-    for path in sorted(Path(str(_tables.__path__[0])).glob("*.py")):
+    """Return the place of each rule about several values of a row, with a pattern for its message.
+
+    Those about a single value begin with that value.
+    """
+    for path in sorted(Path(str(tables.__path__[0])).glob("*.py")):
         for function in (node for node in ast.walk(ast.parse(path.read_text())) if isinstance(node, ast.FunctionDef)):
             arguments = [argument.arg for argument in function.args.args]
             if not arguments or arguments[0] in ("text", "self", "value"):
                 continue
-            for raised in (node for node in ast.walk(function) if isinstance(node, ast.Raise) and isinstance(node.exc, ast.Call)):
+            for raised in (
+                node for node in ast.walk(function) if isinstance(node, ast.Raise) and isinstance(node.exc, ast.Call)
+            ):
                 (message,) = raised.exc.args
                 parts = message.values if isinstance(message, ast.JoinedStr) else [message]
                 texts = [re.escape(str(part.value)) if isinstance(part, ast.Constant) else ".*" for part in parts]

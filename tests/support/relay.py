@@ -16,8 +16,8 @@ from types import TracebackType
 class Relay:
     """Forwards a loopback TCP port to a unix socket.
 
-    The relay closes the connection on the first `times` requests that contain `cut_at`. With `forward`, the server has carried out the
-    request, but its reply is lost; otherwise the server does not receive the request.
+    The relay closes the connection on the first `times` requests that contain `cut_at`. With `forward`, the server has
+    carried out the request, but its reply is lost; otherwise the server does not receive the request.
 
     :param hang: keep the connection open instead, but send nothing more.
     :param pause: the seconds after a cut in which the relay refuses connections.

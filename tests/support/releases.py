@@ -28,14 +28,18 @@ RELEASES = {
     "26.03": ("7.18.0", "21.8.0", "1.3.0"),
     "26.09": ("7.19.0", "21.13.0", "1.4.0"),
 }
-# What each release has added: TABLE, TABLE.COLUMN, or TABLE.COLUMN=VALUE of an enumeration. Releases that follow a packaged one need no entry.
+# What each release has added: TABLE, TABLE.COLUMN, or TABLE.COLUMN=VALUE of an enumeration. Releases that follow a
+# packaged one need no entry.
 _ADDED = {
     "ovn-nb": {
         "22.06": "NAT.gateway_port Static_MAC_Binding",
         "22.12": "Chassis_Template_Var Logical_Switch_Port.mirror_rules Mirror",
         "23.09": "Logical_Router_Port.status",
         "24.03": "DNS.options Logical_Router_Policy.bfd_sessions QoS.action=mark",
-        "24.09": "ACL.sample_est ACL.sample_new DHCP_Relay Logical_Router_Port.dhcp_relay NAT.match NAT.priority Sample Sample_Collector Sampling_App",
+        "24.09": (
+            "ACL.sample_est ACL.sample_new DHCP_Relay Logical_Router_Port.dhcp_relay NAT.match NAT.priority Sample "
+            "Sample_Collector Sampling_App"
+        ),
         "25.03": """Load_Balancer.selection_fields=ipv6_src Load_Balancer.selection_fields=ipv6_dst Logical_Router_Policy.action=jump
             Logical_Router_Policy.chain Logical_Router_Policy.jump_chain Logical_Router_Static_Route.selection_fields Logical_Switch_Port.peer
             SSL.ssl_ciphersuites""",
@@ -48,11 +52,16 @@ _ADDED = {
             Static_MAC_Binding""",
         "22.09": "Load_Balancer.datapath_group MAC_Binding.timestamp",
         "22.12": "Chassis_Template_Var Mirror Port_Binding.mirror_rules",
-        "23.09": "DHCPv6_Options.type=domain FDB.timestamp Load_Balancer.lr_datapath_group Load_Balancer.ls_datapath_group",
+        "23.09": (
+            "DHCPv6_Options.type=domain FDB.timestamp Load_Balancer.lr_datapath_group Load_Balancer.ls_datapath_group"
+        ),
         "24.03": "DNS.options",
         "24.09": "IGMP_Group.protocol Logical_Flow.flow_desc",
         "25.03": "ACL_ID Advertised_Route ECMP_Nexthop Learned_Route SSL.ssl_ciphersuites",
-        "26.03": "Advertised_MAC_Binding Service_Monitor.logical_input_port Service_Monitor.mac Service_Monitor.protocol=icmp Service_Monitor.type",
+        "26.03": (
+            "Advertised_MAC_Binding Service_Monitor.logical_input_port Service_Monitor.mac "
+            "Service_Monitor.protocol=icmp Service_Monitor.type"
+        ),
         "26.09": "Address_Set.options SB_Global.nb_cfg_timestamp",
     },
     "ovn-ic-nb": {
@@ -69,7 +78,10 @@ _LIMITS = {
         ("25.03", "Logical_Router_Port.networks", "min", 1, 0),
         ("26.09", "Network_Function.outport", "min", 1, 0),
     ),
-    "ovn-sb": (("26.03", "Logical_Flow.table_id", "key.maxInteger", 32, 33), ("26.09", "Logical_Flow.table_id", "key.maxInteger", 33, 34)),
+    "ovn-sb": (
+        ("26.03", "Logical_Flow.table_id", "key.maxInteger", 32, 33),
+        ("26.09", "Logical_Flow.table_id", "key.maxInteger", 33, 34),
+    ),
 }
 _TEXT = {"type": "string"}
 _MANY = {"min": 0, "max": "unlimited"}
@@ -78,7 +90,9 @@ _MAP = {"type": {"key": "string", "value": "string", **_MANY}}
 _DEFINITIONS: dict[str, Any] = {
     "Address_Set.options": _MAP,
     "SB_Global.nb_cfg_timestamp": {"type": {"key": "integer"}},
-    "Transit_Switch.ports": {"type": {"key": {"type": "uuid", "refTable": "Transit_Switch_Port", "refType": "strong"}, **_MANY}},
+    "Transit_Switch.ports": {
+        "type": {"key": {"type": "uuid", "refTable": "Transit_Switch_Port", "refType": "strong"}, **_MANY}
+    },
     "Transit_Switch_Port": {
         "columns": {
             **dict.fromkeys(("name", "type", "chassis", "peer"), _TEXT),
@@ -106,7 +120,9 @@ def schema_of(release: str, name: str, directory: Path) -> Path:
             type_ = tables[table]["columns"][column]["type"]
             (type_[part] if part else type_)[key] = after if newer else before
     path = directory / f"{name}-{release}.ovsschema"
-    path.write_text(json.dumps({"name": schema["name"], "version": RELEASES[release][NAMES.index(name)], "tables": tables}))
+    path.write_text(
+        json.dumps({"name": schema["name"], "version": RELEASES[release][NAMES.index(name)], "tables": tables})
+    )
     return path
 
 

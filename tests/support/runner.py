@@ -23,7 +23,8 @@ from ansible.module_utils.common import warnings as ansible_warnings
 
 Result = dict[str, Any]
 
-# Warnings about texts that name missing rows, and about rows that lack a value: most tests and examples have no complete network.
+# Warnings about texts that name missing rows, and about rows that lack a value: most tests and examples have no
+# complete network.
 INCOMPLETE = ("does not exist, so OVN ignores this value", "there is no port", "missing, so")
 REMOVED = "prune removes "  # many tests remove ACLs that drop
 LOSSES = re.compile(r"network \S+: the task ")  # and parts of networks
@@ -39,7 +40,9 @@ class ModuleFailed(AssertionError):
 
 @contextlib.contextmanager
 def _as_on_a_managed_node() -> Iterator[None]:
-    """Since ansible-core 2.19, a process that has imported parts of the controller prints warnings instead of returning them."""
+    """Since ansible-core 2.19, a process that has imported parts of the controller prints warnings instead of returning
+    them.
+    """
     internal: Any = sys.modules.get("ansible.module_utils._internal")
     was = getattr(internal, "is_controller", False)
     if was:
@@ -64,7 +67,10 @@ def load(name: str) -> ModuleType:
 
 def warning_texts(result: Mapping[str, Any]) -> list[str]:
     """Return the texts of a module's warnings, which newer releases of ansible-core wrap."""
-    return [str(warning["event"]["msg"] if isinstance(warning, dict) else warning) for warning in result.get("warnings") or ()]
+    return [
+        str(warning["event"]["msg"] if isinstance(warning, dict) else warning)
+        for warning in result.get("warnings") or ()
+    ]
 
 
 def run_module(
@@ -78,8 +84,8 @@ def run_module(
 ) -> Result:
     """Run plugins/modules/<name>.py and return its result.
 
-    The module must succeed. With `fails`, it must fail; with `fails=None`, it may do either. Warnings are only allowed if the test expects them,
-    except for texts that name a missing row, since many tests have no complete network.
+    The module must succeed. With `fails`, it must fail; with `fails=None`, it may do either. Warnings are only allowed
+    if the test expects them, except for texts that name a missing row, since many tests have no complete network.
     """
     module = load(name)
     internal = {"_ansible_check_mode": check, "_ansible_diff": diff, "_ansible_remote_tmp": "/tmp"}
@@ -108,7 +114,11 @@ def run_module(
         raise ModuleFailed(name, result)
     assert code == ("1" if failed else "0"), f"{name}: exit code {code}"
     if not warnings:
-        found = [warning for warning in result.pop("warnings", []) if not any(words in str(warning) for words in (*INCOMPLETE, REMOVED))]
+        found = [
+            warning
+            for warning in result.pop("warnings", [])
+            if not any(words in str(warning) for words in (*INCOMPLETE, REMOVED))
+        ]
         found = [warning for warning in found if not LOSSES.search(str(warning))]
         assert not found, f"{name} warns: {found}"
     assert "deprecations" not in result, f"{name}: {result['deprecations']}"

@@ -1,7 +1,8 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A chassis that handles real packets: Open vSwitch with the userspace datapath, in its own network and mount namespaces.
+"""A chassis that handles real packets: Open vSwitch with the userspace datapath, in its own network and mount
+namespaces.
 
 This needs no privileges (user namespaces), and does not touch the network of the machine.
 """
@@ -32,18 +33,34 @@ gc.freeze()
 
 
 class Sandbox:
-    """An isolated hypervisor, whose ovn-controller uses a Southbound of the test. Its daemons are the installed ones, or those of a Debian suite."""
+    """An isolated hypervisor, whose ovn-controller uses a Southbound of the test.
+
+    Its daemons are the installed ones, or those of a Debian suite.
+    """
 
     def __init__(self, directory: Path, sb: Ovsdb, name: str, suite: str | None = None) -> None:
         self.name = name
         self._suite = suite
         self.directory = directory / name
         self.directory.mkdir()
-        argv = ["unshare", "--user", "--map-root-user", "--net", "--mount", "--propagation", "private", "sh", "-ec", _HOLD]
+        argv = [
+            "unshare",
+            "--user",
+            "--map-root-user",
+            "--net",
+            "--mount",
+            "--propagation",
+            "private",
+            "sh",
+            "-ec",
+            _HOLD,
+        ]
         self._holder = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True)
         assert self._holder.stdout is not None
         if self._holder.stdout.readline() != "ready\n":
-            raise RuntimeError("no namespaces for the test: are user namespaces allowed (sysctl user.max_user_namespaces)?")
+            raise RuntimeError(
+                "no namespaces for the test: are user namespaces allowed (sysctl user.max_user_namespaces)?"
+            )
         self.enter = ["nsenter", f"--target={self._holder.pid}", "--user", "--net", "--mount", "--preserve-credentials"]
         self.ovs = Ovsdb(self.directory, schemas("vswitch")[0])
         keys = {
@@ -56,7 +73,9 @@ class Sandbox:
         change = ["external_ids", "insert", ["map", [[k, v] for k, v in keys.items()]]]
         self.ovs.transact({"op": "mutate", "table": "Open_vSwitch", "where": [], "mutations": [change]})
         self.vswitchd = self._daemon("ovs-vswitchd", lambda: self.ovs.row("Open_vSwitch")["cur_cfg"] >= 0)
-        self.controller = self._daemon("ovn-controller", lambda: [row for row in sb.rows("Chassis") if row["name"] == name])
+        self.controller = self._daemon(
+            "ovn-controller", lambda: [row for row in sb.rows("Chassis") if row["name"] == name]
+        )
 
         self._settle()
 
@@ -70,7 +89,9 @@ class Sandbox:
                 seen, since = self.ovs.stamp(), time.monotonic()
             return time.monotonic() - since > 0.3
 
-        wait_for(lambda: self.ovs.row("Open_vSwitch")["datapath_types"] != ["set", []] and quiet(), f"{self.name} is settled")
+        wait_for(
+            lambda: self.ovs.row("Open_vSwitch")["datapath_types"] != ["set", []] and quiet(), f"{self.name} is settled"
+        )
 
     def _daemon(self, name: str, ready: Any) -> Daemon:
         path = program_of(self._suite, name) if self._suite else program(name)
@@ -84,9 +105,16 @@ class Sandbox:
         """Run a module on the hypervisor. `database` tells whether it has the option C(db)."""
         task = {"name": name, "args": {**({"db": self.ovs.unix} if database else {}), **args}, **how}
         # ovn-appctl and similar programs find the daemons here.
-        environment = {**os.environ, "PYTHONPATH": str(ROOT / ".cache"), "OVS_RUNDIR": str(self.directory), "OVN_RUNDIR": str(self.directory)}
+        environment = {
+            **os.environ,
+            "PYTHONPATH": str(ROOT / ".cache"),
+            "OVS_RUNDIR": str(self.directory),
+            "OVN_RUNDIR": str(self.directory),
+        }
         argv = [*self.enter, sys.executable, "-c", _RUN]
-        done = subprocess.run(argv, input=json.dumps(task), capture_output=True, text=True, env=environment, timeout=90, check=False)
+        done = subprocess.run(
+            argv, input=json.dumps(task), capture_output=True, text=True, env=environment, timeout=90, check=False
+        )
         if done.returncode:
             raise AssertionError(f"{name} {args}: {done.stderr}")
         return dict(json.loads(done.stdout))

@@ -89,7 +89,10 @@ Script = Callable[[Session], None]
 
 
 class ScriptedServer:
-    """Listens on the loopback address and runs one script for each connection. The last script also serves all later connections."""
+    """Listens on the loopback address and runs one script for each connection.
+
+    The last script also serves all later connections.
+    """
 
     def __init__(self, *scripts: Script, context: ssl.SSLContext | None = None) -> None:
         self._scripts = scripts

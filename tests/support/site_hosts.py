@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The hosts of a test site: guests with a DHCP lease and a TCP server, and a physical router with a client behind it."""
+"""The hosts of a test site: guests with a DHCP lease and a TCP server, and a physical router with a client behind
+it.
+"""
 
 from __future__ import annotations
 
@@ -10,11 +12,11 @@ import time
 from collections.abc import Sequence
 from ipaddress import IPv4Address, ip_address
 
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._formats import read, udp, write
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames import UDP, Frame, IpPacket, mac_bytes
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._message import Message, Phase, Said
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._services import write_dhcp
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._ip_stack import Host, Router
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.formats import read, udp, write
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frames import UDP, Frame, IpPacket, mac_bytes
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.message import Message, Phase, Said
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.services import write_dhcp
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_stack import Host, PhysicalRouter
 from ansible_collections.northbound.ovn.tests.support.frames import answer
 
 CLIENT = {4: "203.0.113.7", 6: "2001:db8:ffff::7"}
@@ -34,7 +36,10 @@ def _dhcp_options(message: bytes) -> dict[int, bytes]:
 
 
 class Guest(Host):
-    """A workload that serves each TCP port, and renews its lease after half of its time. It never repeats a DHCP request, so a lost one ends the renewals."""
+    """A workload that serves each TCP port, and renews its lease after half of its time.
+
+    It never repeats a DHCP request, so a lost one ends the renewals.
+    """
 
     def __init__(self, mac: str, addresses: Sequence[str], gateways: Sequence[str]) -> None:
         super().__init__(mac, addresses, gateways)
@@ -50,7 +55,10 @@ class Guest(Host):
         return self._broadcast(Said(Phase.OPEN, 1, mac_bytes(self.mac)))
 
     def renew(self) -> list[bytes]:
-        """Return the frames that renew the lease, if that is due. As RFC 2131 requires, the request goes to the server, and has the address in its header."""
+        """Return the frames that renew the lease, if that is due.
+
+        As RFC 2131 requires, the request goes to the server, and has the address in its header.
+        """
         if self._renewal is None or time.monotonic() < self._renewal:
             return []
         self._renewal = None
@@ -94,8 +102,11 @@ class Guest(Host):
         return self.send(write(Message("dhcp", "0.0.0.0", "255.255.255.255", _DHCP_PORTS, said)))
 
 
-class Outside(Router):
-    """The physical router, and a client behind it. A request is a new TCP connection with one message and its reply. No packet is sent twice."""
+class Outside(PhysicalRouter):
+    """The physical router, and a client behind it.
+
+    A request is a new TCP connection with one message and its reply. No packet is sent twice.
+    """
 
     def __init__(self, mac: str, addresses: Sequence[str]) -> None:
         super().__init__(mac, addresses)

@@ -6,7 +6,8 @@
     tools/env pytest -n 2 --junitxml=REPORT tests/integration      on an idle machine
     tools/env python tests/support/slow_tests.py REPORT [SECONDS]
 
-The list has the tests of which a case takes SECONDS or more; the default is 2. The quickest test of each module is not in the list.
+The list has the tests of which a case takes SECONDS or more; the default is 2. The quickest test of each module is not
+in the list.
 """
 
 from __future__ import annotations

@@ -19,8 +19,8 @@ from ansible_collections.northbound.ovn.tests.support.runner import Result, run_
 class Step:
     """Module arguments, and the command lines of OVN's own tool that have the same effect on the twin database.
 
-    In a command, `{NAT}` stands for the uuid of the only row in that table, and `{NAT type=snat}` for that of the only row of this type.
-    `row` has values that the returned row must have.
+    In a command, `{NAT}` stands for the uuid of the only row in that table, and `{NAT type=snat}` for that of the only
+    row of this type. `row` has values that the returned row must have.
     """
 
     args: dict[str, Any]
@@ -40,10 +40,13 @@ class Bench:
         """Run a module on the database."""
         return run_module(name, {"remotes": self.db.remotes, **args}, **how)
 
-    def refused(self, name: str, args: dict[str, Any], *words: str, code: str | None = None, check: bool = True) -> Result:
+    def refused(
+        self, name: str, args: dict[str, Any], *words: str, code: str | None = None, check: bool = True
+    ) -> Result:
         """Run a module that must fail with these words in its message, and write nothing.
 
-        It must also fail in check mode, unless only the server detects the error (`check=False`), or an earlier task may create the missing row.
+        It must also fail in check mode, unless only the server detects the error (`check=False`), or an earlier task
+        may create the missing row.
         """
         stamp = self.db.stamp()
         for mode in (True, False) if check else (False,):
@@ -75,12 +78,18 @@ class Bench:
         stamp, before = self.db.stamp(), self.db.tables()
         predicted = self.module(name, step.args, check=True)
         assert self.db.stamp() == stamp, f"{what}: check mode changed the database"
-        assert predicted["changed"] is step.changed, f"{what}: check mode says changed={predicted['changed']}: {predicted}"
+        assert predicted["changed"] is step.changed, (
+            f"{what}: check mode says changed={predicted['changed']}: {predicted}"
+        )
 
         done = self.module(name, step.args)
         assert done["changed"] is step.changed, f"{what}: {done}"
-        assert done["diff"] == predicted["diff"], f"{what}: check mode predicted\n{predicted['diff']}\nbut the result is\n{done['diff']}"
-        assert done["row"] == predicted["row"], f"{what}: check mode predicted {predicted['row']}, but the result is {done['row']}"
+        assert done["diff"] == predicted["diff"], (
+            f"{what}: check mode predicted\n{predicted['diff']}\nbut the result is\n{done['diff']}"
+        )
+        assert done["row"] == predicted["row"], (
+            f"{what}: check mode predicted {predicted['row']}, but the result is {done['row']}"
+        )
         assert (done["diff"]["before"] != done["diff"]["after"]) is step.changed, f"{what}: {done['diff']}"
         if not step.changed:
             assert self.db.stamp() == stamp, f"{what}: reports no change, but changed the database"
@@ -97,7 +106,9 @@ class Bench:
 
         ctl(self.twin, [step.same_as] if isinstance(step.same_as, str) else step.same_as)
         if step.same_as:
-            assert self.db.canonical() == self.twin.canonical(), f"{what}: the result differs from that of {step.same_as}"
+            assert self.db.canonical() == self.twin.canonical(), (
+                f"{what}: the result differs from that of {step.same_as}"
+            )
         assert step.changed is (self.db.tables() != before), f"{what}: changed={step.changed} is wrong"
         return done
 

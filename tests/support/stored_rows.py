@@ -11,7 +11,7 @@ import re
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Kind
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.random_rows import type_of
 
@@ -33,7 +33,10 @@ def store(db: Ovsdb, document: Document) -> None:
             elif column and column.key:
                 row.setdefault(column.name, ["map", []])[1].append([column.key, column.in_map(value)])
             elif column and column.ref:
-                row[column.name] = ["set", [_uuid(db, column.ref.table, column.ref.columns(), name) for name in several]]
+                row[column.name] = [
+                    "set",
+                    [_uuid(db, column.ref.table, column.ref.columns(), name) for name in several],
+                ]
             elif isinstance(value, dict):
                 row.setdefault(option, ["map", []])[1].extend([key, item] for key, item in value.items())
             else:
@@ -48,14 +51,28 @@ def store(db: Ovsdb, document: Document) -> None:
     for table, rows in document.items():
         kind = ROOTS[table]
         for given in rows:
-            existing = db.rows(kind.entity.table, ["name", "==", given["name"]]) if "name" in db.schema["tables"][kind.entity.table]["columns"] else []
+            existing = (
+                db.rows(kind.entity.table, ["name", "==", given["name"]])
+                if "name" in db.schema["tables"][kind.entity.table]["columns"]
+                else []
+            )
             if not existing:
                 insert(kind, given)
                 continue
-            for column, value in columns(kind, {option: value for option, value in given.items() if option != "name"}).items():
-                whole = type_of(db, kind.entity.table, column).is_map or column in {branch.column for branch in kind.branches.values()}
-                change = {"op": "mutate", "mutations": [[column, "insert", value]]} if whole else {"op": "update", "row": {column: value}}
-                operations.append({**change, "table": kind.entity.table, "where": [["_uuid", "==", existing[0]["_uuid"]]]})
+            for column, value in columns(
+                kind, {option: value for option, value in given.items() if option != "name"}
+            ).items():
+                whole = type_of(db, kind.entity.table, column).is_map or column in {
+                    branch.column for branch in kind.branches.values()
+                }
+                change = (
+                    {"op": "mutate", "mutations": [[column, "insert", value]]}
+                    if whole
+                    else {"op": "update", "row": {column: value}}
+                )
+                operations.append(
+                    {**change, "table": kind.entity.table, "where": [["_uuid", "==", existing[0]["_uuid"]]]}
+                )
     db.transact(*operations)
 
 
@@ -65,11 +82,21 @@ def _uuid(db: Ovsdb, table: str, columns: tuple[str, ...], name: str) -> list[st
 
 
 def restore(db: Ovsdb, path: Path) -> None:
-    """Insert the rows of a file: by table and uuid, each in the form of the protocol. Columns that the schema lacks are left out."""
-    tables = json.loads(re.sub(r'"uuid", "([^"]+)"', lambda found: f'"named-uuid", "{_name(found[1])}"', path.read_text()))
+    """Insert the rows of a file: by table and uuid, each in the form of the protocol.
+
+    Columns that the schema lacks are left out.
+    """
+    tables = json.loads(
+        re.sub(r'"uuid", "([^"]+)"', lambda found: f'"named-uuid", "{_name(found[1])}"', path.read_text())
+    )
     db.transact(
         *(
-            {"op": "insert", "table": table, "uuid-name": _name(uuid), "row": {column: value for column, value in row.items() if column in columns}}
+            {
+                "op": "insert",
+                "table": table,
+                "uuid-name": _name(uuid),
+                "row": {column: value for column, value in row.items() if column in columns},
+            }
             for table, rows in tables.items()
             for columns in [db.schema["tables"][table]["columns"]]
             for uuid, row in rows.items()

@@ -22,4 +22,9 @@ def _tasks(data: Any) -> Iterator[dict[str, Any]]:
 def named_tasks() -> dict[str, dict[str, Any]]:
     """Return all tasks, also those in blocks and plays, by their file and name."""
     paths = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("roles/*/handlers/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
-    return {f"{path.relative_to(ROOT)}: {task['name']}": task for path in paths for task in _tasks(yaml.safe_load(path.read_text())) if "name" in task}
+    return {
+        f"{path.relative_to(ROOT)}: {task['name']}": task
+        for path in paths
+        for task in _tasks(yaml.safe_load(path.read_text()))
+        if "name" in task
+    }

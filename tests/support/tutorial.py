@@ -5,8 +5,8 @@
 
     python tutorial.py PAGE INVENTORY...
 
-Blocks of YAML with a name in their first line are files, except the inventory. Blocks of shell run in order. The lines of a block of text must be in the
-output of the commands before it; "..." stands for any text.
+Blocks of YAML with a name in their first line are files, except the inventory. Blocks of shell run in order. The lines
+of a block of text must be in the output of the commands before it; "..." stands for any text.
 """
 
 from __future__ import annotations
@@ -32,13 +32,19 @@ def main() -> int:
             elif kind == "sh":
                 print(text, flush=True)
                 command = ["bash", "-ec", text.replace("-i inventory.yml", options)]
-                done = subprocess.run(command, cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+                done = subprocess.run(
+                    command, cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False
+                )
                 output = done.stdout
                 print(output, flush=True)
                 if done.returncode:
                     return 1
             elif kind == "text":
-                missing = [line for line in text.splitlines() if not re.search(r"\s+".join(map(_pattern, line.split())), output)]
+                missing = [
+                    line
+                    for line in text.splitlines()
+                    if not re.search(r"\s+".join(map(_pattern, line.split())), output)
+                ]
                 if missing:
                     print(f"{page}: the output lacks {missing}")
                     return 1

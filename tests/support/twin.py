@@ -12,12 +12,18 @@ from contextlib import closing, contextmanager
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._network._ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons
-from ansible_collections.northbound.ovn.plugins.module_utils._twin import _chassis, _site
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._placement import Bindings, Layout, keep_active_gateways, layout
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._site import Site
-from ansible_collections.northbound.ovn.plugins.module_utils._twin._twin import Twin
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import site as _site
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import (
+    Layout,
+    SiteBindings,
+    keep_active_gateways,
+    layout,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import CompiledSite
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program_of, schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -25,7 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 def programs(release: str) -> dict[str, str]:
     """Return the paths of the programs that a twin needs."""
-    return {name: program_of(suites()[release], name) for name in (*_site.PROGRAMS, *_chassis.PROGRAMS)}
+    return {name: program_of(suites()[release], name) for name in (*_site.PROGRAMS, *chassis.PROGRAMS)}
 
 
 def install(release: str, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -34,13 +40,13 @@ def install(release: str, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @contextmanager
-def site(release: str, document: dict[str, Any]) -> Iterator[tuple[Daemons, Site]]:
+def site(release: str, document: dict[str, Any]) -> Iterator[tuple[Daemons, CompiledSite]]:
     """Create a Northbound with the rows of a document."""
     files, paths = CACHE / "schemas" / suites()[release], programs(release)
     with closing(Daemons(subprocess.run, time.monotonic() + 120)) as daemons:
         northbound = f"{daemons.folder}/northbound.db"
         run(paths["ovsdb-tool"], "create", northbound, files / "ovn-nb.ovsschema")
-        created = Site(daemons, paths, daemons.folder, str(files / "ovn-sb.ovsschema"), northbound)
+        created = CompiledSite(daemons, paths, daemons.folder, str(files / "ovn-sb.ovsschema"), northbound)
         created.client("OVN_Northbound").close()  # wait until it serves
         run_module("topology", {"remotes": [created.remote], "document": {"nb_global": {}, **document}}, warnings=True)
         yield daemons, created
@@ -48,8 +54,12 @@ def site(release: str, document: dict[str, Any]) -> Iterator[tuple[Daemons, Site
 
 @contextmanager
 def twin(
-    release: str, document: dict[str, Any], needed: Sequence[str], bindings: Bindings | None = None, redundant: bool = False
-) -> Iterator[tuple[Twin, Site, Layout]]:
+    release: str,
+    document: dict[str, Any],
+    needed: Sequence[str],
+    bindings: SiteBindings | None = None,
+    redundant: bool = False,
+) -> Iterator[tuple[NetworkCopy, CompiledSite, Layout]]:
     """Run the network of a document, with these ports. With `redundant`, other gateways can take over."""
     with site(release, document) as (daemons, created):
         if not redundant:
@@ -58,5 +68,5 @@ def twin(
         created.start()
         with closing(created.client("OVN_Southbound")) as southbound:
             places = layout(southbound, Network(southbound), needed, bindings)
-        with closing(Twin(daemons, programs(release), str(schemas("vswitch")[0]), created, places)) as started:
+        with closing(NetworkCopy(daemons, programs(release), str(schemas("vswitch")[0]), created, places)) as started:
             yield started, created, places

@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A site with two gateways and a hypervisor, whose guests and physical router exchange packets through real daemons. No packet leaves these daemons."""
+"""A site with two gateways and a hypervisor, whose guests and physical router exchange packets through real daemons.
+
+No packet leaves these daemons.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._packets._frames import Frame
+from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frames import Frame
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import free_port
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
@@ -21,7 +24,8 @@ from ansible_collections.northbound.ovn.tests.support.site_hosts import Guest, O
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 from ansible_collections.northbound.ovn.tests.support.wire import Lines, Wire
 
-# Each chassis has the bridge mapping. A gateway only takes over if BFD reaches another chassis, so there is a third one.
+# Each chassis has the bridge mapping. A gateway only takes over if BFD reaches another chassis, so there is a third
+# one.
 ACTIVE, STANDBY, HYPERVISOR = "gw1", "gw2", "hv1"
 PLACES = {"web-1": STANDBY, "web-2": HYPERVISOR}
 PORT = 80
@@ -60,33 +64,50 @@ def two_gateways(directory: Path, release: str) -> Iterator[tuple[Site, Lines]]:
         lines = Lines(directory)
         stack.callback(lines.stop)
         lines.host(_OUTSIDE)
-        site.nb.ctl("set", "NB_Global", ".", f"options:bfd-mult={PATIENCE}")  # a daemon that stalls on a busy machine must not cause a failover
+        # a daemon that stalls on a busy machine must not cause a failover
+        site.nb.ctl("set", "NB_Global", ".", f"options:bfd-mult={PATIENCE}")
         for number, name in enumerate((ACTIVE, STANDBY, HYPERVISOR), 1):
             address = f"172.29.0.{number}"
             site.chassis[name] = Chassis(directory, site.sb, name, address, suites()[release])
             lines.connect(site.chassis[name].ovs, address, "public:br-phys")
         _use_rbac(site)
-        wait_for(lambda: all("br-phys" in str(row["other_config"]) for row in site.sb.rows("Chassis")), "the chassis report their bridge mappings")
+        wait_for(
+            lambda: all("br-phys" in str(row["other_config"]) for row in site.sb.rows("Chassis")),
+            "the chassis report their bridge mappings",
+        )
         yield site, lines
 
 
 def _use_rbac(site: Site) -> None:
-    """Connect the chassis to the Southbound as the roles do: with TLS, and with only the rights of the role ovn-controller."""
+    """Connect the chassis to the Southbound as the roles do: with TLS, and with only the rights of the role
+    ovn-controller.
+    """
     ca, port = CertificateAuthority(site.directory), free_port()
     site.sb.ctl("set-ssl", *ca.identity("central").options().values())
     site.sb.ctl(f"--inactivity-probe={_PROBE}", "set-connection", "role=ovn-controller", f"pssl:{port}:127.0.0.1")
     for name, chassis in site.chassis.items():
         chassis.ovs.ctl("set-ssl", *ca.identity(name).options().values())
-        chassis.ovs.ctl("set", "Open_vSwitch", ".", f"external_ids:ovn-remote=ssl:127.0.0.1:{port}", f"external_ids:ovn-remote-probe-interval={_PROBE}")
+        chassis.ovs.ctl(
+            "set",
+            "Open_vSwitch",
+            ".",
+            f"external_ids:ovn-remote=ssl:127.0.0.1:{port}",
+            f"external_ids:ovn-remote-probe-interval={_PROBE}",
+        )
     for name, chassis in site.chassis.items():
-        wait_for(lambda: f"ssl:127.0.0.1:{port}: connected" in chassis.controller.output.read_text(), f"{name} is connected with TLS")  # noqa: B023
+        wait_for(
+            lambda: f"ssl:127.0.0.1:{port}: connected" in chassis.controller.output.read_text(),  # noqa: B023
+            f"{name} is connected with TLS",
+        )
 
 
 def _wait_for_gateway(site: Site) -> None:
     """Wait until all chassis agree on the active gateway. Before that, the standby may rightly send as the router."""
 
     def is_bfd_up() -> bool:
-        tunnels = [row for chassis in site.chassis.values() for row in chassis.ovs.rows("Interface", ["type", "==", "geneve"])]
+        tunnels = [
+            row for chassis in site.chassis.values() for row in chassis.ovs.rows("Interface", ["type", "==", "geneve"])
+        ]
         return all(["state", "up"] in row["bfd_status"][1] for row in tunnels)
 
     site.settle("hv")
@@ -108,7 +129,8 @@ class Traffic:
         for name, workload in workloads.items():
             ipv4, ipv6 = workload["addresses"]
             self.guests[name] = Guest(workload["mac"], [f"{ipv4}/24", f"{ipv6}/64"], _GATEWAYS)
-        self.impostors: set[str] = set()  # the chassis, other than the active gateway, that have sent a frame with the router's MAC address
+        # the chassis, other than the active gateway, that have sent a frame with the router's MAC address
+        self.impostors: set[str] = set()
         self._wire = wire
         self._router_mac = site.nb.row("Logical_Router_Port", ["name", "==", "shop-to-uplink"])["mac"]
         for name, guest in self.guests.items():
@@ -120,7 +142,10 @@ class Traffic:
             self._send(_OUTSIDE, self.outside.request(address, PORT))
 
     def run_until(self, is_done: Callable[[], object], what: str) -> None:
-        """Let the hosts answer until a condition holds. The time that this process spends or stalls outside its pauses does not count."""
+        """Let the hosts answer until a condition holds.
+
+        The time that this process spends or stalls outside its pauses does not count.
+        """
         for dummy in range(round(PATIENCE / _POLL)):
             if is_done():
                 return

@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A network between the chassis of a site, so that tunnels carry packets and gateways monitor each other. It needs no privileges."""
+"""A network between the chassis of a site, so that tunnels carry packets and gateways monitor each other.
+
+It needs no privileges.
+"""
 
 from __future__ import annotations
 
@@ -35,10 +38,26 @@ class Underlay:
     def _plug(self, chassis: Chassis, number: int) -> None:
         """Create a bridge with an address on a chassis, connect it to the switch, and use the address for tunnels."""
         socket = self._directory / f"{chassis.name}.wire"
-        self._ovs.ctl("add-port", "wire", chassis.name, "--", "set", "Interface", chassis.name, f"options:pstream=punix:{socket}")
+        self._ovs.ctl(
+            "add-port", "wire", chassis.name, "--", "set", "Interface", chassis.name, f"options:pstream=punix:{socket}"
+        )
         bridge = ["add-br", _BRIDGE, "--", "set", "Bridge", _BRIDGE, f'other-config:hwaddr="{_mac(number)}"']
-        chassis.ovs.ctl(*bridge, "--", "add-port", _BRIDGE, "wire", "--", "set", "Interface", "wire", f"options:stream=unix:{socket}")
-        wait_for(lambda: chassis.ovs.row("Interface", ["name", "==", _BRIDGE])["mac_in_use"] == _mac(number), f"{chassis.name} has {_BRIDGE}")
+        chassis.ovs.ctl(
+            *bridge,
+            "--",
+            "add-port",
+            _BRIDGE,
+            "wire",
+            "--",
+            "set",
+            "Interface",
+            "wire",
+            f"options:stream=unix:{socket}",
+        )
+        wait_for(
+            lambda: chassis.ovs.row("Interface", ["name", "==", _BRIDGE])["mac_in_use"] == _mac(number),
+            f"{chassis.name} has {_BRIDGE}",
+        )
         _appctl(chassis, "netdev-dummy/ip4addr", _BRIDGE, f"192.168.0.{number}/24")
         _appctl(chassis, "ovs/route/add", "192.168.0.0/24", _BRIDGE)
         chassis.ovs.ctl("set", "Open_vSwitch", ".", f"external_ids:ovn-encap-ip=192.168.0.{number}")

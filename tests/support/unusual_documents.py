@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Generate topology documents with unusual values: names that collide, numbers at the edges of ranges, free text in options, and missing references."""
+"""Generate topology documents with unusual values: names that collide, numbers at the edges of ranges, free text in
+options, and missing references.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +11,8 @@ import copy
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._tables._declare import Column
-from ansible_collections.northbound.ovn.plugins.module_utils._topology._kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Column
 from ansible_collections.northbound.ovn.tests.support.documents import PLACES, Document, changed, has, with_random_rows
 from ansible_collections.northbound.ovn.tests.support.judged_network import CHASSIS, PHYSICAL_NETWORK
 from ansible_collections.northbound.ovn.tests.support.values import valid
@@ -26,12 +28,36 @@ _ADDRESSES = """
 :: ::1 fe80::1 ff02::1 2001:db8:1::1 2001:db8:1::11 2001:db8:9::4 ::ffff:10.1.0.1
 """
 _LENGTHS = {"/0", "/1", "/24", "/31", "/32", "/64", "/127", "/128"}
-_MACS = "00:00:00:00:00:00 ff:ff:ff:ff:ff:ff 01:00:5e:00:00:01 02:00:00:00:01:11 02:00:00:00:01:01 02:00:00:00:00:01 0A:0b:0:1:2:3"
-_WORDS = "true false none 0x10 1.5 10Mbit 1h -5 +5 07 router unknown dynamic ^vip $admins @group %s é ' \" \\ { } && , ; :"
+_MACS = (
+    "00:00:00:00:00:00 ff:ff:ff:ff:ff:ff 01:00:5e:00:00:01 02:00:00:00:01:11 02:00:00:00:01:01 02:00:00:00:00:01 "
+    "0A:0b:0:1:2:3"
+)
+_WORDS = (
+    "true false none 0x10 1.5 10Mbit 1h -5 +5 07 router unknown dynamic ^vip $admins @group %s é ' \" \\ { } && , ; :"
+)
 _TEXTS = ["", " ", "a b", '"a"', "a\nb", "\t", "{10.1.0.1, 10.1.0.2}", "x" * 300]
-_MATCHES = ["1", "0", "ip4", "ip6", "arp", "tcp.dst == 80", "udp && ip4.dst == $admins", "inport == @group", "outport == @group && ip4", "ct.est"]
-_MATCHES += ['inport == "{}"', 'outport == "{}"', "ip4.src == ${}", "inport == @{}", 'is_chassis_resident("{}")', 'inport == "{}" && ip4']
-_NAMES = {"name", "logical_port", "output_port", "peer", "parent_name", "chassis_name", "sink", "child_port", "meter"}  # options with the name of something
+_MATCHES = [
+    "1",
+    "0",
+    "ip4",
+    "ip6",
+    "arp",
+    "tcp.dst == 80",
+    "udp && ip4.dst == $admins",
+    "inport == @group",
+    "outport == @group && ip4",
+    "ct.est",
+]
+_MATCHES += [
+    'inport == "{}"',
+    'outport == "{}"',
+    "ip4.src == ${}",
+    "inport == @{}",
+    'is_chassis_resident("{}")',
+    'inport == "{}" && ip4',
+]
+# options with the name of something
+_NAMES = {"name", "logical_port", "output_port", "peer", "parent_name", "chassis_name", "sink", "child_port", "meter"}
 
 
 def rows_in(document: Document) -> Iterator[tuple[Kind, Document]]:
@@ -51,8 +77,21 @@ def _with_rows_below(kind: Kind, row: Document) -> Iterator[tuple[Kind, Document
 
 def _names(document: Document) -> list[str]:
     """Return the names in a document, and those that OVN derives from them."""
-    names = sorted({str(row[option]) for _kind, row in rows_in(document) for option in ("name", "chassis_name", "logical_port") if option in row})
-    return [CHASSIS, PHYSICAL_NETWORK, "missing", *names, *(form.format(name) for name in names for form in ("cr-{}", "{}_ip4", "{}_ip6", "{}-" + CHASSIS))]
+    names = sorted(
+        {
+            str(row[option])
+            for _kind, row in rows_in(document)
+            for option in ("name", "chassis_name", "logical_port")
+            if option in row
+        }
+    )
+    return [
+        CHASSIS,
+        PHYSICAL_NETWORK,
+        "missing",
+        *names,
+        *(form.format(name) for name in names for form in ("cr-{}", "{}_ip4", "{}_ip6", "{}-" + CHASSIS)),
+    ]
 
 
 def _text(names: list[str]) -> Strategy:
@@ -96,7 +135,9 @@ def _spoil(data: st.DataObject, document: Document) -> None:
     table = data.draw(st.sampled_from(sorted({kind.entity.table for kind, _row in rows})))
     kind, row = data.draw(st.sampled_from([(kind, row) for kind, row in rows if kind.entity.table == table]))
     columns = list(kind.options.values())
-    column = data.draw(st.sampled_from([*columns, *(column for column in columns if column.keys for dummy in range(5))]))
+    column = data.draw(
+        st.sampled_from([*columns, *(column for column in columns if column.keys for dummy in range(5))])
+    )
     value = data.draw(_value(column, _names(document)))
     row[column.option] = {**(row.get(column.option) or {}), **value} if isinstance(value, dict) else value
 
@@ -107,7 +148,9 @@ def unusual(data: st.DataObject, network: Document, schema: Schema) -> Document:
     for name in data.draw(st.lists(st.sampled_from(sorted(network)), max_size=len(network) // 2, unique=True)):
         del document[name]
     if data.draw(st.booleans()):
-        document = with_random_rows(data, document, schema, data.draw(st.sampled_from([place for place in PLACES if has(place, schema)])))
+        document = with_random_rows(
+            data, document, schema, data.draw(st.sampled_from([place for place in PLACES if has(place, schema)]))
+        )
     for _number in range(data.draw(st.integers(2, 12))):
         _spoil(data, document)
     return document

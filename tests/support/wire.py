@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send packets into ports of chassis without a kernel datapath, and find them at the other ports, as in OVN's own tests."""
+"""Send packets into ports of chassis without a kernel datapath, and find them at the other ports, as in OVN's own
+tests.
+"""
 
 from __future__ import annotations
 
@@ -83,7 +85,9 @@ class Wire:
 
 
 class Lines:
-    """The cables between chassis, and to the hosts of the physical network: a switch `net`, to which each chassis connects its bridge `br-phys`."""
+    """The cables between chassis, and to the hosts of the physical network: a switch `net`, to which each chassis
+    connects its bridge `br-phys`.
+    """
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory / "net"
@@ -101,12 +105,19 @@ class Lines:
         """Connect a chassis, whose tunnels end at `ip`."""
         name = ovs.directory.name
         path = self.directory / f"{name}.sock"
-        self.ovs.ctl("add-port", "net", name, "--", "set", "Interface", name, "type=dummy", f'options:pstream="punix:{path}"')
+        self.ovs.ctl(
+            "add-port", "net", name, "--", "set", "Interface", name, "type=dummy", f'options:pstream="punix:{path}"'
+        )
         wait_for(path.exists, f"the cable of {name}")
         port = f"{name}-net"
         ovs.ctl("add-br", "br-phys", "--", "set", "Open_vSwitch", ".", f"external_ids:ovn-bridge-mappings={mappings}")
-        ovs.ctl("add-port", "br-phys", port, "--", "set", "Interface", port, "type=dummy", f'options:stream="unix:{path}"')
-        wait_for(lambda: ovs.row("Interface", ["name", "==", "br-phys"])["mac_in_use"] != ["set", []], f"the bridge of {name}")
+        ovs.ctl(
+            "add-port", "br-phys", port, "--", "set", "Interface", port, "type=dummy", f'options:stream="unix:{path}"'
+        )
+        wait_for(
+            lambda: ovs.row("Interface", ["name", "==", "br-phys"])["mac_in_use"] != ["set", []],
+            f"the bridge of {name}",
+        )
         rpc = control(ovs.directory)
         rpc.call("netdev-dummy/ip4addr", "br-phys", f"{ip}/24")
         rpc.call("ovs/route/add", f"{ip}/24", "br-phys")

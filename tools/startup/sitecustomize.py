@@ -1,10 +1,13 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Save the CPU time that Ansible spends on the same work in each process. tools/test and pytest put this directory in PYTHONPATH.
+"""Save the CPU time that Ansible spends on the same work in each process.
 
-Ansible compiles the code of a collection at each import, reads the routing tables at each start, and parses all module_utils of a module in each
-playbook run. The results are cached here by the hash of the source, so a changed file is never stale.
+tools/test and pytest put this directory in PYTHONPATH.
+
+Ansible compiles the code of a collection at each import, reads the routing tables at each start, and parses all
+module_utils of a module in each playbook run. The results are cached here by the hash of the source, so a changed file
+is never stale.
 """
 
 import gc
@@ -36,7 +39,9 @@ def _cached(kind, source, codec, make):
 
 def _compile_plugin(source, filename, mode, **options):
     """Compile a file of a collection. The code contains the name of the file."""
-    return _cached(source_hash(os.fsencode(filename)).hex(), source, marshal, lambda: compile(source, filename, mode, **options))
+    return _cached(
+        source_hash(os.fsencode(filename)).hex(), source, marshal, lambda: compile(source, filename, mode, **options)
+    )
 
 
 def _parse_for_imports(source, *arguments):
@@ -45,9 +50,13 @@ def _parse_for_imports(source, *arguments):
     import pickle
 
     def is_needed(statement):
-        return not isinstance(statement, (ast.FunctionDef, ast.ClassDef)) or any(isinstance(node, (ast.Import, ast.ImportFrom)) for node in ast.walk(statement))
+        return not isinstance(statement, (ast.FunctionDef, ast.ClassDef)) or any(
+            isinstance(node, (ast.Import, ast.ImportFrom)) for node in ast.walk(statement)
+        )
 
-    return _cached("imports", source, pickle, lambda: ast.Module(list(filter(is_needed, compile(source, *arguments).body)), []))
+    return _cached(
+        "imports", source, pickle, lambda: ast.Module(list(filter(is_needed, compile(source, *arguments).body)), [])
+    )
 
 
 def _execute_with_cache(loader, module):

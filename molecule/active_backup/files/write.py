@@ -1,4 +1,5 @@
-"""Create rows one after the other, each as soon as the server has acknowledged the last one, until another server has acknowledged 100.
+"""Create rows one after the other, each as soon as the server has acknowledged the last one, until another server has
+acknowledged 100.
 
 usage: write.py ADDRESS
 
@@ -42,7 +43,9 @@ def write(numbers):
         for number in numbers:
             name = f"write-{begin}-{number}"
             insert = {"op": "insert", "table": "Address_Set", "row": {"name": name}}
-            connection.sendall(json.dumps({"method": "transact", "params": ["OVN_Northbound", insert], "id": number}).encode())
+            connection.sendall(
+                json.dumps({"method": "transact", "params": ["OVN_Northbound", insert], "id": number}).encode()
+            )
             reply = next(replies, {"error": "closed"})
             if reply["error"] or "error" in reply["result"][-1]:
                 return

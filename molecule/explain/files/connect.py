@@ -18,7 +18,9 @@ NAME_SERVER = "192.0.2.254"  # OVN answers the queries for its names before they
 
 def resolve(name: str) -> str:
     """Return the IPv4 address of a name."""
-    question = b"".join(bytes([len(label)]) + label.encode() for label in name.split(".")) + struct.pack("!BHH", 0, 1, 1)
+    question = b"".join(bytes([len(label)]) + label.encode() for label in name.split(".")) + struct.pack(
+        "!BHH", 0, 1, 1
+    )
     with socket.socket(type=socket.SOCK_DGRAM) as client:
         client.settimeout(SECONDS)
         client.sendto(struct.pack("!6H", 1, 0x0100, 1, 0, 0, 0) + question, (NAME_SERVER, 53))

@@ -1,4 +1,5 @@
-"""Act as a virtual machine: copy frames between the tap device tap-NAME of this host and eth0 of a network namespace that `ip netns` does not list.
+"""Act as a virtual machine: copy frames between the tap device tap-NAME of this host and eth0 of a network namespace
+that `ip netns` does not list.
 
 usage: machine NAME
 

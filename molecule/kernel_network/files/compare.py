@@ -1,6 +1,8 @@
-"""Make a real connection for each check of the module `reachability` whose sender is on this host, and fail if one has another result.
+"""Make a real connection for each check of the module `reachability` whose sender is on this host, and fail if one has
+another result.
 
-usage: compare.py CLIENT... < JSON          `expectations`, each with `ip_version`; `checks`; and `workloads` of the module `network`
+usage: compare.py CLIENT... < JSON          `expectations`, each with `ip_version`; `checks`; and `workloads` of the
+module `network`
 """
 
 from __future__ import annotations

@@ -1,6 +1,7 @@
 """Make real connections to serve.py from the network namespaces of this host, and fail if one is not as expected.
 
-usage: connect.py < JSON          a list of objects with the fields of `Connection`; `to` and `seen_as` are lists, with an address for each IP version
+usage: connect.py < JSON          a list of objects with the fields of `Connection`; `to` and `seen_as` are lists, with
+an address for each IP version
 """
 
 from __future__ import annotations
@@ -69,7 +70,9 @@ def exchange_stream(client: socket.socket, request: bytes) -> bytes:
 
 
 def exchange_datagram(client: socket.socket, request: bytes, timeout: int) -> bytes:
-    """Repeat a datagram until it gets a reply: the first one may be too large for the path, or wait for a MAC address."""
+    """Repeat a datagram until it gets a reply: the first one may be too large for the path, or wait for a MAC
+    address.
+    """
     deadline = time.monotonic() + timeout
     client.settimeout(2)
     while time.monotonic() < deadline:
@@ -176,7 +179,8 @@ def check_all(connections: Sequence[Connection]) -> bool:
     if not connections:
         sys.exit("no connection to test")
     for client in {connection.client for connection in connections}:
-        # ip cannot delete the path MTUs of an advertised route. They go with that route, and the client also has a static one.
+        # ip cannot delete the path MTUs of an advertised route. They go with that route, and the client also has a
+        # static one.
         subprocess.run(["ip", "-netns", client, "-6", "route", "flush", "proto", "ra"], check=True)
         for version in ("-4", "-6"):
             subprocess.run(["ip", "-netns", client, version, "route", "flush", "cache"], check=True)

@@ -1,4 +1,6 @@
-"""Echo TCP streams and UDP datagrams in both IP versions. Each reply begins with a line: the name of this server, and the address of the client.
+"""Echo TCP streams and UDP datagrams in both IP versions.
+
+Each reply begins with a line: the name of this server, and the address of the client.
 
 usage: serve.py NAME
 """

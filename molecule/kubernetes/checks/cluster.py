@@ -63,11 +63,17 @@ def address(app: str, node: str) -> str:
 
 
 def ask(client: str, target: str) -> str:
-    """Return the name of the server and the client's address that it sees, or an error. A client is a host, a virtual machine, or APP@NODE."""
+    """Return the name of the server and the client's address that it sees, or an error.
+
+    A client is a host, a virtual machine, or APP@NODE.
+    """
     command = f"busybox timeout 4 busybox wget -qO- http://{target}/cgi-bin/who"
     app, dummy, node = client.partition("@")
     if node:
-        find = f"for ns in /run/netns/cni-*; do nsenter --net=$ns ip -o address | grep -q ' {ADDRESSES[client]}/' && break; done"
+        find = (
+            f"for ns in /run/netns/cni-*; do nsenter --net=$ns ip -o address | grep -q ' {ADDRESSES[client]}/' && "
+            "break; done"
+        )
         return on(node, f"{find}; nsenter --net=$ns {command}", check=False)
     return on("h1", f"ip netns exec {app} {command}", check=False) if "-" in app else on(app, command, check=False)
 
@@ -99,20 +105,34 @@ def applied(*objects: dict[str, Any]) -> Iterator[None]:
 
 
 def made(kind: str, name: str, spec: str, namespace: str = "shop") -> dict[str, Any]:
-    versions = {"NetworkPolicy": "networking.k8s.io/v1", "EgressIP": "k8s.ovn.org/v1", "AdminNetworkPolicy": "policy.networking.k8s.io/v1alpha1"}
+    versions = {
+        "NetworkPolicy": "networking.k8s.io/v1",
+        "EgressIP": "k8s.ovn.org/v1",
+        "AdminNetworkPolicy": "policy.networking.k8s.io/v1alpha1",
+    }
     metadata = {"name": name, "labels": {"app": name}, **({"namespace": namespace} if namespace else {})}
     return {"apiVersion": versions.get(kind, "v1"), "kind": kind, "metadata": metadata, "spec": yaml.safe_load(spec)}
 
 
 def pod(name: str, node: str = "h1", command: str = "httpd -f -p 0.0.0.0:8080 -h /www") -> dict[str, Any]:
     return made(
-        "Pod", name, f"{{nodeName: {node}, terminationGracePeriodSeconds: 0, containers: [{{name: box, image: 'box:1', command: [sh, -c, '{command}']}}]}}"
+        "Pod",
+        name,
+        (
+            f"{{nodeName: {node}, terminationGracePeriodSeconds: 0, containers: [{{name: box, image: 'box:1', "
+            f"command: [sh, -c, '{command}']}}]}}"
+        ),
     )
 
 
 def only(app: str, peer: str, namespace: str = "shop") -> dict[str, Any]:
     """Return a policy that admits one peer."""
-    return made("NetworkPolicy", app, f"{{podSelector: {{matchLabels: {{app: {app}}}}}, ingress: [{{from: [{peer}]}}]}}", namespace)
+    return made(
+        "NetworkPolicy",
+        app,
+        f"{{podSelector: {{matchLabels: {{app: {app}}}}}, ingress: [{{from: [{peer}]}}]}}",
+        namespace,
+    )
 
 
 def is_ready(*names: str) -> None:

@@ -69,7 +69,12 @@ def test_clients_outside() -> None:
 def test_node_ports_at_the_addresses_of_nodes() -> None:
     own = kubectl("get service/host --output=jsonpath={.spec.ports[0].nodePort}")  # its backend is in the network of h1
     for target in NODES.values():
-        for client, source in (("c2", ".3"), ("h1", ".3"), ("client@h2", ADDRESSES["client@h2"]), ("vm-1", "10.1.0.11")):
+        for client, source in (
+            ("c2", ".3"),
+            ("h1", ".3"),
+            ("client@h2", ADDRESSES["client@h2"]),
+            ("vm-1", "10.1.0.11"),
+        ):
             assert answers(client, f"{target}:30080").endswith(source)
             answers(client, f"{target}:{own}", "h1 ")
 
@@ -94,9 +99,16 @@ def test_node_without_forwarding() -> None:
 
 def test_session_affinity() -> None:
     """The first connection of each client works too."""
-    spec = "{clusterIP: 10.96.0.70, sessionAffinity: ClientIP, selector: {app: web}, ports: [{port: 80, targetPort: http}]}"
+    spec = (
+        "{clusterIP: 10.96.0.70, sessionAffinity: ClientIP, selector: {app: web}, ports: [{port: 80, targetPort: "
+        "http}]}"
+    )
     with applied(made("Service", "sticky", spec)):
-        until(lambda: on("c1", f"{NBCTL} lb-list ovnk8s.shop.sticky.tcp", check=False), ADDRESSES["web@h1"], ADDRESSES["web@h2"])
+        until(
+            lambda: on("c1", f"{NBCTL} lb-list ovnk8s.shop.sticky.tcp", check=False),
+            ADDRESSES["web@h1"],
+            ADDRESSES["web@h2"],
+        )
         on("c1", f"{NBCTL} --wait=hv sync")
         for client in ("client@h2", "vm-1"):
             (server,) = {ask(client, "10.96.0.70") for dummy in range(8)}
@@ -104,7 +116,12 @@ def test_session_affinity() -> None:
 
 
 def test_nodes_are_closed_to_the_site() -> None:
-    with applied({**(listener := pod("private", "h1", "httpd -f -p 0.0.0.0:8091 -h /www")), "spec": {**listener["spec"], "hostNetwork": True}}):
+    with applied(
+        {
+            **(listener := pod("private", "h1", "httpd -f -p 0.0.0.0:8091 -h /www")),
+            "spec": {**listener["spec"], "hostNetwork": True},
+        }
+    ):
         own = answers("h1", f"{ADDRESSES['web@h1']}:8080").split()[1]
         for target in (NODES["h1"], own):
             answers("client@h2", f"{target}:8091", "h1 ")
@@ -113,7 +130,14 @@ def test_nodes_are_closed_to_the_site() -> None:
 
 def test_snat_and_egress_ip() -> None:
     answers("client@h2", "192.0.2.100:8080", "c1 192.0.2.1")
-    with applied(made("EgressIP", "client", "{egressIPs: [192.0.2.87], namespaceSelector: {}, podSelector: {matchLabels: {app: client}}}", "")):
+    with applied(
+        made(
+            "EgressIP",
+            "client",
+            "{egressIPs: [192.0.2.87], namespaceSelector: {}, podSelector: {matchLabels: {app: client}}}",
+            "",
+        )
+    ):
         answers("client@h2", "192.0.2.100:8080", "c1 192.0.2.87")
         answers("client@h2", "10.1.0.11:8080", ADDRESSES["client@h2"])
         answers("web@h1", "192.0.2.100:8080", "c1 192.0.2.1")

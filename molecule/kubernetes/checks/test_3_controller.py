@@ -51,7 +51,14 @@ def test_no_rule_grows_with_services() -> None:
         return [on(node, "nft --stateless list ruleset; iptables-legacy-save | grep ^-A || true") for node in NODES]
 
     before = rules()
-    services = [made("Service", f"more-{n}", f"{{type: NodePort, selector: {{app: web}}, ports: [{{port: 8080, nodePort: {31000 + n}}}]}}") for n in range(20)]
+    services = [
+        made(
+            "Service",
+            f"more-{n}",
+            f"{{type: NodePort, selector: {{app: web}}, ports: [{{port: 8080, nodePort: {31000 + n}}}]}}",
+        )
+        for n in range(20)
+    ]
     with applied(*services, only("client", "{podSelector: {}}")):
         answers("c2", f"{NODES['h1']}:31019")
         assert rules() == before

@@ -52,7 +52,9 @@ def test_loss_of_the_active_controller() -> None:
 
 
 @pytest.mark.parametrize(
-    ("hosts", "units"), [(["h1"], "kube-apiserver"), (CENTRAL, "ovn-northd ovn-ovsdb-server-nb ovn-ovsdb-server-sb")], ids=["api", "databases"]
+    ("hosts", "units"),
+    [(["h1"], "kube-apiserver"), (CENTRAL, "ovn-northd ovn-ovsdb-server-nb ovn-ovsdb-server-sb")],
+    ids=["api", "databases"],
 )
 def test_traffic_stays(hosts: list[str], units: str) -> None:
     for host in hosts:

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keep what Python compiles out of archives.
 
-Every step of Ansible comes as an archive, which Python compiles anew each time: half of the processor time that a step takes on a host. The hosts of the
-lab use this, and the tests that run playbooks on this machine.
+Every step of Ansible comes as an archive, which Python compiles anew each time: half of the processor time that a step
+takes on a host. The hosts of the lab use this, and the tests that run playbooks on this machine.
 """
 
 import marshal

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connect workloads to logical switch ports, for the drivers of container platforms beside this file. It runs as root.
 
-The Southbound contains the addresses of a port and of the router that is its gateway, so the Northbound decides about them. The
-external_ids of the interface in Open vSwitch name its owner, so a driver needs no records of its own.
+The Southbound contains the addresses of a port and of the router that is its gateway, so the Northbound decides about
+them. The external_ids of the interface in Open vSwitch name its owner, so a driver needs no records of its own.
 """
 
 from __future__ import annotations
@@ -25,7 +25,9 @@ from port_settings import Problem, Row
 
 LOCK = "/run/ovn-workload-{}.lock"
 DEVICE = re.compile("pod[0-9a-f]{11}")  # the names of device_of
-RESERVED = "reserved_until"  # in external_ids: the uptime until which a platform can fetch the workload's end of the veth pair
+RESERVED = (
+    "reserved_until"  # in external_ids: the uptime until which a platform can fetch the workload's end of the veth pair
+)
 
 
 class Inside:
@@ -40,13 +42,19 @@ def networks_of(gateways: Sequence[str]) -> list[tuple[str, str | None]]:
     try:
         found = [ipaddress.ip_interface(gateway) for gateway in gateways if gateway.index("/")]
     except (ValueError, AttributeError):
-        raise Problem(f"{' '.join(map(str, gateways))}: must be an address with its prefix length, such as 10.1.0.1/24", "setting") from None
+        raise Problem(
+            f"{' '.join(map(str, gateways))}: must be an address with its prefix length, such as 10.1.0.1/24", "setting"
+        ) from None
     return [(str(gateway.network), str(gateway.ip)) for gateway in found]
 
 
 def default_routes(subnets: Sequence[Row]) -> list[Row]:
     """The routes through the gateways of a workload to everything else."""
-    return [{"destination": "::/0" if ":" in subnet["gateway"] else "0.0.0.0/0", "gateway": subnet["gateway"]} for subnet in subnets if subnet["gateway"]]
+    return [
+        {"destination": "::/0" if ":" in subnet["gateway"] else "0.0.0.0/0", "gateway": subnet["gateway"]}
+        for subnet in subnets
+        if subnet["gateway"]
+    ]
 
 
 def device_of(port: str) -> str:
@@ -72,9 +80,12 @@ def interfaces(ids: Mapping[str, str]) -> list[Row]:
 
 @contextlib.contextmanager
 def locked(device: str, seconds: float = TIMEOUT) -> Iterator[int]:
-    """Let one driver at a time change the interface of a port, and yield the descriptor of the lock file. Only root can open it.
+    """Let one driver at a time change the interface of a port, and yield the descriptor of the lock file.
 
-    The file is not empty while a driver creates the interface. So it only remains if that driver is killed, and then tells the next one.
+    Only root can open it.
+
+    The file is not empty while a driver creates the interface. So it only remains if that driver is killed, and then
+    tells the next one.
     """
     path, deadline = LOCK.format(device), time.monotonic() + seconds
     while True:
@@ -90,7 +101,13 @@ def locked(device: str, seconds: float = TIMEOUT) -> Iterator[int]:
         finally:
             os.close(lock)
         if time.monotonic() >= deadline:
-            raise Problem(f"another process is changing the interface {device}, and holds {path}; try again, or stop that process", "used")
+            raise Problem(
+                (
+                    f"another process is changing the interface {device}, and holds {path}; try again, "
+                    "or stop that process"
+                ),
+                "used",
+            )
         time.sleep(0.05)  # flock has no time limit
 
 
@@ -104,11 +121,19 @@ def try_lock(lock: int) -> bool:
 
 
 def delete(switch: Database, device: str, lock: int) -> None:
-    """Remove an interface from its bridge, and the veth pair. It waits for ovs-vswitchd, which would take a new device of this name for the old one."""
+    """Remove an interface from its bridge, and the veth pair.
+
+    It waits for ovs-vswitchd, which would take a new device of this name for the old one.
+    """
     for row in switch.select("Port", [["name", "==", device]], "_uuid"):
         port = ["uuid", row["_uuid"]]
         results = switch.transact(
-            {"op": "mutate", "table": "Bridge", "where": [["ports", "includes", port]], "mutations": [["ports", "delete", port]]},
+            {
+                "op": "mutate",
+                "table": "Bridge",
+                "where": [["ports", "includes", port]],
+                "mutations": [["ports", "delete", port]],
+            },
             {"op": "mutate", "table": "Open_vSwitch", "where": [], "mutations": [["next_cfg", "+=", 1]]},
             {"op": "select", "table": "Open_vSwitch", "where": [], "columns": ["next_cfg"]},
         )
@@ -128,7 +153,10 @@ def disconnect(owner: Mapping[str, str]) -> None:
 
 
 class Reservation:
-    """A port that no other workload of this host has, or can get meanwhile. `owner` identifies the interface that a new one replaces."""
+    """A port that no other workload of this host has, or can get meanwhile.
+
+    `owner` identifies the interface that a new one replaces.
+    """
 
     def __init__(self, chassis: Chassis, port: str, owner: Mapping[str, str], lock: int) -> None:
         self.chassis, self.port, self.device = chassis, port, device_of(port)
@@ -138,7 +166,9 @@ class Reservation:
                 self._refuse_if_used(row["name"], row["external_ids"])
 
     def _refuse_if_used(self, name: str, ids: Mapping[str, str]) -> None:
-        """Refuse the port, unless its interface is the owner's own, or a leftover: its driver was killed, or no workload has its other end."""
+        """Refuse the port, unless its interface is the owner's own, or a leftover: its driver was killed, or no
+        workload has its other end.
+        """
         remedy = "stop its workload first"
         if name == self.device:
             if self._owner.items() <= ids.items() or os.fstat(self._lock).st_size:
@@ -167,12 +197,22 @@ class Reservation:
             this = ["_uuid", "==", self._create(made, {"iface-id": self.port, **self._owner, **notes}, inside)]
             bound = not contest or contest.wait_bound()
             if not bound or not switch.wait("Interface", [this, includes("external_ids", {"ovn-installed": "true"})]):
-                raise Problem(f"ovn-controller did not install the flows of the port {self.port}; see /var/log/ovn/ovn-controller.log")
+                raise Problem(
+                    f"ovn-controller did not install the flows of the port {self.port}; "
+                    "see /var/log/ovn/ovn-controller.log"
+                )
             if contest:
                 contest.wait_won()
             if not inside:
                 keys = ["map", [[RESERVED, str(int(time.monotonic()) + TIMEOUT)]]]
-                switch.transact({"op": "mutate", "table": "Interface", "where": [this], "mutations": [["external_ids", "insert", keys]]})
+                switch.transact(
+                    {
+                        "op": "mutate",
+                        "table": "Interface",
+                        "where": [this],
+                        "mutations": [["external_ids", "insert", keys]],
+                    }
+                )
         except BaseException:
             with contextlib.suppress(Problem):  # the next driver removes the rest
                 delete(switch, self.device, self._lock)
@@ -180,25 +220,48 @@ class Reservation:
         os.ftruncate(self._lock, 0)
 
     def _create(self, made: Plan, ids: Mapping[str, str], inside: Inside | None) -> list[str]:
-        """Create the devices, and return the uuid of the interface. It comes last, so that ovn-controller binds no port for a workload that cannot use it."""
+        """Create the devices, and return the uuid of the interface.
+
+        It comes last, so that ovn-controller binds no port for a workload that cannot use it.
+        """
         switch, name = self.chassis.switch, self.chassis.settings["ovn-bridge"]
         bridges = switch.select("Bridge", [["name", "==", name]], "datapath_type")
         if not bridges:
             raise Problem(f"Open vSwitch has no bridge {name}; see /var/log/ovn/ovn-controller.log", "controller")
-        devices.add_pair(self.device, peer_of(self.port), made.mac, made.mtu, userspace=bridges[0]["datapath_type"] == "netdev")
+        devices.add_pair(
+            self.device, peer_of(self.port), made.mac, made.mtu, userspace=bridges[0]["datapath_type"] == "netdev"
+        )
         if inside:
             devices.move(peer_of(self.port), inside.netns, inside.name, made.subnets, inside.routes)
         results = switch.transact(
-            {"op": "insert", "table": "Interface", "row": {"name": self.device, "external_ids": ["map", [*ids.items()]]}, "uuid-name": "interface"},
-            {"op": "insert", "table": "Port", "row": {"name": self.device, "interfaces": ["named-uuid", "interface"]}, "uuid-name": "port"},
-            {"op": "mutate", "table": "Bridge", "where": [["name", "==", name]], "mutations": [["ports", "insert", ["named-uuid", "port"]]]},
+            {
+                "op": "insert",
+                "table": "Interface",
+                "row": {"name": self.device, "external_ids": ["map", [*ids.items()]]},
+                "uuid-name": "interface",
+            },
+            {
+                "op": "insert",
+                "table": "Port",
+                "row": {"name": self.device, "interfaces": ["named-uuid", "interface"]},
+                "uuid-name": "port",
+            },
+            {
+                "op": "mutate",
+                "table": "Bridge",
+                "where": [["name", "==", name]],
+                "mutations": [["ports", "insert", ["named-uuid", "port"]]],
+            },
         )
         return list(results[0]["uuid"])
 
 
 @contextlib.contextmanager
 def reserved(chassis: Chassis, port: str, owner: Mapping[str, str], seconds: float = TIMEOUT) -> Iterator[Reservation]:
-    """Reserve a port, or refuse it if another workload of this host has it. `seconds` limits the wait for other drivers."""
+    """Reserve a port, or refuse it if another workload of this host has it.
+
+    `seconds` limits the wait for other drivers.
+    """
     with locked(device_of(port), seconds) as lock:
         yield Reservation(chassis, port, owner, lock)
 

@@ -1,7 +1,8 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read what the Southbound says about the ports of workloads: their settings, their pools, and the chassis that has them.
+"""Read what the Southbound says about the ports of workloads: their settings, their pools, and the chassis that has
+them.
 
 The drivers write nothing there. Only ovn-controller binds a port, as soon as Open vSwitch has an interface for it.
 """
@@ -15,7 +16,18 @@ from collections.abc import Iterator, Sequence
 
 import devices
 from databases import TIMEOUT, Connection, Database, includes, open_vswitch, settings_of
-from port_settings import TLS_OPTIONS, Port, Problem, Row, Value, Wanted, choose_addresses, plain, read_port, with_gateway
+from port_settings import (
+    TLS_OPTIONS,
+    Port,
+    Problem,
+    Row,
+    Value,
+    Wanted,
+    choose_addresses,
+    plain,
+    read_port,
+    with_gateway,
+)
 
 RELEASE = 5  # seconds in which another chassis releases the port of a workload that it has stopped
 SETTLED = 1.5  # seconds; a chassis that also has an interface for a port takes it back after 0.5
@@ -25,7 +37,14 @@ class Plan:
     """How a workload is connected. `subnets` has its addresses with their prefix lengths (ipnet) and gateways."""
 
     def __init__(self, port: str, mac: str, mtu: str, subnets: list[Row], found: Port) -> None:
-        self.port, self.mac, self.mtu, self.subnets, self.dns, self.domains = port, mac, mtu, subnets, found.dns, found.domains
+        self.port, self.mac, self.mtu, self.subnets, self.dns, self.domains = (
+            port,
+            mac,
+            mtu,
+            subnets,
+            found.dns,
+            found.domains,
+        )
 
 
 class Process:
@@ -40,7 +59,10 @@ def connected_controller(seconds: float) -> Process | None:
     directory = os.environ.get("OVN_RUNDIR") or "/var/run/ovn"
     for name in os.listdir(directory) if os.path.isdir(directory) else ():
         if name.startswith("ovn-controller.") and name.endswith(".ctl"):
-            with contextlib.suppress(OSError), contextlib.closing(Connection(f"unix:{directory}/{name}", seconds)) as control:
+            with (
+                contextlib.suppress(OSError),
+                contextlib.closing(Connection(f"unix:{directory}/{name}", seconds)) as control,
+            ):
                 if str(control.call("connection-status", [], seconds)).strip() == "connected":
                     return Process(*control.peer())
     return None
@@ -51,20 +73,32 @@ def wait_connected(timeout: int = TIMEOUT) -> Process:
     deadline = time.monotonic() + timeout
     while not (controller := connected_controller(timeout)):
         if time.monotonic() > deadline:
-            raise Problem("ovn-controller is not connected to the Southbound; see /var/log/ovn/ovn-controller.log", "controller")
+            raise Problem(
+                "ovn-controller is not connected to the Southbound; see /var/log/ovn/ovn-controller.log", "controller"
+            )
         time.sleep(0.5)  # ovn-controller does not announce it
     return controller
 
 
 def tls_files(controller: Process) -> list[str]:
-    """The private key, the certificate and the CA of ovn-controller. Other users than root could run another program in its place."""
+    """The private key, the certificate and the CA of ovn-controller.
+
+    Other users than root could run another program in its place.
+    """
     pid = controller.pid
     if controller.user or not pid:
         pid = int(devices.run("systemctl", "show", "--property=MainPID", "--value", "ovn-controller"))
     with contextlib.suppress(FileNotFoundError, KeyError), open(f"/proc/{pid}/cmdline", encoding="utf-8") as command:
-        given = {option: word.removeprefix(option) for word in command.read().split("\0") for option in TLS_OPTIONS if word.startswith(option)}
+        given = {
+            option: word.removeprefix(option)
+            for word in command.read().split("\0")
+            for option in TLS_OPTIONS
+            if word.startswith(option)
+        }
         return [given[option] for option in TLS_OPTIONS]
-    raise Problem("the service ovn-controller is not running with a certificate; run northbound.ovn.deploy", "controller")
+    raise Problem(
+        "the service ovn-controller is not running with a certificate; run northbound.ovn.deploy", "controller"
+    )
 
 
 def southbound_of(remote: str, controller: Process) -> Database:
@@ -72,7 +106,12 @@ def southbound_of(remote: str, controller: Process) -> Database:
     remotes = [word for word in remote.replace(",", " ").split() if not word.startswith("cid:")]
     if not remotes or not all(word.startswith(("ssl:", "tcp:", "unix:")) for word in remotes):
         raise Problem(f"external_ids:ovn-remote of Open vSwitch is not a server: {remote!r}")
-    return Database("OVN_Southbound", remotes, tls_files(controller) if any(word.startswith("ssl:") for word in remotes) else (), TIMEOUT)
+    return Database(
+        "OVN_Southbound",
+        remotes,
+        tls_files(controller) if any(word.startswith("ssl:") for word in remotes) else (),
+        TIMEOUT,
+    )
 
 
 class Chassis:
@@ -89,26 +128,47 @@ class Chassis:
         found = read_port(self._bindings, port)
         mac, ips = choose_addresses(found.entries, wanted)
         subnets = [with_gateway(ip, wanted, found) for ip in ips]
-        mtu = wanted.mtu or found.mtu or str(devices.largest_mtu(self.settings.get("ovn-encap-ip", "").replace(" ", "").split(",")))
+        mtu = (
+            wanted.mtu
+            or found.mtu
+            or str(devices.largest_mtu(self.settings.get("ovn-encap-ip", "").replace(" ", "").split(",")))
+        )
         return Plan(port, mac or f"02:{os.urandom(5).hex(':')}", mtu, subnets, found)
 
     def _bindings(self, condition: Sequence[Value], *columns: str) -> list[Row]:
         """Read ports. Those of a whole switch are only read to find its routers, so this leaves out its workloads."""
-        return self.southbound.select("Port_Binding", [condition, *([["type", "!=", ""]] if condition[0] == "datapath" else [])], *columns)
+        return self.southbound.select(
+            "Port_Binding", [condition, *([["type", "!=", ""]] if condition[0] == "datapath" else [])], *columns
+        )
 
     def pool_ports(self, pool: str) -> list[str]:
         """The ports of a pool that only this chassis may bind."""
-        wheres = [[includes("external_ids", {"pool": pool}), includes("options", {"requested-chassis": name})] for name in self.names]
-        return [row["logical_port"] for where in wheres for row in self.southbound.select("Port_Binding", where, "logical_port")]
+        wheres = [
+            [includes("external_ids", {"pool": pool}), includes("options", {"requested-chassis": name})]
+            for name in self.names
+        ]
+        return [
+            row["logical_port"]
+            for where in wheres
+            for row in self.southbound.select("Port_Binding", where, "logical_port")
+        ]
 
     def is_in_pool(self, port: str, pool: str) -> bool:
-        """Whether a port is still in its pool, in a state of the Southbound in which a chassis has the port. See the module port_pool."""
+        """Whether a port is still in its pool, in a state of the Southbound in which a chassis has the port.
+
+        See the module port_pool.
+        """
         this = ["logical_port", "==", port]
         bound = self.southbound.wait("Port_Binding", [this, ["chassis", "!=", ["set", []]]], RELEASE)
-        return bound and bool(self.southbound.select("Port_Binding", [this, includes("external_ids", {"pool": pool})], "_uuid"))
+        return bound and bool(
+            self.southbound.select("Port_Binding", [this, includes("external_ids", {"pool": pool})], "_uuid")
+        )
 
     def is_requested(self, port: str) -> bool:
-        """Whether requested-chassis gives a port to this chassis, also if another one has it. Refuse a port that it gives to others."""
+        """Whether requested-chassis gives a port to this chassis, also if another one has it.
+
+        Refuse a port that it gives to others.
+        """
         for row in self.southbound.select("Port_Binding", [["logical_port", "==", port]], "options"):
             if permitted := row["options"].get("requested-chassis"):
                 if not self.names.intersection(permitted.split(",")):
@@ -128,10 +188,13 @@ def connected() -> Iterator[Chassis]:
 
 
 class Contest:
-    """Decides which chassis gets a port without requested-chassis. Two that have an interface for it would take it from each other for ever.
+    """Decides which chassis gets a port without requested-chassis.
 
-    Each driver watches the binding from before it adds its interface. The first chassis in it keeps the port, and the others give way. A server can merge
-    changes, so two drivers can each see their own chassis first. A driver that has seen another one thus only succeeds when the port stays with its own.
+    Two that have an interface for it would take it from each other for ever.
+
+    Each driver watches the binding from before it adds its interface. The first chassis in it keeps the port, and the
+    others give way. A server can merge changes, so two drivers can each see their own chassis first. A driver that has
+    seen another one thus only succeeds when the port stays with its own.
     """
 
     def __init__(self, chassis: Chassis, port: str) -> None:
@@ -165,7 +228,9 @@ class Contest:
         """Wait until the other chassis have given way."""
         deadline = time.monotonic() + 2 * RELEASE
         self._read(0)
-        while not (self.wait_bound() and self._is_ours(-1) and (self._certain or time.monotonic() > self._since + SETTLED)):
+        while not (
+            self.wait_bound() and self._is_ours(-1) and (self._certain or time.monotonic() > self._since + SETTLED)
+        ):
             if time.monotonic() > deadline:
                 raise self._lost()
             self._read(0.25)
@@ -175,8 +240,20 @@ class Contest:
 
     def _lost(self) -> Problem:
         if not self._rival:
-            return Problem(f"the Southbound does not show that this chassis has the port {self._port}; see /var/log/ovn/ovn-controller.log", "controller")
-        return Problem(f"the port {self._port} is in use on the chassis {self._rival}; stop its workload first, or set requested-chassis", "used")
+            return Problem(
+                (
+                    f"the Southbound does not show that this chassis has the port {self._port}; "
+                    "see /var/log/ovn/ovn-controller.log"
+                ),
+                "controller",
+            )
+        return Problem(
+            (
+                f"the port {self._port} is in use on the chassis {self._rival}; stop its workload first, "
+                "or set requested-chassis"
+            ),
+            "used",
+        )
 
     def _read(self, seconds: float) -> None:
         """Wait for a change of the binding, at most for this time, and read all changes."""
@@ -202,7 +279,9 @@ class Contest:
         for change in update.get("Port_Binding", {}).values():
             (row,) = change.values()
             uuid = plain((row or {}).get("chassis"))
-            found = self._chassis.southbound.select("Chassis", [["_uuid", "==", ["uuid", uuid]]], "name") if uuid else []
+            found = (
+                self._chassis.southbound.select("Chassis", [["_uuid", "==", ["uuid", uuid]]], "name") if uuid else []
+            )
             self._holders = [*self._holders, found[0]["name"]] if found else []
             self._since = time.monotonic()
             if found and not self._is_ours(-1):

@@ -3,12 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connect pods of Kubernetes and containers of containerd, CRI-O and Nomad to logical switch ports.
 
-This is the CNI plugin "northbound-ovn". A container gets the first port of these: the argument PORT, the hostname that nerdctl passes, and the ID of the
-container, which ctr and other tools let users choose. The port of a pod is NAMESPACE_NAME. The user who creates the pod chooses its name and annotations, but
-not its namespace, and no name in Kubernetes contains an underscore.
+This is the CNI plugin "northbound-ovn". A container gets the first port of these: the argument PORT, the hostname that
+nerdctl passes, and the ID of the container, which ctr and other tools let users choose. The port of a pod is
+NAMESPACE_NAME. The user who creates the pod chooses its name and annotations, but not its namespace, and no name in
+Kubernetes contains an underscore.
 
-With the key "interface", the plugin stands after that of the network of a cluster. It then adds a second interface to pods that ask for one.
-With the key "cluster", it is that network. The controller of the role ovn_kubernetes then creates the port NAMESPACE_NAME_UID for each pod.
+With the key "interface", the plugin stands after that of the network of a cluster. It then adds a second interface to
+pods that ask for one. With the key "cluster", it is that network. The controller of the role ovn_kubernetes then
+creates the port NAMESPACE_NAME_UID for each pod.
 """
 
 from __future__ import annotations
@@ -28,9 +30,28 @@ from port_settings import MTU, Problem, Row, Wanted
 VERSIONS = ["0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0"]
 ANNOTATIONS = "io.kubernetes.cri.pod-annotations"
 # The codes of the specification. Those from 100 on are for the plugin.
-VERSION, ENVIRONMENT, IO, DECODE, CONFIGURATION, LATER, UNAVAILABLE, OTHER, NO_PORT, CHANGED = 1, 4, 5, 6, 7, 11, 50, 100, 101, 102
+VERSION, ENVIRONMENT, IO, DECODE, CONFIGURATION, LATER, UNAVAILABLE, OTHER, NO_PORT, CHANGED = (
+    1,
+    4,
+    5,
+    6,
+    7,
+    11,
+    50,
+    100,
+    101,
+    102,
+)
 NO_CONTAINER = 3
-CODES = {"port": NO_PORT, "chassis": NO_PORT, "pool": LATER, "used": LATER, "controller": LATER, "gateway": CONFIGURATION, "setting": CONFIGURATION}
+CODES = {
+    "port": NO_PORT,
+    "chassis": NO_PORT,
+    "pool": LATER,
+    "used": LATER,
+    "controller": LATER,
+    "gateway": CONFIGURATION,
+    "setting": CONFIGURATION,
+}
 WORDS = {
     "port": "{}; create it, or select another one with the argument PORT or the annotation ovn/port",
     "gateway": '{}; select the gateway in the configuration of the network: "gateways": ["ADDRESS/LENGTH"]',
@@ -59,7 +80,10 @@ def container() -> dict[str, str]:
 
 
 def owner(conf: Row, args: Mapping[str, str]) -> dict[str, str]:
-    """What identifies the interface that a new one replaces. A pod can start again before its former container is removed."""
+    """What identifies the interface that a new one replaces.
+
+    A pod can start again before its former container is removed.
+    """
     if "K8S_POD_NAME" not in args:
         return container()
     pod = f"{args['K8S_POD_NAMESPACE']}/{args['K8S_POD_NAME']}"
@@ -88,12 +112,20 @@ def own_port(host: chassis.Chassis, args: Mapping[str, str]) -> str:
     """The port of a pod, as soon as the controller of its cluster has created it."""
     port = "_".join(args[f"K8S_POD_{part}"] for part in ("NAMESPACE", "NAME", "UID"))
     if not host.southbound.wait("Port_Binding", [["logical_port", "==", port]]):
-        raise Refused(LATER, f"the port {port} does not exist yet; see the Events of the pod and its node, and run northbound.ovn.health")
+        raise Refused(
+            LATER,
+            (
+                f"the port {port} does not exist yet; see the Events of the pod and its node, "
+                "and run northbound.ovn.health"
+            ),
+        )
     return port
 
 
 def routes_of(conf: Row) -> list[str]:
-    """The networks that a container reaches through the router of its switch: all, unless the configuration says otherwise."""
+    """The networks that a container reaches through the router of its switch: all, unless the configuration says
+    otherwise.
+    """
     given = conf.get("routes", [] if conf.get("internal") or "interface" in conf else ["0.0.0.0/0", "::/0"])
     try:
         return [str(ipaddress.ip_network(route)) for route in given]
@@ -110,7 +142,10 @@ def wanted_by(conf: Row) -> Wanted:
 
 
 def passes(conf: Row) -> bool:
-    """Whether a pod only has the network of its cluster. The plugin then asks nothing, so that the cluster does not depend on OVN."""
+    """Whether a pod only has the network of its cluster.
+
+    The plugin then asks nothing, so that the cluster does not depend on OVN.
+    """
     return "interface" in conf and not wishes(conf)
 
 
@@ -133,10 +168,18 @@ def connect(conf: Row, port: attachments.Reservation, netns: str, name: str) -> 
     """Connect a container to a port."""
     made = port.chassis.plan(port.port, wanted_by(conf))
     gateways = {":" in subnet["ipnet"]: subnet["gateway"] for subnet in made.subnets if subnet["gateway"]}
-    routes = [{"destination": route, "gateway": gateways[":" in route]} for route in routes_of(conf) if (":" in route) in gateways]
+    routes = [
+        {"destination": route, "gateway": gateways[":" in route]}
+        for route in routes_of(conf)
+        if (":" in route) in gateways
+    ]
     settings = [str(ipaddress.ip_interface(subnet["ipnet"])) for subnet in made.subnets]
     settings += [f"{written(route['destination'])} via {ipaddress.ip_address(route['gateway'])}" for route in routes]
-    port.connect(made, {**container(), "cni_network": conf["name"], "cni_settings": ", ".join(settings)}, attachments.Inside(netns, name, routes))
+    port.connect(
+        made,
+        {**container(), "cni_network": conf["name"], "cni_settings": ", ".join(settings)},
+        attachments.Inside(netns, name, routes),
+    )
     return Connected(made, routes)
 
 
@@ -154,13 +197,22 @@ def connect_to_pool(conf: Row, args: Mapping[str, str], pool: str, netns: str, n
             if host.is_in_pool(candidate, pool):
                 return made
             attachments.disconnect(container())
-    raise Refused(LATER, f"all ports of the pool {pool} on this host are in use; create more of them, or wait until another pod has stopped")
+    raise Refused(
+        LATER,
+        (
+            f"all ports of the pool {pool} on this host are in use; create more of them, "
+            "or wait until another pod has stopped"
+        ),
+    )
 
 
 def add(conf: Row, args: Mapping[str, str]) -> Row:
     """Connect a container."""
     if ("interface" in conf) != ("prevResult" in conf):
-        raise Refused(CONFIGURATION, 'interface: must be set, such as "ovn0", if the plugin is chained after another one, and only then')
+        raise Refused(
+            CONFIGURATION,
+            'interface: must be set, such as "ovn0", if the plugin is chained after another one, and only then',
+        )
     if passes(conf):
         return dict(conf["prevResult"])
     netns, name = variable("CNI_NETNS"), conf.get("interface") or variable("CNI_IFNAME")
@@ -174,7 +226,10 @@ def add(conf: Row, args: Mapping[str, str]) -> Row:
             wanted = own_port(host, args) if conf.get("cluster") else port_of(conf, args)
             with attachments.reserved(host, wanted, owner(conf, args)) as port:
                 made = connect(conf, port, netns, name)
-    interfaces = [{"name": attachments.device_of(made.plan.port)}, {"name": name, "mac": made.plan.mac, "sandbox": netns}]
+    interfaces = [
+        {"name": attachments.device_of(made.plan.port)},
+        {"name": name, "mac": made.plan.mac, "sandbox": netns},
+    ]
     if "interface" in conf:
         # Without its addresses, because CRI-O would add them to those of the pod in the cluster.
         return {**conf["prevResult"], "interfaces": [*(conf["prevResult"].get("interfaces") or []), *interfaces]}
@@ -185,7 +240,13 @@ def add(conf: Row, args: Mapping[str, str]) -> Row:
         ips.append({"address": subnet["ipnet"], "interface": 1, **gateway, **version})
     routes = [{"dst": route["destination"], "gw": route["gateway"]} for route in made.routes]
     dns = {key: value for key, value in (("nameservers", made.plan.dns), ("search", made.plan.domains)) if value}
-    return {"cniVersion": conf["cniVersion"], "interfaces": interfaces, "ips": ips, "routes": routes, "dns": conf.get("dns") or dns}
+    return {
+        "cniVersion": conf["cniVersion"],
+        "interfaces": interfaces,
+        "ips": ips,
+        "routes": routes,
+        "dns": conf.get("dns") or dns,
+    }
 
 
 def delete(conf: Row, _args: Mapping[str, str]) -> None:
@@ -202,9 +263,15 @@ def check(conf: Row, _args: Mapping[str, str]) -> None:
     if not rows or not devices.exists(rows[0]["name"]) or rows[0]["external_ids"].get("ovn-installed") != "true":
         raise Refused(CHANGED, "the interface of the container is not connected to its switch port")
     inside, name = ["nsenter", f"--net={variable('CNI_NETNS')}", "ip"], conf.get("interface") or variable("CNI_IFNAME")
-    found = " ".join(devices.run(*inside, *what, "show", "dev", name) for what in (["address"], ["-4", "route"], ["-6", "route"]))
+    found = " ".join(
+        devices.run(*inside, *what, "show", "dev", name) for what in (["address"], ["-4", "route"], ["-6", "route"])
+    )
     found = f" {' '.join(found.split())} "
-    missing = [setting for setting in rows[0]["external_ids"]["cni_settings"].split(", ") if setting and f" {setting} " not in found]
+    missing = [
+        setting
+        for setting in rows[0]["external_ids"]["cni_settings"].split(", ")
+        if setting and f" {setting} " not in found
+    ]
     if missing:
         raise Refused(CHANGED, f"the interface {name} of the container lacks {', '.join(missing)}")
 
@@ -219,7 +286,10 @@ def collect(conf: Row, _args: Mapping[str, str]) -> None:
 
 
 def status(conf: Row, _args: Mapping[str, str]) -> None:
-    """Check that containers can be connected. A cluster with a network of its own can always start pods, so its nodes stay ready without OVN."""
+    """Check that containers can be connected.
+
+    A cluster with a network of its own can always start pods, so its nodes stay ready without OVN.
+    """
     if "interface" in conf:
         return
     try:
@@ -228,7 +298,13 @@ def status(conf: Row, _args: Mapping[str, str]) -> None:
         raise Refused(UNAVAILABLE, str(problem)) from None
 
 
-COMMANDS: dict[str, Callable[[Row, Mapping[str, str]], Row | None]] = {"ADD": add, "DEL": delete, "CHECK": check, "GC": collect, "STATUS": status}
+COMMANDS: dict[str, Callable[[Row, Mapping[str, str]], Row | None]] = {
+    "ADD": add,
+    "DEL": delete,
+    "CHECK": check,
+    "GC": collect,
+    "STATUS": status,
+}
 
 
 def answer(conf: Row) -> Row | None:
@@ -251,7 +327,11 @@ def outcome() -> tuple[int, Row | None]:
     try:
         conf = dict(json.load(sys.stdin))
     except (ValueError, TypeError) as problem:
-        return 1, {"cniVersion": VERSIONS[-1], "code": DECODE, "msg": f"the configuration is not a valid JSON object: {problem}"}
+        return 1, {
+            "cniVersion": VERSIONS[-1],
+            "code": DECODE,
+            "msg": f"the configuration is not a valid JSON object: {problem}",
+        }
     try:
         return 0, answer(conf)
     except Refused as refused:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read and write the databases of Open vSwitch and OVN, over one connection to a server that responds.
 
-A driver starts for each container. The library ovs or a process for each query would cost more CPU time than all its other work.
+A driver starts for each container. The library ovs or a process for each query would cost more CPU time than all its
+other work.
 """
 
 from __future__ import annotations
@@ -26,7 +27,10 @@ ANSWER = 5  # further seconds for each query
 
 @functools.cache
 def tls_context(private_key: str, certificate: str, ca_cert: str, _changed: tuple[int, ...]) -> Value:
-    """Return the TLS settings, which cost more than a connection. They are kept until the files have other times of change."""
+    """Return the TLS settings, which cost more than a connection.
+
+    They are kept until the files have other times of change.
+    """
     import ssl  # it takes a tenth of the time of a driver
 
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -48,7 +52,8 @@ def open_socket(remote: str, seconds: float, tls: Sequence[str]) -> socket.socke
             host, _colon, port = address.rpartition(":")
             if not host or not port.isdigit():
                 host, port = address, "6640"  # as in Open vSwitch
-            # A server ignores connections when too many arrive at once, and the kernel would repeat them ever more slowly. Bytes save the import of a codec.
+            # A server ignores connections when too many arrive at once, and the kernel would repeat them ever more
+            # slowly. Bytes save the import of a codec.
             stream = opened.enter_context(socket.create_connection((host.strip("[]").encode(), int(port)), GREETING))  # type: ignore[arg-type]
             stream.settimeout(seconds)
             stream.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -59,7 +64,10 @@ def open_socket(remote: str, seconds: float, tls: Sequence[str]) -> socket.socke
 
 
 class Connection:
-    """A JSON-RPC connection. Its methods raise OSError if the server fails or stays silent. `updates` collects what a monitor sends."""
+    """A JSON-RPC connection.
+
+    Its methods raise OSError if the server fails or stays silent. `updates` collects what a monitor sends.
+    """
 
     def __init__(self, remote: str, seconds: float, tls: Sequence[str] = ()) -> None:
         self.updates: list[Row] = []
@@ -81,7 +89,8 @@ class Connection:
         while "method" in (message := self.receive(seconds)):
             pass
         if message.get("error"):
-            raise ConnectionError(f"{method}: {message['error']}")  # such as a member that has not joined its cluster yet
+            # such as a member that has not joined its cluster yet
+            raise ConnectionError(f"{method}: {message['error']}")
         return message["result"]
 
     def receive(self, seconds: float) -> Row:
@@ -109,7 +118,10 @@ class Connection:
 
 
 class Database:
-    """A database with one or more servers. If one fails, the next one gets the request. `seconds` limits further rounds over all of them."""
+    """A database with one or more servers.
+
+    If one fails, the next one gets the request. `seconds` limits further rounds over all of them.
+    """
 
     def __init__(self, name: str, remotes: Sequence[str], tls: Sequence[str] = (), seconds: float = 0) -> None:
         self.name = name
@@ -125,7 +137,8 @@ class Database:
     def call(self, method: str, params: Sequence[Value], waits: float = 0) -> Value:
         """Send a request, and return its result. `waits` is the time for which the server may hold it back."""
         deadline, reasons = time.monotonic() + self._seconds, {}
-        patience = GREETING if self._seconds or len(self._remotes) > 1 else TIMEOUT  # an overrun server can also lose a connection that it has confirmed
+        # an overrun server can also lose a connection that it has confirmed
+        patience = GREETING if self._seconds or len(self._remotes) > 1 else TIMEOUT
         while True:
             for _attempt in range(len(self._remotes) + bool(self.connection)):
                 try:
@@ -147,7 +160,12 @@ class Database:
         """Connect to a server. One that has lost its cluster still responds, with old data."""
         with contextlib.ExitStack() as opened:
             connection = opened.enter_context(contextlib.closing(Connection(remote, seconds, self._tls)))
-            question = {"op": "select", "table": "Database", "where": [["name", "==", self.name]], "columns": ["connected"]}
+            question = {
+                "op": "select",
+                "table": "Database",
+                "where": [["name", "==", self.name]],
+                "columns": ["connected"],
+            }
             if connection.call("transact", ["_Server", question], seconds)[0].get("rows") != [{"connected": True}]:
                 raise ConnectionError("the server is not connected to its cluster")
             opened.pop_all()
@@ -168,7 +186,15 @@ class Database:
 
     def wait(self, table: str, where: Sequence[Value], seconds: int = TIMEOUT) -> bool:
         """Wait until a row fulfills all conditions, and return whether one does."""
-        operation = {"op": "wait", "table": table, "where": where, "columns": ["_uuid"], "until": "!=", "rows": [], "timeout": seconds * 1000}
+        operation = {
+            "op": "wait",
+            "table": table,
+            "where": where,
+            "columns": ["_uuid"],
+            "until": "!=",
+            "rows": [],
+            "timeout": seconds * 1000,
+        }
         return "error" not in self.call("transact", [self.name, operation], seconds)[0]
 
 
@@ -184,11 +210,20 @@ def includes(column: str, keys: Mapping[str, str]) -> list[Value]:
 
 def open_vswitch() -> contextlib.closing[Database]:
     """Return the database of Open vSwitch on this host."""
-    return contextlib.closing(Database("Open_vSwitch", [f"unix:{os.environ.get('OVS_RUNDIR') or '/var/run/openvswitch'}/db.sock"]))
+    return contextlib.closing(
+        Database("Open_vSwitch", [f"unix:{os.environ.get('OVS_RUNDIR') or '/var/run/openvswitch'}/db.sock"])
+    )
 
 
 def settings_of(switch: Database) -> dict[str, str]:
-    """Return the settings of this chassis. As in ovn-controller, a key that ends with the name of the chassis takes precedence."""
+    """Return the settings of this chassis.
+
+    As in ovn-controller, a key that ends with the name of the chassis takes precedence.
+    """
     ids: dict[str, str] = switch.select("Open_vSwitch", [], "external_ids")[0]["external_ids"]
     own = f"-{ids.get('system-id')}"
-    return {"ovn-bridge": "br-int", **ids, **{key.removesuffix(own): value for key, value in ids.items() if key.endswith(own)}}
+    return {
+        "ovn-bridge": "br-int",
+        **ids,
+        **{key.removesuffix(own): value for key, value in ids.items() if key.endswith(own)},
+    }

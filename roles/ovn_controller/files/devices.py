@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Create and configure the network devices of workloads. Each process costs CPU time, so one runs as many commands as possible."""
+"""Create and configure the network devices of workloads.
+
+Each process costs CPU time, so one runs as many commands as possible.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,10 @@ WITHOUT_FILTER = (("ipv4", "rp_filter", "1"), ("ipv4", "arp_ignore", "8"), ("ipv
 
 
 def run(program: str, *arguments: str, given: str = "") -> str:
-    """Run a program whose input and errors fit into a pipe, and return its output. The import of subprocess would cost as much as two programs."""
+    """Run a program whose input and errors fit into a pipe, and return its output.
+
+    The import of subprocess would cost as much as two programs.
+    """
     directories = [*os.get_exec_path(), "/usr/sbin", "/sbin"]  # some platforms leave these out
     paths = [path for directory in directories if os.access(path := os.path.join(directory, program), os.X_OK)]
     if not paths:
@@ -38,7 +44,9 @@ def run(program: str, *arguments: str, given: str = "") -> str:
             os.write(feed, given.encode())
         finally:
             close(stdin, feed, stdout, stderr)
-        said, complained = (b"".join(iter(partial(os.read, end, 1 << 16), b"")).decode(errors="replace") for end in (output, errors))
+        said, complained = (
+            b"".join(iter(partial(os.read, end, 1 << 16), b"")).decode(errors="replace") for end in (output, errors)
+        )
     finally:
         close(output, errors)
     if status := os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]):
@@ -57,7 +65,9 @@ def run_batch(program: Sequence[str], commands: Sequence[Sequence[str]]) -> None
     for word in (word for command in commands for word in command):
         if re.search(r'["#\\\x00-\x1f]', word):
             raise Problem(f"{word!r} is not a valid name or address")
-    run(*program, "-batch", "-", given="".join(" ".join(f'"{word}"' for word in command) + "\n" for command in commands))
+    run(
+        *program, "-batch", "-", given="".join(" ".join(f'"{word}"' for word in command) + "\n" for command in commands)
+    )
 
 
 def exists(device: str) -> bool:
@@ -69,7 +79,9 @@ def exists(device: str) -> bool:
 
 
 def largest_mtu(tunnel_ips: Sequence[str]) -> int:
-    """The MTU that leaves room for the headers of Geneve, and at most that of an ordinary network, which other workloads of the switch can have."""
+    """The MTU that leaves room for the headers of Geneve, and at most that of an ordinary network, which other
+    workloads of the switch can have.
+    """
     underlay = min((mtu for ip in tunnel_ips if ip for mtu in links.mtus(ip)), default=1500)
     return min(1500, underlay - GENEVE[6 if ":" in tunnel_ips[0] else 4])
 
@@ -84,13 +96,17 @@ def disable_checksum_offload(device: str) -> None:
 def protect_host(device: str) -> str:
     """Keep the packets of a workload from the host, which receives them beside the userspace datapath, past all ACLs.
 
-    Open vSwitch reads a packet before the ingress filter drops it. If the host cannot filter, this sets sysctls instead, and returns the reason.
+    Open vSwitch reads a packet before the ingress filter drops it. If the host cannot filter, this sets sysctls
+    instead, and returns the reason.
     """
     try:
         links.drop_ingress(device, FILTER)
     except (Problem, OSError) as error:
         for family, name, value in WITHOUT_FILTER:
-            with contextlib.suppress(FileNotFoundError), open(f"/proc/sys/net/{family}/conf/{device}/{name}", "w", encoding="utf-8") as setting:
+            with (
+                contextlib.suppress(FileNotFoundError),
+                open(f"/proc/sys/net/{family}/conf/{device}/{name}", "w", encoding="utf-8") as setting,
+            ):
                 setting.write(value)
         return str(error)
     return ""
@@ -118,7 +134,10 @@ def move(peer: str, netns: str, name: str, subnets: Sequence[Row], routes: Seque
     """Move a device into the network namespace of a workload, and configure it there."""
     run("ip", "link", "set", peer, "netns", netns, "name", name)
     commands = [["link", "set", "lo", "up"], ["link", "set", "dev", name, "up"]]
-    commands += [["address", "add", subnet["ipnet"], "dev", name, *(["nodad"] if ":" in subnet["ipnet"] else [])] for subnet in subnets]
+    commands += [
+        ["address", "add", subnet["ipnet"], "dev", name, *(["nodad"] if ":" in subnet["ipnet"] else [])]
+        for subnet in subnets
+    ]
     for route in routes:
         metric = ["metric", str(route["metric"])] if route.get("metric") else []
         # a workload that has several networks can have several default routes, of which the first is used

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connect containers of Docker to logical switch ports.
 
-This is the network driver "ovn" of Docker. systemd starts it when dockerd connects to its socket, and it exits when it has no more to do. The interface
-in Open vSwitch has the ID of its endpoint, so that a restart loses nothing.
+This is the network driver "ovn" of Docker. systemd starts it when dockerd connects to its socket, and it exits when it
+has no more to do. The interface in Open vSwitch has the ID of its endpoint, so that a restart loses nothing.
 """
 
 from __future__ import annotations
@@ -43,12 +43,22 @@ def owner_of(given: Row) -> dict[str, str]:
 def create_network(given: Row) -> Row:
     """Refuse options that would have no effect."""
     options = given.get("Options") or {}
-    if any(data["Pool"] not in ("0.0.0.0/0", "::/0") for family in ("IPv4Data", "IPv6Data") for data in given.get(family) or []):
+    if any(
+        data["Pool"] not in ("0.0.0.0/0", "::/0")
+        for family in ("IPv4Data", "IPv6Data")
+        for data in given.get(family) or []
+    ):
         raise Problem("switch ports have their own addresses; add --ipam-driver null")
     if options.get("com.docker.network.internal"):
-        raise Problem("--internal: must be set for each container: --network name=NETWORK,driver-opt=port=NAME,driver-opt=internal=true")
+        raise Problem(
+            "--internal: must be set for each container: "
+            "--network name=NETWORK,driver-opt=port=NAME,driver-opt=internal=true"
+        )
     for name in options.get("com.docker.network.generic") or {}:
-        raise Problem(f"--opt {name}: must be set for each container: --network name=NETWORK,driver-opt=port=NAME,driver-opt={name}=VALUE")
+        raise Problem(
+            f"--opt {name}: must be set for each container: "
+            f"--network name=NETWORK,driver-opt=port=NAME,driver-opt={name}=VALUE"
+        )
     return {}
 
 
@@ -73,7 +83,9 @@ def create_endpoint(given: Row) -> Row:
     wanted = wanted_by(options, mac)
     with chassis.connected() as host, attachments.reserved(host, options["port"], owner_of(given)) as port:
         made = host.plan(port.port, wanted)
-        port.connect(made, {"docker_gateways": " ".join(subnet["gateway"] for subnet in made.subnets if subnet["gateway"])})
+        port.connect(
+            made, {"docker_gateways": " ".join(subnet["gateway"] for subnet in made.subnets if subnet["gateway"])}
+        )
     interface = {} if mac else {"MacAddress": made.mac}  # Docker refuses an answer to what it has set itself
     for subnet in made.subnets:
         interface.setdefault("AddressIPv6" if ":" in subnet["ipnet"] else "Address", subnet["ipnet"])
@@ -86,8 +98,14 @@ def join(given: Row) -> Row:
     if not rows:
         raise Problem("the interface of the container was removed from Open vSwitch; start the container again")
     ids = rows[0]["external_ids"]
-    gateways = {"GatewayIPv6" if ":" in gateway else "Gateway": gateway for gateway in reversed(ids["docker_gateways"].split())}
-    return {"InterfaceName": {"SrcName": attachments.peer_of(ids["iface-id"]), "DstPrefix": "eth"}, "DisableGatewayService": True, **gateways}
+    gateways = {
+        "GatewayIPv6" if ":" in gateway else "Gateway": gateway for gateway in reversed(ids["docker_gateways"].split())
+    }
+    return {
+        "InterfaceName": {"SrcName": attachments.peer_of(ids["iface-id"]), "DstPrefix": "eth"},
+        "DisableGatewayService": True,
+        **gateways,
+    }
 
 
 def operational_info(given: Row) -> Row:

@@ -1,9 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keep the packets of workloads from this host, on every device that any program connects to a logical switch port of the userspace datapath.
+"""Keep the packets of workloads from this host, on every device that any program connects to a logical switch port of
+the userspace datapath.
 
-apply: add the ingress filter to these devices. watch: also add it to each new one. clean: remove it from all other devices.
+apply: add the ingress filter to these devices. watch: also add it to each new one. clean: remove it from all other
+devices.
 """
 
 from __future__ import annotations
@@ -25,15 +27,29 @@ MONITOR = ("ovsdb-client", "monitor", "Open_vSwitch", "Interface", "ifindex,ofpo
 
 
 def workload_devices() -> Devices:
-    """The devices of workloads on the integration bridge, if it has the userspace datapath. Internal ports belong to whoever has their device."""
+    """The devices of workloads on the integration bridge, if it has the userspace datapath.
+
+    Internal ports belong to whoever has their device.
+    """
     with open_vswitch() as switch:
-        bridges = switch.select("Bridge", [["name", "==", settings_of(switch)["ovn-bridge"]], ["datapath_type", "==", "netdev"]], "ports")
+        bridges = switch.select(
+            "Bridge", [["name", "==", settings_of(switch)["ovn-bridge"]], ["datapath_type", "==", "netdev"]], "ports"
+        )
         if not bridges:
             return set()
         ports = uuids(bridges[0]["ports"])
-        held = {uuid for row in switch.select("Port", [], "_uuid", "interfaces") if row["_uuid"] in ports for uuid in uuids(row["interfaces"])}
+        held = {
+            uuid
+            for row in switch.select("Port", [], "_uuid", "interfaces")
+            if row["_uuid"] in ports
+            for uuid in uuids(row["interfaces"])
+        }
         rows = switch.select("Interface", [], "_uuid", "name", "type", "external_ids")
-    own = {row["name"] for row in rows if row["_uuid"] in held and row["type"] in ("", "system") and "iface-id" in row["external_ids"]}
+    own = {
+        row["name"]
+        for row in rows
+        if row["_uuid"] in held and row["type"] in ("", "system") and "iface-id" in row["external_ids"]
+    }
     return {(index, name) for index, name in socket.if_nameindex() if name in own}
 
 
@@ -48,7 +64,11 @@ def apply(done: Devices) -> Devices:
     for _index, name in sorted(found - done):
         reason = devices.protect_host(name)
         if reason and devices.exists(name):
-            print(f"{name}: no ingress filter, so only sysctls keep its packets from the host: {reason}", file=sys.stderr, flush=True)
+            print(
+                f"{name}: no ingress filter, so only sysctls keep its packets from the host: {reason}",
+                file=sys.stderr,
+                flush=True,
+            )
     return found
 
 
@@ -69,9 +89,14 @@ def watch() -> None:
 
 def clean() -> None:
     """Remove the filter from all other devices. The kernel datapath would not get their packets."""
-    filtered = {row["dev"] for row in json.loads(devices.run("tc", "-json", "qdisc", "show")) if row["kind"] in ("clsact", "ingress")}
+    filtered = {
+        row["dev"]
+        for row in json.loads(devices.run("tc", "-json", "qdisc", "show"))
+        if row["kind"] in ("clsact", "ingress")
+    }
     with open_vswitch() as switch:
-        leaves = settings_of(switch).get("ovn-bridge-datapath-type") == "system"  # ovn-controller may not have changed the bridge yet
+        # ovn-controller may not have changed the bridge yet
+        leaves = settings_of(switch).get("ovn-bridge-datapath-type") == "system"
     for name in filtered - {name for _index, name in (() if leaves else workload_devices())}:
         with contextlib.suppress(Problem):  # it only has filters of others
             devices.run("tc", "filter", "delete", "dev", name, "ingress", "pref", str(devices.FILTER), "bpf")

@@ -1,10 +1,13 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connect standard input and output to a TCP port in a logical network, as a ProxyCommand of ssh: jump.py SWITCH-PORT ADDRESS TCP-PORT. It runs as root.
+"""Connect standard input and output to a TCP port in a logical network, as a ProxyCommand of ssh: jump.py SWITCH-PORT
+ADDRESS TCP-PORT.
 
-The connection comes from a switch port like any other, so ACLs apply. The port is in a network namespace of its own, which keeps the host out of the
-logical network. Both exist from the first connection until the last one ends.
+It runs as root.
+
+The connection comes from a switch port like any other, so ACLs apply. The port is in a network namespace of its own,
+which keeps the host out of the logical network. Both exist from the first connection until the last one ends.
 """
 
 from __future__ import annotations
@@ -76,10 +79,15 @@ def namespace(port: str) -> Iterator[str]:
                 try:
                     remove(name)  # of a process that was killed
                     for row in attachments.interfaces({"iface-id": port})[:1]:  # its device can be in another namespace
-                        raise Problem(f"the port {port} is in use by the interface {row['name']}; set jump to a workload that no machine uses")
+                        raise Problem(
+                            f"the port {port} is in use by the interface {row['name']}; "
+                            "set jump to a workload that no machine uses"
+                        )
                     plan = workload.plan(port, Wanted())
                     workload.run("ip", "netns", "add", name)
-                    workload.connect(plan, {"jump": name}, f"/run/netns/{name}", "eth0", workload.default_routes(plan.subnets))
+                    workload.connect(
+                        plan, {"jump": name}, f"/run/netns/{name}", "eth0", workload.default_routes(plan.subnets)
+                    )
                 except BaseException:
                     fcntl.flock(users, fcntl.LOCK_UN)  # otherwise the next process would take the port for connected
                     raise
@@ -100,7 +108,10 @@ def connect(netns: str, address: str, number: int) -> socket.socket:
         try:
             connection = socket.create_connection((address, number), TIMEOUT)
         except socket.timeout:
-            raise Problem(f"no answer from {address} port {number}; check that the workload runs, and that its security groups allow this port") from None
+            raise Problem(
+                f"no answer from {address} port {number}; check that the workload runs, "
+                "and that its security groups allow this port"
+            ) from None
         except OSError as error:
             raise Problem(f"{address} port {number}: {error.strerror}") from None
         finally:
@@ -111,7 +122,9 @@ def connect(netns: str, address: str, number: int) -> socket.socket:
 
 
 def relay(connection: socket.socket) -> None:
-    """Copy in both directions, until the workload closes the connection, or does not within the timeout after the end of the input."""
+    """Copy in both directions, until the workload closes the connection, or does not within the timeout after the end
+    of the input.
+    """
 
     def receive() -> None:
         with contextlib.suppress(OSError):
@@ -135,12 +148,17 @@ def relay(connection: socket.socket) -> None:
 
 
 def refuse(reason: str) -> None:
-    """Tell ssh the reason as a server would (RFC 4253, 11.1). With ControlPersist, as in Ansible, ssh discards the errors of a ProxyCommand."""
+    """Tell ssh the reason as a server would (RFC 4253, 11.1).
+
+    With ControlPersist, as in Ansible, ssh discards the errors of a ProxyCommand.
+    """
     text = reason.encode()
     message = struct.pack(f"!BII{len(text)}sI", 1, 7, len(text), text, 0)  # disconnect: service not available
     padding = 4 + -(len(message) + 9) % 8
     with contextlib.suppress(OSError):
-        os.write(1, b"SSH-2.0-jump\r\n" + struct.pack("!IB", 1 + len(message) + padding, padding) + message + bytes(padding))
+        os.write(
+            1, b"SSH-2.0-jump\r\n" + struct.pack("!IB", 1 + len(message) + padding, padding) + message + bytes(padding)
+        )
         while select.select([0], [], [], TIMEOUT)[0] and os.read(0, 1 << 16):  # ssh sends before it reads
             pass
 

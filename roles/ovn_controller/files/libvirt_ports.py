@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Bind the switch port of a libvirt machine to the chassis on which the machine runs. It runs as root.
 
-libvirt writes the `profileid` of an interface to `external_ids:port-profile`, and a random UUID to `iface-id`. This service replaces the UUID while the
-machine runs. During a live migration both hosts have the interface, but the machine runs on only one, so they do not compete for the port.
+libvirt writes the `profileid` of an interface to `external_ids:port-profile`, and a random UUID to `iface-id`. This
+service replaces the UUID while the machine runs. During a live migration both hosts have the interface, but the machine
+runs on only one, so they do not compete for the port.
 """
 
 from __future__ import annotations
@@ -23,7 +24,10 @@ from typing import NamedTuple
 
 VIRSH = ("virsh", "--quiet", "--readonly", "--connect=qemu:///system")
 VSCTL = ("ovs-vsctl", "--timeout=30")
-EVENTS = ((*VIRSH, "event", "--event=lifecycle", "--loop"), ("ovsdb-client", "monitor", "Open_vSwitch", "Interface", "name,ifindex"))
+EVENTS = (
+    (*VIRSH, "event", "--event=lifecycle", "--loop"),
+    ("ovsdb-client", "monitor", "Open_vSwitch", "Interface", "name,ifindex"),
+)
 LEAVING = ("paused (migrating)", "paused (post-copy)")  # a machine that is paused for another reason keeps its port
 AGAIN = 2  # seconds; virsh does not tell from which moment it reports events
 
@@ -50,7 +54,12 @@ def interfaces() -> Iterator[Interface]:
         ids = dict(pairs)
         if name in devices and ids.get("port-profile"):
             with contextlib.suppress(ValueError):  # not one of libvirt
-                yield Interface(row, str(uuid.UUID(ids.get("vm-id", ""))), ids["port-profile"], ids.get("iface-id") == ids["port-profile"])
+                yield Interface(
+                    row,
+                    str(uuid.UUID(ids.get("vm-id", ""))),
+                    ids["port-profile"],
+                    ids.get("iface-id") == ids["port-profile"],
+                )
 
 
 def is_leaving(machine: str) -> bool:
@@ -62,13 +71,24 @@ def is_leaving(machine: str) -> bool:
 
 
 def apply() -> bool:
-    """Bind the ports of running machines, release those of leaving ones, and return whether a machine still waits for its port."""
+    """Bind the ports of running machines, release those of leaving ones, and return whether a machine still waits for
+    its port.
+    """
     found = [*interfaces()]
     running = run(*VIRSH, "list", "--uuid", "--state-running").split() if found else []
     wanted = {one.row: one.port for one in found if not one.is_bound and one.machine in running}
     # The ingress filter needs some iface-id.
-    wanted.update({one.row: one.machine for one in found if one.is_bound and one.machine not in running and is_leaving(one.machine)})
-    commands = [("--", "--if-exists", "set", "Interface", row, f"external_ids:iface-id={json.dumps(name)}") for row, name in wanted.items()]
+    wanted.update(
+        {
+            one.row: one.machine
+            for one in found
+            if one.is_bound and one.machine not in running and is_leaving(one.machine)
+        }
+    )
+    commands = [
+        ("--", "--if-exists", "set", "Interface", row, f"external_ids:iface-id={json.dumps(name)}")
+        for row, name in wanted.items()
+    ]
     if commands:
         run(*VSCTL, "--no-wait", *(word for command in commands for word in command))
     return any(not one.is_bound and one.machine not in running for one in found)

@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Create and filter network devices through rtnetlink(7). A process `ip` or `tc` for each request would cost a driver an eighth of its CPU time."""
+"""Create and filter network devices through rtnetlink(7).
+
+A process `ip` or `tc` for each request would cost a driver an eighth of its CPU time.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,8 @@ from collections.abc import Iterator
 
 from port_settings import Problem
 
-HEADER, LINK, ADDRESS, TC = map(struct.Struct, ("IHHII", "BxHiII", "BBBBi", "BxxxiIII"))  # nlmsghdr, ifinfomsg, ifaddrmsg and tcmsg
+# nlmsghdr, ifinfomsg, ifaddrmsg and tcmsg
+HEADER, LINK, ADDRESS, TC = map(struct.Struct, ("IHHII", "BxHiII", "BBBBi", "BxxxiIII"))
 ERROR, DONE, NEWLINK, GETLINK, GETADDR, NEWQDISC, NEWTFILTER = 2, 3, 16, 18, 22, 36, 44
 REQUEST, ACK, EXCL, CREATE, DUMP = 0x1, 0x4, 0x200, 0x400, 0x300
 IFLA_ADDRESS, IFLA_IFNAME, IFLA_MTU, IFLA_LINKINFO = 1, 3, 4, 18
@@ -27,7 +31,13 @@ SHOT = struct.pack("HBBI", 6, 0, 0, 2)  # "return TC_ACT_SHOT" in classic BPF
 
 def packed(kind: int, value: bytes | str | int) -> bytes:
     """Return an attribute."""
-    data = struct.pack("I", value) if isinstance(value, int) else f"{value}\0".encode() if isinstance(value, str) else value
+    data = (
+        struct.pack("I", value)
+        if isinstance(value, int)
+        else f"{value}\0".encode()
+        if isinstance(value, str)
+        else value
+    )
     return struct.pack("HH", 4 + len(data), kind) + data + bytes(-len(data) % 4)
 
 
@@ -62,27 +72,57 @@ def add_veth(device: str, peer: str, mac: str, mtu: int) -> None:
     """Create a veth pair whose end `device` is up. The MAC address is that of `peer`."""
     if not re.fullmatch("(?i)([0-9a-f]{2}:){5}[0-9a-f]{2}", mac):
         raise Problem(f"{mac!r} is not a valid MAC address")
-    other = LINK.pack(0, 0, 0, 0, 0) + packed(IFLA_IFNAME, peer) + packed(IFLA_MTU, mtu) + packed(IFLA_ADDRESS, bytes.fromhex(mac.replace(":", "")))
+    other = (
+        LINK.pack(0, 0, 0, 0, 0)
+        + packed(IFLA_IFNAME, peer)
+        + packed(IFLA_MTU, mtu)
+        + packed(IFLA_ADDRESS, bytes.fromhex(mac.replace(":", "")))
+    )
     veth = packed(IFLA_LINKINFO, packed(IFLA_INFO_KIND, "veth") + packed(IFLA_INFO_DATA, packed(VETH_INFO_PEER, other)))
     request = LINK.pack(0, 0, 0, IFF_UP, IFF_UP) + packed(IFLA_IFNAME, device) + packed(IFLA_MTU, mtu) + veth
     ask(f"create the veth pair {device} with the MAC address {mac} and the MTU {mtu}", NEWLINK, CREATE | EXCL, request)
 
 
 def drop_ingress(device: str, preference: int) -> None:
-    """Drop all packets that a device receives, with a filter of the qdisc clsact. Open vSwitch would delete the qdisc "ingress"."""
+    """Drop all packets that a device receives, with a filter of the qdisc clsact.
+
+    Open vSwitch would delete the qdisc "ingress".
+    """
     index = socket.if_nametoindex(device)
     with contextlib.suppress(Problem):  # the qdisc may exist
-        ask("add a qdisc", NEWQDISC, CREATE | EXCL, TC.pack(0, index, CLSACT_HANDLE, TC_H_CLSACT, 0) + packed(TCA_KIND, "clsact"))
-    program = packed(TCA_BPF_OPS_LEN, struct.pack("H", 1)) + packed(TCA_BPF_OPS, SHOT) + packed(TCA_BPF_FLAGS, ACT_DIRECT)
+        ask(
+            "add a qdisc",
+            NEWQDISC,
+            CREATE | EXCL,
+            TC.pack(0, index, CLSACT_HANDLE, TC_H_CLSACT, 0) + packed(TCA_KIND, "clsact"),
+        )
+    program = (
+        packed(TCA_BPF_OPS_LEN, struct.pack("H", 1)) + packed(TCA_BPF_OPS, SHOT) + packed(TCA_BPF_FLAGS, ACT_DIRECT)
+    )
     place = TC.pack(0, index, 1, TC_H_CLSACT_INGRESS, preference << 16 | socket.htons(ETH_P_ALL))
-    ask("add a BPF filter to the qdisc clsact", NEWTFILTER, CREATE, place + packed(TCA_KIND, "bpf") + packed(TCA_OPTIONS, program))
+    ask(
+        "add a BPF filter to the qdisc clsact",
+        NEWTFILTER,
+        CREATE,
+        place + packed(TCA_KIND, "bpf") + packed(TCA_OPTIONS, program),
+    )
 
 
 def mtus(ip: str) -> Iterator[int]:
     """Yield the MTU of each device that has an address."""
     address = ipaddress.ip_address(ip)
-    for answer in ask("list the addresses", GETADDR, DUMP, ADDRESS.pack(socket.AF_INET6 if address.version == 6 else socket.AF_INET, 0, 0, 0, 0)):
+    for answer in ask(
+        "list the addresses",
+        GETADDR,
+        DUMP,
+        ADDRESS.pack(socket.AF_INET6 if address.version == 6 else socket.AF_INET, 0, 0, 0, 0),
+    ):
         values = dict(unpacked(answer[ADDRESS.size :]))
         if values.get(IFA_LOCAL, values.get(IFA_ADDRESS)) == address.packed:
-            (link,) = ask(f"read the device with the address {ip}", GETLINK, 0, LINK.pack(0, 0, ADDRESS.unpack_from(answer)[-1], 0, 0))
+            (link,) = ask(
+                f"read the device with the address {ip}",
+                GETLINK,
+                0,
+                LINK.pack(0, 0, ADDRESS.unpack_from(answer)[-1], 0, 0),
+            )
             yield struct.unpack("I", dict(unpacked(link[LINK.size :]))[IFLA_MTU])[0]

@@ -6,9 +6,9 @@
 python3 ovn-underlay.py up BRIDGE INTERFACE, or down BRIDGE INTERFACE
 
 The userspace datapath sends tunnels only through a bridge that has the tunnel address. This bridge disappears whenever
-ovs-vswitchd stops, and the network configuration of the host does not restore it. The service ovn-underlay therefore runs
-this program each time after ovs-vswitchd starts. /var/lib/ovn-underlay keeps the addresses and routes, because they
-disappear with the bridge.
+ovs-vswitchd stops, and the network configuration of the host does not restore it. The service ovn-underlay therefore
+runs this program each time after ovs-vswitchd starts. /var/lib/ovn-underlay keeps the addresses and routes, because
+they disappear with the bridge.
 """
 
 import json
@@ -19,7 +19,8 @@ import time
 
 STATE = "/var/lib/ovn-underlay"
 PATIENCE = 20  # seconds for ovs-vswitchd to create the bridge
-WORDS = {"dst": "", "gateway": "via", "metric": "metric", "prefsrc": "src", "protocol": "proto"}  # keys of a route, and their words for ip(8)
+# keys of a route, and their words for ip(8)
+WORDS = {"dst": "", "gateway": "via", "metric": "metric", "prefsrc": "src", "protocol": "proto"}
 
 
 def ip(*arguments, stdin=None):
@@ -67,7 +68,10 @@ def move(content, source, target):
 
 
 def announce_changes(device):
-    """Let the kernel announce a new MAC address of a device. Other chassis would use the old one for minutes, and lose the packets of tunnels."""
+    """Let the kernel announce a new MAC address of a device.
+
+    Other chassis would use the old one for minutes, and lose the packets of tunnels.
+    """
     for path in (f"/proc/sys/net/ipv4/conf/{device}/arp_notify", f"/proc/sys/net/ipv6/conf/{device}/ndisc_notify"):
         if os.path.exists(path):
             with open(path, "w", encoding="utf-8") as setting:

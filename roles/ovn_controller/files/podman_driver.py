@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connect containers of Podman to logical switch ports.
 
-This is the network driver "ovn" of Podman, a plugin of netavark. It runs as root, with a network or a container as JSON on
-standard input: ovn create, ovn setup NETNS, ovn teardown NETNS, or ovn info.
+This is the network driver "ovn" of Podman, a plugin of netavark. It runs as root, with a network or a container as JSON
+on standard input: ovn create, ovn setup NETNS, ovn teardown NETNS, or ovn info.
 
 A container gets the port that has its name, or the one of its option "port".
 """
@@ -28,7 +28,10 @@ WORDS = {
 
 def owner_of(container: Row) -> dict[str, str]:
     """What identifies the interface of a container in the external_ids of its Open vSwitch interface."""
-    return {"container_id": container["container_id"], "container_iface": container["network_options"]["interface_name"]}
+    return {
+        "container_id": container["container_id"],
+        "container_iface": container["network_options"]["interface_name"],
+    }
 
 
 def port_of(container: Row) -> str:
@@ -69,7 +72,11 @@ def setup(container: Row, netns: str) -> Row:
         made = host.plan(port.port, wanted_by(container))
         routes = [*attachments.default_routes(made.subnets), *(container["network"].get("routes") or [])]
         port.connect(made, {}, attachments.Inside(netns, name, routes))
-    return {"dns_search_domains": made.domains, "dns_server_ips": made.dns, "interfaces": {name: {"mac_address": made.mac, "subnets": made.subnets}}}
+    return {
+        "dns_search_domains": made.domains,
+        "dns_server_ips": made.dns,
+        "interfaces": {name: {"mac_address": made.mac, "subnets": made.subnets}},
+    }
 
 
 def main(action: str = "", netns: str = "") -> Row | None:

@@ -1,1 +1,1 @@
-../../../plugins/module_utils/_vswitch/_port_settings.py
+../../../plugins/module_utils/_deploy/vif/port_settings.py

@@ -1,7 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the place for the rules of the uplinks in a table of iptables or nftables: after the host's own decisions, and before its default."""
+"""Find the place for the rules of the uplinks in a table of iptables or nftables: after the host's own decisions, and
+before its default.
+"""
 
 from __future__ import annotations
 
@@ -11,20 +13,23 @@ from collections.abc import Iterable, Mapping
 from uplink_steps import MARK
 
 # Each pattern has the syntax of iptables first, and then that of nftables.
-# Rules for all packets, or for all new connections. The group is the chain to which one leads; without it, the rule drops.
+# Rules for all packets, or for all new connections. The group is the chain to which one leads; without it, the rule
+# drops.
 FOR_ALL = re.compile(
     r"-A \S+ (?:-m (?:conntrack --ct|state --)state \S*NEW\S* )?(?:-m comment --comment \S+ )?"
     r"-[jg] (?:(?:DROP|REJECT|ufw6?-after-logging-forward)(?: |$)|(\S+)$)"
-    r'|(?:(?:ct state (?:\S*new\S*|\{[^}]*\bnew\b[^}]*\}|vmap \{[^}]*\bnew :)|counter|log|prefix ""|(?:level|group|flags) \S+) )*'
+    r"|(?:(?:ct state (?:\S*new\S*|\{[^}]*\bnew\b[^}]*\}|vmap \{[^}]*\bnew :)|counter|log|prefix "
+    r'""|(?:level|group|flags) \S+) )*'
     r"(?:(?:drop|reject)\b|(?:jump|goto) ([\w./-]+))"
 )
 # Rules that only log the default, or choose its reply for a protocol or up to a rate.
 POLITE = re.compile(
     r"-A \S+ (?:(?:-[pm] \w+|--(?:limit|limit-burst|pkt-type|comment) \S+) )*-j (?:REJECT|LOG|NFLOG)\b"
-    r"|(?:(?:(?:meta l4proto|ip protocol|ip6 nexthdr|meta pkttype|level|group|flags|prefix|comment) \S+|limit rate \d+/\w+(?: burst \d+ packets)?|counter|log)"
-    r"(?: |$))+(?:reject\b|$)"
+    r"|(?:(?:(?:meta l4proto|ip protocol|ip6 nexthdr|meta pkttype|level|group|flags|prefix|comment) \S+|limit rate "
+    r"\d+/\w+(?: burst \d+ packets)?|counter|log)(?: |$))+(?:reject\b|$)"
 )
-RETURNS = re.compile(r" -j RETURN$|\breturn(?: |,|$)|(?: -g|\bgoto) ([^\s,]+)")  # the end of a chain after a goto returns too
+# the end of a chain after a goto returns too
+RETURNS = re.compile(r" -j RETURN$|\breturn(?: |,|$)|(?: -g|\bgoto) ([^\s,]+)")
 MAY_DROP = re.compile(r" -[jg] (?!(?:ACCEPT|LOG|NFLOG)\b)|\b(?:drop|reject|jump|goto|queue|vmap)\b")
 
 
@@ -32,14 +37,19 @@ class Table:
     """The rules of each chain, without their quoted texts. The kernel refuses loops of chains."""
 
     def __init__(self, chains: Mapping[str, Iterable[str]]) -> None:
-        self._chains = {name: [MARK if MARK in rule else re.sub(r'"(?:\\.|[^"\\])*"', '""', rule) for rule in rules] for name, rules in chains.items()}
+        self._chains = {
+            name: [MARK if MARK in rule else re.sub(r'"(?:\\.|[^"\\])*"', '""', rule) for rule in rules]
+            for name, rules in chains.items()
+        }
 
     def default(self, chain: str) -> int | None:
         """Return the index of the first rule that no new connection gets past."""
         return next((index for index, rule in enumerate(self._chains.get(chain, [])) if self._drops_all(rule)), None)
 
     def place(self, chain: str) -> tuple[str, int]:
-        """Return a chain, and the index of the rule before which the uplinks are accepted: the first of those that make up the default."""
+        """Return a chain, and the index of the rule before which the uplinks are accepted: the first of those that make
+        up the default.
+        """
         rules, default = self._chains[chain], self.default(chain)
         end = len(rules) if default is None else default + 1
         for index in (index for index in reversed(range(end)) if rules[index] != MARK):
@@ -57,7 +67,11 @@ class Table:
         return chain, end
 
     def _jumps_to(self, chain: str) -> int:
-        return sum(chain in re.findall(r"(?:-[jg]|jump|goto) ([^\s,]+)", rule) for rules in self._chains.values() for rule in rules)
+        return sum(
+            chain in re.findall(r"(?:-[jg]|jump|goto) ([^\s,]+)", rule)
+            for rules in self._chains.values()
+            for rule in rules
+        )
 
     def _drops_all(self, rule: str) -> bool:
         target = _target(rule)
@@ -73,7 +87,11 @@ class Table:
         if self._is_final(chain):
             return True
         rules = [rule for rule in self._chains.get(chain, []) if rule != MARK]
-        return bool(rules) and not self._returns(rules) and bool(POLITE.match(rules[-1]) or self._has_default(_target(rules[-1]) or ""))
+        return (
+            bool(rules)
+            and not self._returns(rules)
+            and bool(POLITE.match(rules[-1]) or self._has_default(_target(rules[-1]) or ""))
+        )
 
     def _returns(self, rules: list[str]) -> bool:
         return not all(goto and self._is_final(goto) for rule in rules for goto in RETURNS.findall(rule))

@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Delete the tracked connections that NAT rules have missed. The kernel translates only the first packet of each, and a UDP client can keep one forever."""
+"""Delete the tracked connections that NAT rules have missed.
+
+The kernel translates only the first packet of each, and a UDP client can keep one forever.
+"""
 
 from __future__ import annotations
 
@@ -31,29 +34,52 @@ class Direction(NamedTuple):
 
 
 def forget_stale(uplinks: list[Row]) -> None:
-    """Delete the UDP flows of forwarded ports that lead elsewhere, and the connections that leave without masquerading."""
+    """Delete the UDP flows of forwarded ports that lead elsewhere, and the connections that leave without
+    masquerading.
+    """
     hosts = [uplink["host"] for uplink in uplinks if "host" in uplink]
     subnets = [ipaddress.ip_interface(address).network for host in hosts for address in host["addresses"]]
-    forwards = {(":" in one["to"], one["port"]): (one["to"], one["to_port"]) for host in hosts for one in host["forward"] if one["protocol"] == "udp"}
+    forwards = {
+        (":" in one["to"], one["port"]): (one["to"], one["to_port"])
+        for host in hosts
+        for one in host["forward"]
+        if one["protocol"] == "udp"
+    }
     ports = {*forwards, *map(tuple, recall("udp", []))}
-    local = {one["local"] for link in read_links().values() for one in link["addr_info"] if "local" in one and one["scope"] != "host"}
+    local = {
+        one["local"]
+        for link in read_links().values()
+        for one in link["addr_info"]
+        if "local" in one and one["scope"] != "host"
+    }
 
     def is_stale(request: Direction, reply: Direction) -> bool:
         if request.destination in local:
             port = (":" in request.destination, request.port)
             wanted = forwards.get(port, (request.destination, request.port))
-            return request.protocol == socket.IPPROTO_UDP and port in ports and (reply.source, reply.source_port) != wanted
-        return reply.destination == request.source and request.source not in local and any(ipaddress.ip_address(request.source) in one for one in subnets)
+            return (
+                request.protocol == socket.IPPROTO_UDP and port in ports and (reply.source, reply.source_port) != wanted
+            )
+        return (
+            reply.destination == request.source
+            and request.source not in local
+            and any(ipaddress.ip_address(request.source) in one for one in subnets)
+        )
 
     found = ((message[0], _attributes(message[4:])) for message in _ask(GET, DUMP, bytes(4)))
     own = ((family, one) for family, one in found if ZONE not in one)  # those in a zone are OVN's
-    for family, original in [(family, one[ORIGINAL]) for family, one in own if is_stale(_direction(one[ORIGINAL]), _direction(one[REPLY]))]:
+    for family, original in [
+        (family, one[ORIGINAL]) for family, one in own if is_stale(_direction(one[ORIGINAL]), _direction(one[REPLY]))
+    ]:
         list(_ask(DELETE, ACKNOWLEDGE, struct.pack("BxxxHH", family, 4 + len(original), NESTED | ORIGINAL) + original))
     remember("udp", list(forwards))
 
 
 def _ask(kind: int, flags: int, body: bytes) -> Iterator[bytes]:
-    """Send a request to connection tracking, and yield the messages of the answer. A connection may have ended meanwhile."""
+    """Send a request to connection tracking, and yield the messages of the answer.
+
+    A connection may have ended meanwhile.
+    """
     with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, NETLINK_NETFILTER) as kernel:
         kernel.send(struct.pack("IHHII", 16 + len(body), kind, REQUEST | flags, 0, 0) + body)
         while data := kernel.recv(1 << 16):

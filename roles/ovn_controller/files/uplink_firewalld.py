@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let the packets of the uplinks through firewalld, which has zones instead of rules. It forgets these changes when it stops."""
+"""Let the packets of the uplinks through firewalld, which has zones instead of rules.
+
+It forgets these changes when it stops.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,10 @@ def firewalld(uplinks: list[Row]) -> Steps:
         return
     if default is None:
         return
-    routed, bridged = {one["device"]: one for one in uplinks if "host" in one}, {one["linux_bridge"]: one for one in filtered(uplinks)}
+    routed, bridged = (
+        {one["device"]: one for one in uplinks if "host" in one},
+        {one["linux_bridge"]: one for one in filtered(uplinks)},
+    )
     for name in (name for name in recall("zoned", []) if name not in {**routed, **bridged}):
         yield Step(f"{name} is still in a firewalld zone", partial(_unbind, name), harmless=True)
     for uplink in routed.values():
@@ -47,14 +53,33 @@ def _routed(uplink: Row, default: str) -> Steps:
     active = _call(".zone", "getActiveZones")
     subnets = [ipaddress.ip_interface(address).network for address in uplink["host"]["addresses"]]
     for subnet in subnets:
-        by_source = [name for name, members in active.items() if any(_covers(source, str(subnet)) for source in members["sources"])]
+        by_source = [
+            name
+            for name, members in active.items()
+            if any(_covers(source, str(subnet)) for source in members["sources"])
+        ]
         zones = {name: _settings(name) for name in {*by_source, own or ZONE}}
-        zone = min((has.get("ingress_priority", 0), name not in by_source, name) for name, has in zones.items())[-1]  # the order of firewalld
-        if zones[zone].get("target") != "ACCEPT" and not _may_leave(zone, zones[zone], _ways_out(device, subnet.version), default):
+        # the order of firewalld
+        zone = min((has.get("ingress_priority", 0), name not in by_source, name) for name, has in zones.items())[-1]
+        if zones[zone].get("target") != "ACCEPT" and not _may_leave(
+            zone, zones[zone], _ways_out(device, subnet.version), default
+        ):
             rules = [f"--add-rich-rule='rule family=ipv{one.version} source address={one} accept'" for one in subnets]
-            options = [f"--policy={POLICY} {option}" for option in (f"--add-ingress-zone={zone}", "--add-egress-zone=ANY", " ".join(rules))]
-            remedy = "Run: " + "".join(f"firewall-cmd --permanent {option}; " for option in (f"--new-policy={POLICY}", *options)) + "firewall-cmd --reload"
-            yield Step(f"{subnet} belongs to the firewalld zone {zone}, which does not forward its packets", None, uplink["network"], remedy)
+            options = [
+                f"--policy={POLICY} {option}"
+                for option in (f"--add-ingress-zone={zone}", "--add-egress-zone=ANY", " ".join(rules))
+            ]
+            remedy = (
+                "Run: "
+                + "".join(f"firewall-cmd --permanent {option}; " for option in (f"--new-policy={POLICY}", *options))
+                + "firewall-cmd --reload"
+            )
+            yield Step(
+                f"{subnet} belongs to the firewalld zone {zone}, which does not forward its packets",
+                None,
+                uplink["network"],
+                remedy,
+            )
 
 
 def _covers(source: str, subnet: str) -> bool:
@@ -75,7 +100,9 @@ def _may_leave(zone: str, has: Row, interfaces: set[str], default: str) -> bool:
     if has.get("forward") and zone in bound:
         return True
     policies, outer = _call(".policy", "getActivePolicies").values(), {name or default for name in bound}
-    return any({zone, "ANY"} & set(one["ingress_zones"]) and {*outer, "ANY"} & set(one["egress_zones"]) for one in policies)
+    return any(
+        {zone, "ANY"} & set(one["ingress_zones"]) and {*outer, "ANY"} & set(one["egress_zones"]) for one in policies
+    )
 
 
 def _bridged(uplink: Row, default: str) -> Steps:
@@ -85,11 +112,17 @@ def _bridged(uplink: Row, default: str) -> Steps:
     if has.get("target") == "ACCEPT" or (zone and has.get("forward")):
         return
     text = f"firewalld rejects the frames of {name}, which br_netfilter passes to it"
-    if not zone and has.get("forward") and not _call(".zone", "getInterfaces", default):  # the zone applies already, and joins it with nothing else
+    # the zone applies already, and joins it with nothing else
+    if not zone and has.get("forward") and not _call(".zone", "getInterfaces", default):
         yield Step(text, partial(_bind, "", name), uplink["network"])
     else:
         command = f"firewall-cmd --permanent --zone={zone or default}"
-        yield Step(text, None, uplink["network"], f"Run: {command} --add-interface={name}; {command} --add-forward; firewall-cmd --reload")
+        yield Step(
+            text,
+            None,
+            uplink["network"],
+            f"Run: {command} --add-interface={name}; {command} --add-forward; firewall-cmd --reload",
+        )
 
 
 def _settings(zone: str) -> Row:
@@ -97,7 +130,9 @@ def _settings(zone: str) -> Row:
 
 
 def _call(interface: str, method: str, *texts: str) -> Any:
-    return json.loads(run(*FIREWALLD, BUS + interface, method, *(["s" * len(texts), *texts] if texts else [])))["data"][0]
+    return json.loads(run(*FIREWALLD, BUS + interface, method, *(["s" * len(texts), *texts] if texts else [])))["data"][
+        0
+    ]
 
 
 def _bind(zone: str, name: str) -> None:

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Let the kernel forward the packets of uplinks through the host, and change nothing else.
 
-The usual switches stay off: net.ipv4.ip_forward, and net.ipv6.conf.default.forwarding. Docker protects the host only if it finds them off, and they show
-whether another program wants the host to be a router. Until one does, the rules of `uplink_rules` drop all else that the changed settings would let through.
+The usual switches stay off: net.ipv4.ip_forward, and net.ipv6.conf.default.forwarding. Docker protects the host only if
+it finds them off, and they show whether another program wants the host to be a router. Until one does, the rules of
+`uplink_rules` drop all else that the changed settings would let through.
 """
 
 from __future__ import annotations
@@ -20,7 +21,11 @@ ALL6 = "ipv6/conf/all/forwarding"
 
 def devices(uplinks: list[Row], version: int) -> list[str]:
     """Return the devices of the uplinks through the host that have an IP version."""
-    return [one["device"] for one in uplinks if any((":" in address) == (version == 6) for address in one.get("host", {}).get("addresses", ()))]
+    return [
+        one["device"]
+        for one in uplinks
+        if any((":" in address) == (version == 6) for address in one.get("host", {}).get("addresses", ()))
+    ]
 
 
 def _needed4(uplinks: list[Row], links: dict[str, Row]) -> list[str]:
@@ -29,7 +34,11 @@ def _needed4(uplinks: list[Row], links: dict[str, Row]) -> list[str]:
     if not own:
         return []
     routed = set(re.findall(r" dev (\S+)", run("ip", "-4", "route", "show", "table", "all")))
-    others = [name for name, link in links.items() if name in routed or any(one["family"] == "inet" for one in link["addr_info"])]
+    others = [
+        name
+        for name, link in links.items()
+        if name in routed or any(one["family"] == "inet" for one in link["addr_info"])
+    ]
     return sorted({*own, *others} - {"lo"})
 
 
@@ -37,12 +46,18 @@ def opened4(uplinks: list[Row], links: dict[str, Row]) -> list[str]:
     """Return the interfaces that forward IPv4 only for the uplinks, or are about to."""
     if sysctl("ipv4/ip_forward") == "1":
         return []
-    return [name for name in _needed4(uplinks, links) if name in recall("ipv4", []) or sysctl(f"ipv4/conf/{name}/forwarding") != "1"]
+    return [
+        name
+        for name in _needed4(uplinks, links)
+        if name in recall("ipv4", []) or sysctl(f"ipv4/conf/{name}/forwarding") != "1"
+    ]
 
 
 def opened6(uplinks: list[Row]) -> bool:
     """Return whether the host forwards IPv6 only for the uplinks, or is about to."""
-    return bool(devices(uplinks, 6)) and (sysctl(ALL6) == "0" or (recall("ipv6", False) and sysctl("ipv6/conf/default/forwarding") == "0"))
+    return bool(devices(uplinks, 6)) and (
+        sysctl(ALL6) == "0" or (recall("ipv6", False) and sysctl("ipv6/conf/default/forwarding") == "0")
+    )
 
 
 def start(uplinks: list[Row]) -> Steps:
@@ -75,12 +90,19 @@ def _forward4(name: str, on: bool) -> None:
 
 
 def _forward6(on: bool) -> None:
-    """Change only the switch for all interfaces. The kernel copies it to each one, which would then drop the routes of router advertisements."""
+    """Change only the switch for all interfaces.
+
+    The kernel copies it to each one, which would then drop the routes of router advertisements.
+    """
     if on:
         remember("ipv6", True)
     if on or sysctl("ipv6/conf/default/forwarding") == "0":
         names = [name for name in os.listdir("/proc/sys/net/ipv6/conf") if name != "all"]
-        before = {path: sysctl(path) for key in ("forwarding", "accept_ra") for path in (f"ipv6/conf/{name}/{key}" for name in names)}
+        before = {
+            path: sysctl(path)
+            for key in ("forwarding", "accept_ra")
+            for path in (f"ipv6/conf/{name}/{key}" for name in names)
+        }
         try:
             for path in (path for path, value in before.items() if path.endswith("/accept_ra") and value == "1"):
                 set_sysctl(path, "2")

@@ -27,7 +27,8 @@ METADATA = {
     "ip": "{ 169.254.0.0/16, 100.100.100.200, 168.63.129.16, 192.0.0.192 }",
     "ip6": "{ fd00:ec2::/32, fd20:ce::254, fd00:c1::a9fe:a9fe, fd00:42::42, fd00:a9fe:a9fe::1, fd00:100::100:200 }",
 }
-CONTAINERS = re.compile(r"docker0|br-[0-9a-f]{12}|podman\d+")  # their unpublished ports rely on the policy that `uplink_firewalls` opens
+# their unpublished ports rely on the policy that `uplink_firewalls` opens
+CONTAINERS = re.compile(r"docker0|br-[0-9a-f]{12}|podman\d+")
 HOOKS = {
     "arrive": "nat hook prerouting priority -110",
     "local": "nat hook output priority -100",
@@ -42,26 +43,43 @@ def _names(names: Iterable[str]) -> str:
 
 
 def _chosen_sources(version: int, links: dict[str, Row]) -> Iterator[str]:
-    """Yield a rule for each default route whose `src` is not the only address of its interface. Masquerading ignores `src`."""
+    """Yield a rule for each default route whose `src` is not the only address of its interface.
+
+    Masquerading ignores `src`.
+    """
     family = "ip6" if version == 6 else "ip"
     defaults = json.loads(run("ip", "-json", f"-{version}", "route", "show", "default") or "[]")
     for route in ({**default, **hop} for default in defaults for hop in default.get("nexthops", [{}])):
         if route.get("dev") not in links or "prefsrc" not in route:
             continue
-        own = [one.ip for one in map(ipaddress.ip_interface, uplink_links.addresses(links[route["dev"]])) if one.version == version]
+        own = [
+            one.ip
+            for one in map(ipaddress.ip_interface, uplink_links.addresses(links[route["dev"]]))
+            if one.version == version
+        ]
         if own != [ipaddress.ip_address(route["prefsrc"])]:
-            hop = f"rt {family} nexthop {route['gateway']} {family} daddr != {route['gateway']} " if "gateway" in route else ""
+            hop = (
+                f"rt {family} nexthop {route['gateway']} {family} daddr != {route['gateway']} "
+                if "gateway" in route
+                else ""
+            )
             yield f'oifname "{route["dev"]}" {hop}snat {family} to {route["prefsrc"]}'
 
 
 def _uplink(uplink: Row, containers: list[str], links: dict[str, Row]) -> Iterator[tuple[str, str]]:
     """Yield the chains and rules of one uplink."""
     inward, outward = f'oifname "{uplink["device"]}"', f'iifname "{uplink["device"]}"'
-    if uplink["host"]["forward"]:  # the zone of Proxmox VE's firewall bridges does not see replies, and their packets arrive again without it
+    # the zone of Proxmox VE's firewall bridges does not see replies, and their packets arrive again without it
+    if uplink["host"]["forward"]:
         yield "arrive", 'iifname "fwbr*" ct zone != 0 return'
     for one in uplink["host"]["forward"]:
-        family, to, loopback = ("ip6", f"[{one['to']}]", "::1") if ":" in one["to"] else ("ip", one["to"], "127.0.0.0/8")
-        rule = f"{family} daddr != {loopback} fib daddr type local {one['protocol']} dport {one['port']} dnat {family} to {to}:{one['to_port']}"
+        family, to, loopback = (
+            ("ip6", f"[{one['to']}]", "::1") if ":" in one["to"] else ("ip", one["to"], "127.0.0.0/8")
+        )
+        rule = (
+            f"{family} daddr != {loopback} fib daddr type local {one['protocol']} dport {one['port']} dnat {family} "
+            f"to {to}:{one['to_port']}"
+        )
         yield from (("arrive", rule), ("local", rule))
     yield "to_host", f"{outward} ct state established,related accept"
     yield "to_host", f"{outward} icmp type echo-request accept"
@@ -76,7 +94,10 @@ def _uplink(uplink: Row, containers: list[str], links: dict[str, Row]) -> Iterat
     for protocol, ports in OVN_PORTS.items():
         yield "through", f"{outward} {protocol} dport {ports} counter reject with icmpx type admin-prohibited"
     for family, addresses in METADATA.items():
-        yield "through", f"{outward} {family} daddr {addresses} th dport != 53 counter reject with icmpx type admin-prohibited"
+        yield (
+            "through",
+            f"{outward} {family} daddr {addresses} th dport != 53 counter reject with icmpx type admin-prohibited",
+        )
     if containers:
         yield "through", f"{outward} oifname {_names(containers)} ct status & dnat == 0 counter drop"
     for network in (ipaddress.ip_interface(address).network for address in uplink["host"]["addresses"]):
@@ -89,9 +110,13 @@ def _uplink(uplink: Row, containers: list[str], links: dict[str, Row]) -> Iterat
 def _no_router(uplinks: list[Row], links: dict[str, Row]) -> Iterator[str]:
     """Yield the rules that drop what the host would not forward without the uplinks."""
     opened = uplink_forwarding.opened4(uplinks, links)
-    matches = ([f"meta nfproto ipv4 iifname {_names(opened)}"] if opened else []) + (["meta nfproto ipv6"] if uplink_forwarding.opened6(uplinks) else [])
+    matches = ([f"meta nfproto ipv4 iifname {_names(opened)}"] if opened else []) + (
+        ["meta nfproto ipv6"] if uplink_forwarding.opened6(uplinks) else []
+    )
     if matches:  # with br_netfilter, the frames of a Linux bridge pass this chain too
-        yield from (f'iifname "{name}" oifname "{name}" accept' for name, link in links.items() if kind(link) == "bridge")
+        yield from (
+            f'iifname "{name}" oifname "{name}" accept' for name, link in links.items() if kind(link) == "bridge"
+        )
     yield from (f"{match} counter drop" for match in matches)
 
 
@@ -101,10 +126,15 @@ def text(uplinks: list[Row], links: dict[str, Row]) -> str:
     own = [uplink for uplink in uplinks if "host" in uplink]
     docker = uplink_firewalls.docker_bridges() if own else ()
     containers = [name for name in links if name in docker or CONTAINERS.fullmatch(name)]
-    rules = [rule for uplink in own for rule in _uplink(uplink, containers, links)] + [("through", rule) for rule in _no_router(uplinks, links)]
+    rules = [rule for uplink in own for rule in _uplink(uplink, containers, links)] + [
+        ("through", rule) for rule in _no_router(uplinks, links)
+    ]
     # The rules of the receivers come first, so that one uplink reaches only the forwarded ports of another.
     rules.sort(key=lambda rule: not rule[1].startswith("oifname"))
-    chains = ["\n".join([f"chain {name} {{", f"type {hook}", *(rule for chain, rule in rules if chain == name), "}"]) for name, hook in HOOKS.items()]
+    chains = [
+        "\n".join([f"chain {name} {{", f"type {hook}", *(rule for chain, rule in rules if chain == name), "}"])
+        for name, hook in HOOKS.items()
+    ]
     return "\n".join([f"table {TABLE} {{", *chains, "}", ""]) if own else ""
 
 

@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the parts of the service ovn-uplinks share. Each part compares the host with the uplinks, and yields a step for each difference."""
+"""What the parts of the service ovn-uplinks share.
+
+Each part compares the host with the uplinks, and yields a step for each difference.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +42,9 @@ Steps = Iterator[Step]
 def run(*command: str, text: str | None = None) -> str:
     """Run a command with `text` as its input, and return its output."""
     try:
-        done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=30, check=True, env={"PATH": PATH})
+        done = subprocess.run(
+            command, input=text, capture_output=True, text=True, timeout=30, check=True, env={"PATH": PATH}
+        )
     except subprocess.CalledProcessError as error:
         raise Problem(f"{' '.join(command)}: {error.stderr.strip()}") from None
     except (OSError, subprocess.TimeoutExpired) as error:

@@ -1,9 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connect bridges of Open vSwitch to a Linux bridge, or to the routing of this host, as uplinks.json beside this file says.
+"""Connect bridges of Open vSwitch to a Linux bridge, or to the routing of this host, as uplinks.json beside this file
+says.
 
-apply: do it once. watch: also whenever links or firewalls change. check: print the differences as JSON. clean: undo everything.
+apply: do it once. watch: also whenever links or firewalls change. check: print the differences as JSON. clean: undo
+everything.
 """
 
 from __future__ import annotations
@@ -43,7 +45,10 @@ PERIOD = 10  # seconds; legacy iptables and some sysctls change without an event
 
 def configured() -> list[Row]:
     """Return the uplinks."""
-    with contextlib.suppress(FileNotFoundError), open(os.path.join(os.path.dirname(__file__), "uplinks.json"), encoding="utf-8") as file:
+    with (
+        contextlib.suppress(FileNotFoundError),
+        open(os.path.join(os.path.dirname(__file__), "uplinks.json"), encoding="utf-8") as file,
+    ):
         return list(json.load(file))
     return []
 
@@ -92,7 +97,8 @@ def watch() -> None:
             apply(configured())
         except (Problem, OSError) as problem:
             print(problem, file=sys.stderr, flush=True)
-        time.sleep(max(1, 10 * (sum(os.times()[:4]) - began)))  # a tenth of a CPU core at most, also with many routes or while containers come and go
+        # a tenth of a CPU core at most, also with many routes or while containers come and go
+        time.sleep(max(1, 10 * (sum(os.times()[:4]) - began)))
         for listener in select.select(sockets, [], [], PERIOD)[0]:
             drain(listener)
 
@@ -105,7 +111,12 @@ def drain(listener: socket.socket) -> None:
 
 
 if __name__ == "__main__":
-    commands: dict[str, Callable[[], None]] = {"apply": lambda: apply(configured()), "watch": watch, "check": check, "clean": lambda: apply([])}
+    commands: dict[str, Callable[[], None]] = {
+        "apply": lambda: apply(configured()),
+        "watch": watch,
+        "check": check,
+        "clean": lambda: apply([]),
+    }
     try:
         commands[sys.argv[1]]()
     except (Problem, OSError) as failure:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connect a network namespace to a port in two calls, each with its own connections.
 
-Keep these functions as they are: a Podman driver of an earlier release, which remains when its variable is false, also calls them.
+Keep these functions as they are: a Podman driver of an earlier release, which remains when its variable is false, also
+calls them.
 """
 
 from __future__ import annotations

@@ -1,9 +1,12 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connect this node of Kubernetes to its switch, as the controller describes its port in the Southbound. It runs as root, beside the container drivers.
+"""Connect this node of Kubernetes to its switch, as the controller describes its port in the Southbound.
 
-follow NODE: keep the interface, its routes and the rules for node ports as they should be. clean: remove them, and the role's CNI scripts.
+It runs as root, beside the container drivers.
+
+follow NODE: keep the interface, its routes and the rules for node ports as they should be. clean: remove them, and the
+role's CNI scripts.
 """
 
 from __future__ import annotations
@@ -23,14 +26,19 @@ import chassis
 import devices
 from port_settings import Problem, Row, Wanted
 
-DEVICE, TABLE, ROUTES = "k8s0", "ovn_kubernetes", "6642"  # the last one is the number of a routing table, and of its rule
+# the last one is the number of a routing table, and of its rule
+DEVICE, TABLE, ROUTES = ("k8s0", "ovn_kubernetes", "6642")
 CNI_FILE = Path("/etc/cni/net.d/05-northbound-ovn-cluster.conflist")
-CNI = json.dumps({"cniVersion": "1.0.0", "name": "ovn-cluster", "plugins": [{"type": "northbound-ovn", "cluster": True}]})
+CNI = json.dumps(
+    {"cniVersion": "1.0.0", "name": "ovn-cluster", "plugins": [{"type": "northbound-ovn", "cluster": True}]}
+)
 CNI_DIRECTORIES = ("/opt/cni/bin", "/usr/lib/cni")
-SCRIPT = b"#!/bin/sh\n# Written by the Ansible role northbound.ovn.ovn_kubernetes.\n"  # how the role's files in these directories begin
+# how the role's files in these directories begin
+SCRIPT = b"#!/bin/sh\n# Written by the Ansible role northbound.ovn.ovn_kubernetes.\n"
 FORWARDING = Path(f"/proc/sys/net/ipv4/conf/{DEVICE}/forwarding")
 INTERVAL = 10  # seconds after which what other programs have removed returns
-# They forward the node ports at the node's own address to OVN. Clients get another source address than the node's, which passes all policies.
+# They forward the node ports at the node's own address to OVN. Clients get another source address than the node's,
+# which passes all policies.
 RULES = """
 table ip {table} {{
     chain prerouting {{ type nat hook prerouting priority -100; {forward}; }}
@@ -58,25 +66,65 @@ def read(name: str) -> Port:
     with chassis.connected() as host:
         rows = host.southbound.select("Port_Binding", [["logical_port", "==", name]], "external_ids")
         if not rows:
-            raise Problem(f"the port {name} does not exist yet; kubectl describe node shows why if the node has joined the cluster")
+            raise Problem(
+                f"the port {name} does not exist yet; kubectl describe node shows why if the node has joined the "
+                "cluster"
+            )
         keys, plan = rows[0]["external_ids"], host.plan(name, Wanted())
     networks = IPv4Network(keys["pods"]), IPv4Network(keys["services"])
     own = IPv4Address(keys["node-address"]) if keys.get("node-address") else None
-    return Port(name, host.settings["ovn-bridge"], plan.mac, int(plan.mtu), IPv4Interface(plan.subnets[0]["ipnet"]), *networks, own)
+    return Port(
+        name,
+        host.settings["ovn-bridge"],
+        plan.mac,
+        int(plan.mtu),
+        IPv4Interface(plan.subnets[0]["ipnet"]),
+        *networks,
+        own,
+    )
 
 
 def connect(port: Port, is_new: bool) -> None:
     """Create what is missing. `is_new` also replaces the rules."""
-    columns = ["type=internal", f"mac={json.dumps(port.mac)}", f"mtu_request={port.mtu}", f"external_ids:iface-id={json.dumps(port.name)}"]
+    columns = [
+        "type=internal",
+        f"mac={json.dumps(port.mac)}",
+        f"mtu_request={port.mtu}",
+        f"external_ids:iface-id={json.dumps(port.name)}",
+    ]
     if is_new or not devices.exists(DEVICE):
-        devices.run("ovs-vsctl", "--timeout=30", "--", "--may-exist", "add-port", port.bridge, DEVICE, "--", "set", "Interface", DEVICE, *columns)
+        devices.run(
+            "ovs-vsctl",
+            "--timeout=30",
+            "--",
+            "--may-exist",
+            "add-port",
+            port.bridge,
+            DEVICE,
+            "--",
+            "set",
+            "Interface",
+            DEVICE,
+            *columns,
+        )
     own, router = str(port.address.ip), str(port.address.network[1])
-    found = [f"{one['local']}/{one['prefixlen']}" for link in ip("address", "show", "dev", DEVICE) for one in link["addr_info"]]
+    found = [
+        f"{one['local']}/{one['prefixlen']}"
+        for link in ip("address", "show", "dev", DEVICE)
+        for one in link["addr_info"]
+    ]
     sources = [rule["src"] for rule in ip("rule", "show") if rule.get("table") == ROUTES]
-    wanted = [str(port.address), f"{port.address.network[3]}/32"]  # at the second one, the node's own backends get the clients that it forwards
+    # at the second one, the node's own backends get the clients that it forwards
+    wanted = [str(port.address), f"{port.address.network[3]}/32"]
     commands = [["address", "delete", text, "dev", DEVICE] for text in found if text not in wanted]
-    commands += [["link", "set", "dev", DEVICE, "up"], *(["address", "replace", text, "dev", DEVICE] for text in wanted)]
-    commands += [["route", "replace", str(network), "via", router, "dev", DEVICE, "src", own] for network in (port.pods, port.services)]
+    commands += [
+        ["link", "set", "dev", DEVICE, "up"],
+        *(["address", "replace", text, "dev", DEVICE] for text in wanted),
+    ]
+    commands += [
+        ["route", "replace", str(network), "via", router, "dev", DEVICE, "src", own]
+        for network in (port.pods, port.services)
+    ]
     # Backends in the node's own network answer through OVN, whoever their client is.
     commands += [["route", "replace", str(port.address.network), "dev", DEVICE, "table", ROUTES]]
     commands += [["route", "replace", "default", "via", router, "dev", DEVICE, "table", ROUTES]]
@@ -84,12 +132,22 @@ def connect(port: Port, is_new: bool) -> None:
     commands += [] if own in sources else [["rule", "add", "from", own, "table", ROUTES, "priority", ROUTES]]
     devices.run_batch(["ip", "-4"], commands)
     if port.node_address and (is_new or not has_rules()):
-        forward = f"ip daddr {port.node_address} meta l4proto {{ tcp, udp, sctp }} th dport 30000-32767 dnat to {port.services[0]}"
-        replace_rules(RULES.format(table=TABLE, device=DEVICE, forward=forward, target=port.services[0], source=port.address.network[3]))
+        forward = (
+            f"ip daddr {port.node_address} meta l4proto {{ tcp, udp, "
+            f"sctp }} th dport 30000-32767 dnat to {port.services[0]}"
+        )
+        replace_rules(
+            RULES.format(
+                table=TABLE, device=DEVICE, forward=forward, target=port.services[0], source=port.address.network[3]
+            )
+        )
 
 
 def announce() -> None:
-    """Tell the container runtime that pods can start. containerd does not notice a file that is moved into its directory, as Ansible would do."""
+    """Tell the container runtime that pods can start.
+
+    containerd does not notice a file that is moved into its directory, as Ansible would do.
+    """
     if not CNI_FILE.exists() or CNI_FILE.read_text(encoding="utf-8") != CNI:
         CNI_FILE.parent.mkdir(parents=True, exist_ok=True)
         CNI_FILE.write_text(CNI, encoding="utf-8")
@@ -127,7 +185,10 @@ def follow(node: str) -> None:
                 announce()
                 connected, state = port, state or f"connected: {DEVICE} has {port.address}"
                 if FORWARDING.read_text(encoding="ascii") == "0\n":
-                    state = "failing: the host does not forward packets, so its node ports are closed; set the sysctl net.ipv4.ip_forward=1"
+                    state = (
+                        "failing: the host does not forward packets, so its node ports are closed; "
+                        "set the sysctl net.ipv4.ip_forward=1"
+                    )
         except (Problem, OSError) as problem:
             state = f"failing: {problem}"
         if state != said:
@@ -143,7 +204,10 @@ def report(state: str) -> None:
 
 
 def is_own_script(path: Path) -> bool:
-    """Whether the role has written a file. Another user may own its directory, so this follows no link and waits for no pipe."""
+    """Whether the role has written a file.
+
+    Another user may own its directory, so this follows no link and waits for no pipe.
+    """
     try:
         with open(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_NOFOLLOW), "rb", buffering=0) as file:
             return file.read(len(SCRIPT)) == SCRIPT
@@ -165,7 +229,10 @@ def clean() -> None:
     CNI_FILE.unlink(missing_ok=True)
     remove_plugins(CNI_DIRECTORIES)
     replace_rules("")
-    for command in (["ip", "-4", "rule", "delete", "table", ROUTES], ["ovs-vsctl", "--timeout=30", "--if-exists", "del-port", DEVICE]):
+    for command in (
+        ["ip", "-4", "rule", "delete", "table", ROUTES],
+        ["ovs-vsctl", "--timeout=30", "--if-exists", "del-port", DEVICE],
+    ):
         with contextlib.suppress(Problem):  # the node was never connected, or Open vSwitch is already gone
             devices.run(*command)
 

@@ -23,7 +23,8 @@ KUBERNETES = "/etc/ovn/kubernetes.json"  # exists if the role ovn_kubernetes run
 # BIRD and FRR face the network. Once compromised, they could answer never, or without end.
 ASK_BIRD = 'timeout "$0" birdc -r -s "$1" show protocols all | head -c 1000000'
 ASK_FRR = 'timeout "$0" vtysh --vty_socket /run/frr/ovn -c "show bgp l2vpn evpn summary json" | head -c 1000000'
-# The daemons of a host by what it is, with the directories of their sockets. A zone is a central host that is connected to other sites.
+# The daemons of a host by what it is, with the directories of their sockets. A zone is a central host that is connected
+# to other sites.
 DAEMONS = {
     "central": {"ovnnb_db": "ovn", "ovnsb_db": "ovn", "ovn-northd": "ovn"},
     "chassis": {"ovn-controller": "ovn", "ovs-vswitchd": "ovs", "ovsdb-server": "ovs"},
@@ -33,35 +34,65 @@ DAEMONS = {
 }
 # Where the incremental engine of a daemon computes flows.
 FLOWS = {"ovn-northd": "lflow", "ovn-controller": "logical_flow_output"}
-DATABASES = {"ovnnb_db": "OVN_Northbound", "ovnsb_db": "OVN_Southbound", "ovn_ic_nb_db": "OVN_IC_Northbound", "ovn_ic_sb_db": "OVN_IC_Southbound"}
+DATABASES = {
+    "ovnnb_db": "OVN_Northbound",
+    "ovnsb_db": "OVN_Southbound",
+    "ovn_ic_nb_db": "OVN_IC_Northbound",
+    "ovn_ic_sb_db": "OVN_IC_Southbound",
+}
 METRICS = {
     "ovn_daemon_up": ("gauge", "Whether the daemon responds."),
     "ovn_daemon_memory": ("gauge", "What the daemon keeps in memory, by item of memory/show."),
-    "ovn_flow_computations_total": ("counter", "How often the daemon has computed all flows (full), or only those that a change affects (incremental)."),
+    "ovn_flow_computations_total": (
+        "counter",
+        "How often the daemon has computed all flows (full), or only those that a change affects (incremental).",
+    ),
     "ovn_northd_active": ("gauge", "Whether this ovn-northd is the active one."),
     "ovn_kubernetes_active": ("gauge", "Whether this controller of the Kubernetes network is the active one."),
     "ovn_kubernetes_refused_objects": ("gauge", "Kubernetes objects that the active controller has refused."),
-    "ovn_database_connected": ("gauge", "Whether the server is in contact with a majority of its cluster and can write, or standalone."),
+    "ovn_database_connected": (
+        "gauge",
+        "Whether the server is in contact with a majority of its cluster and can write, or standalone.",
+    ),
     "ovn_database_leader": ("gauge", "Whether the server is the leader of its cluster, or standalone."),
     "ovn_controller_connected": ("gauge", "Whether ovn-controller is connected to the Southbound."),
     "ovn_port_bytes_total": ("counter", "Bytes that the workload of a logical port has sent or received."),
     "ovn_port_packets_total": ("counter", "Packets that the workload of a logical port has sent or received."),
-    "ovn_port_dropped_packets_total": ("counter", "Packets from or to the workload of a logical port that its interface has dropped."),
-    "ovn_address_bytes_total": ("counter", "Bytes that routers have received for an address of NAT or of a load balancer."),
-    "ovn_address_packets_total": ("counter", "Packets that routers have received for an address of NAT or of a load balancer."),
+    "ovn_port_dropped_packets_total": (
+        "counter",
+        "Packets from or to the workload of a logical port that its interface has dropped.",
+    ),
+    "ovn_address_bytes_total": (
+        "counter",
+        "Bytes that routers have received for an address of NAT or of a load balancer.",
+    ),
+    "ovn_address_packets_total": (
+        "counter",
+        "Packets that routers have received for an address of NAT or of a load balancer.",
+    ),
     "ovn_bgp_session_up": ("gauge", "Whether BIRD or FRR exchanges routes with the neighbor."),
     "ovn_bgp_announced_prefixes": ("gauge", "Prefixes that BIRD or FRR announces to the neighbor."),
-    "ovn_chassis_pending_changes": ("gauge", "Configurations that a chassis has yet to install, reported by the leader of the Southbound."),
+    "ovn_chassis_pending_changes": (
+        "gauge",
+        "Configurations that a chassis has yet to install, reported by the leader of the Southbound.",
+    ),
     "ovn_certificate_expiry_timestamp_seconds": ("gauge", "When the certificate of the daemons expires."),
 }
 
 
 # The counters of an interface of Open vSwitch: what the workload sends, Open vSwitch receives.
-PORT_COUNTERS = {"bytes": "ovn_port_bytes_total", "packets": "ovn_port_packets_total", "dropped": "ovn_port_dropped_packets_total"}
+PORT_COUNTERS = {
+    "bytes": "ovn_port_bytes_total",
+    "packets": "ovn_port_packets_total",
+    "dropped": "ovn_port_dropped_packets_total",
+}
 DIRECTIONS = {"rx": "sent", "tx": "received"}
-# The OpenFlow tables of lr_in_unsnat and lr_in_defrag in all releases of OVN. Their flows restore the destination of each packet for these addresses.
+# The OpenFlow tables of lr_in_unsnat and lr_in_defrag in all releases of OVN. Their flows restore the destination of
+# each packet for these addresses.
 ADDRESS_TABLES = range(12, 16)
-ADDRESS_FLOW = re.compile(r"n_packets=(\d+), n_bytes=(\d+), .*,(?:nw|ipv6)_dst=([^,/ ]+)[, ].*actions=.*\bct\([^()]*,nat\)")
+ADDRESS_FLOW = re.compile(
+    r"n_packets=(\d+), n_bytes=(\d+), .*,(?:nw|ipv6)_dst=([^,/ ]+)[, ].*actions=.*\bct\([^()]*,nat\)"
+)
 ADDRESS_COUNTERS = ("ovn_address_packets_total", "ovn_address_bytes_total")
 MOST_ADDRESSES = 1000  # those with the most packets
 
@@ -74,7 +105,9 @@ class Metrics:
 
     def add(self, name: str, value: float, **labels: str) -> None:
         """Add a sample."""
-        texts = {key: text.replace("\\", r"\\").replace('"', r"\"").replace("\n", r"\n") for key, text in labels.items()}
+        texts = {
+            key: text.replace("\\", r"\\").replace('"', r"\"").replace("\n", r"\n") for key, text in labels.items()
+        }
         described = ",".join(f'{key}="{text}"' for key, text in texts.items())
         self._samples[name].append(f"{name}{{{described}}} {value:.15g}" if labels else f"{name} {value:.15g}")
 
@@ -97,13 +130,26 @@ def output(*command: str) -> Optional[str]:
 
 def ask(directory: str, daemon: str, *command: str) -> Optional[str]:
     """Return a daemon's answer, or `None` if it does not answer."""
-    socket = f"{RUN[directory]}/{daemon}.ctl"  # of a database server of OVN; the names of the others have the process id
-    return output("ovs-appctl", "-T", TIMEOUT, "-t", socket if os.path.exists(socket) else _with_pid(RUN[directory], daemon), *command)
+    socket = (
+        f"{RUN[directory]}/{daemon}.ctl"  # of a database server of OVN; the names of the others have the process id
+    )
+    return output(
+        "ovs-appctl",
+        "-T",
+        TIMEOUT,
+        "-t",
+        socket if os.path.exists(socket) else _with_pid(RUN[directory], daemon),
+        *command,
+    )
 
 
 def _with_pid(directory: str, daemon: str) -> str:
-    # On Enterprise Linux, the directory belongs to another user, whose FIFO would block, and whose text could be the path of another socket.
-    with contextlib.suppress(OSError), open(os.open(f"{directory}/{daemon}.pid", os.O_RDONLY | os.O_NONBLOCK), "rb", buffering=0) as file:
+    # On Enterprise Linux, the directory belongs to another user, whose FIFO would block, and whose text could be the
+    # path of another socket.
+    with (
+        contextlib.suppress(OSError),
+        open(os.open(f"{directory}/{daemon}.pid", os.O_RDONLY | os.O_NONBLOCK), "rb", buffering=0) as file,
+    ):
         pid = (file.read(16) or b"").strip()
         if pid.isdigit():
             return f"{directory}/{daemon}.{pid.decode()}.ctl"
@@ -118,7 +164,9 @@ def daemon_metrics(metrics: Metrics, directory: str, daemon: str) -> bool:
         metrics.add("ovn_daemon_memory", int(number), daemon=daemon, item=item)
     if daemon in FLOWS:
         done = re.search(
-            rf"^Node: {FLOWS[daemon]}\n- recompute: +(\d+)\n- compute: +(\d+)", ask(directory, daemon, "inc-engine/show-stats") or "", re.MULTILINE
+            rf"^Node: {FLOWS[daemon]}\n- recompute: +(\d+)\n- compute: +(\d+)",
+            ask(directory, daemon, "inc-engine/show-stats") or "",
+            re.MULTILINE,
         )
         for kind, number in zip(("full", "incremental"), done.groups() if done else ()):
             metrics.add("ovn_flow_computations_total", int(number), daemon=daemon, kind=kind)
@@ -141,14 +189,25 @@ def database_metrics(metrics: Metrics, daemon: str) -> None:
 
 def select(socket: str, database: str, **tables: list[str]) -> list[list[dict[str, Any]]]:
     """Return the rows of each table with the given columns, or nothing if the server does not answer."""
-    transaction = [database, *({"op": "select", "table": table, "where": [], "columns": columns} for table, columns in tables.items())]
+    transaction = [
+        database,
+        *({"op": "select", "table": table, "where": [], "columns": columns} for table, columns in tables.items()),
+    ]
     answer = output("ovsdb-client", "-t", TIMEOUT, "transact", f"unix:{socket}", json.dumps(transaction))
     return [result["rows"] for result in json.loads(answer)] if answer else []
 
 
 def chassis_progress() -> list[tuple[str, int]]:
-    """Return the number of configurations that each chassis has yet to install. It is empty if chassis are configured not to report."""
-    found = select(f"{RUN['ovn']}/ovnsb_db.sock", "OVN_Southbound", SB_Global=["nb_cfg", "options"], Chassis_Private=["name", "nb_cfg"])
+    """Return the number of configurations that each chassis has yet to install.
+
+    It is empty if chassis are configured not to report.
+    """
+    found = select(
+        f"{RUN['ovn']}/ovnsb_db.sock",
+        "OVN_Southbound",
+        SB_Global=["nb_cfg", "options"],
+        Chassis_Private=["name", "nb_cfg"],
+    )
     state, chassis = found or ([], [])
     if not state or ["enable_chassis_nb_cfg_update", "false"] in state[0]["options"][1]:
         return []
@@ -165,7 +224,10 @@ def switch_metrics(metrics: Metrics) -> None:
 
 
 def port_metrics(metrics: Metrics, interfaces: list[dict[str, Any]]) -> None:
-    """Add the traffic of the workloads of a chassis. Several interfaces can have the same port, for instance after a power failure."""
+    """Add the traffic of the workloads of a chassis.
+
+    Several interfaces can have the same port, for instance after a power failure.
+    """
     totals: dict[tuple[str, str, str], int] = {}
     for interface in interfaces:
         port, counters = (dict(interface[column][1]) for column in ("external_ids", "statistics"))
@@ -218,7 +280,10 @@ def evpn_metrics(metrics: Metrics) -> None:
 
 
 def kubernetes_metrics(metrics: Metrics) -> None:
-    """Add the state of the controller of the role ovn_kubernetes. systemd keeps the last text of a service that has stopped."""
+    """Add the state of the controller of the role ovn_kubernetes.
+
+    systemd keeps the last text of a service that has stopped.
+    """
     state = output("systemctl", "show", "--property=SubState,StatusText", "ovn-kubernetes") or ""
     active = re.search(r"StatusText=active: \d+ pods, (\d+) refused", state) if "SubState=running" in state else None
     metrics.add("ovn_daemon_up", "SubState=running" in state, daemon="ovn-kubernetes")
@@ -239,7 +304,9 @@ def collect(roles: list[str], certificate: str) -> Metrics:
         if os.path.exists(KUBERNETES):
             kubernetes_metrics(metrics)
     if "chassis" in roles:
-        metrics.add("ovn_controller_connected", (ask("ovn", "ovn-controller", "connection-status") or "").strip() == "connected")
+        metrics.add(
+            "ovn_controller_connected", (ask("ovn", "ovn-controller", "connection-status") or "").strip() == "connected"
+        )
         switch_metrics(metrics)
         if os.path.isdir(BGP):
             bgp_metrics(metrics)
@@ -252,7 +319,9 @@ def collect(roles: list[str], certificate: str) -> Metrics:
 
 
 def opened(path: str) -> int:
-    """Open a directory, but follow only links of root: other users may own a directory above it, and replace what is in there."""
+    """Open a directory, but follow only links of root: other users may own a directory above it, and replace what is in
+    there.
+    """
     directory, parts = os.open("/", os.O_PATH), os.path.abspath(path).split("/")[::-1]
     while parts:
         part = parts.pop() or "."
@@ -261,7 +330,10 @@ def opened(path: str) -> int:
         if not stat.S_ISLNK(found.st_mode):
             directory = entry
         elif found.st_uid not in (0, os.geteuid()):
-            raise SystemExit(f"{path}: {part} is a link of another user. Remove it, or let the role ovn_metrics write to another directory.")
+            raise SystemExit(
+                f"{path}: {part} is a link of another user. Remove it, "
+                "or let the role ovn_metrics write to another directory."
+            )
         else:
             target = os.readlink("", dir_fd=entry)
             parts += target.split("/")[::-1]
@@ -286,7 +358,9 @@ def main() -> None:
     """Write the metrics of this host."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("file")
-    parser.add_argument("--role", action="append", choices=[*DAEMONS], default=[], help="what the host is; may be given several times")
+    parser.add_argument(
+        "--role", action="append", choices=[*DAEMONS], default=[], help="what the host is; may be given several times"
+    )
     parser.add_argument("--certificate", default="", help="certificate of the daemons")
     arguments = parser.parse_args()
     write(arguments.file, collect(arguments.role, arguments.certificate).text())

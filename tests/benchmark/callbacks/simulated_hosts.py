@@ -1,10 +1,13 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hosts that exist only in the inventory. Every command that Ansible would run there is answered as a real host answered the same task.
+"""Hosts that exist only in the inventory.
 
-Everything before and after the command is real: variables, templates, packing the module, and processing the result. The variable `simulated_as` of a host
-names the real one, which must be earlier in the inventory; `simulated_texts` maps texts in its answers to those of the simulated host.
+Every command that Ansible would run there is answered as a real host answered the same task.
+
+Everything before and after the command is real: variables, templates, packing the module, and processing the result.
+The variable `simulated_as` of a host names the real one, which must be earlier in the inventory; `simulated_texts` maps
+texts in its answers to those of the simulated host.
 """
 
 from __future__ import annotations
@@ -39,7 +42,12 @@ def _run(self: ActionBase, *arguments: Any, **options: Any) -> dict[str, Any]:
     number, variables = next(_commands), self._templar.available_variables
     if self._task.delegate_to:
         return _really_run(self, *arguments, **options)
-    path = _ANSWERS / hashlib.sha256(f"{self._task.get_path()} {number} {variables.get('simulated_as', variables['inventory_hostname'])}".encode()).hexdigest()
+    path = (
+        _ANSWERS
+        / hashlib.sha256(
+            f"{self._task.get_path()} {number} {variables.get('simulated_as', variables['inventory_hostname'])}".encode()
+        ).hexdigest()
+    )
     if "simulated_as" not in variables:
         answer = _really_run(self, *arguments, **options)
         path.with_suffix(".part").write_text(json.dumps(answer))
@@ -49,10 +57,12 @@ def _run(self: ActionBase, *arguments: Any, **options: Any) -> dict[str, Any]:
     while not path.exists():
         if time.monotonic() > end:
             raise TimeoutError(f"{variables['simulated_as']} did not run command {number} of {self._task.get_path()}")
-        time.sleep(0.1)  # the real host is still at this task; waiting must cost no CPU time, which is what the benchmark measures
+        # the real host is still at this task; waiting must cost no CPU time, which is what the benchmark measures
+        time.sleep(0.1)
     text = path.read_text()
     for old, new in variables["simulated_texts"].items():
-        text = re.sub(rf"(?:(?<=\\n)|(?<![\w+/])){re.escape(old)}(?![\w+/])", new, text)  # not in the middle of a certificate
+        # not in the middle of a certificate
+        text = re.sub(rf"(?:(?<=\\n)|(?<![\w+/])){re.escape(old)}(?![\w+/])", new, text)
     answer = json.loads(text)
     answer["stdout_lines"], answer["stderr_lines"] = answer["stdout"].splitlines(), answer["stderr"].splitlines()
     return answer

@@ -16,23 +16,24 @@ from typing import Any
 DOCUMENTATION = r"""
 short_description: Events of an OVN deployment
 description:
-  - Reads the Southbound regularly, and sends an event when something needs an operator's attention. O(remotes) and the other options of the connection are
-    those of M(northbound.ovn.chassis_info), with the same environment variables.
+  - Reads the Southbound regularly, and sends an event when something needs an operator's attention. O(remotes) and the
+    other options of the connection are those of M(northbound.ovn.chassis_info), with the same environment variables.
   - C(chassis_late) has a C(chassis) that has not installed the latest changes.
   - C(chassis_gone) has a C(chassis) that has left the Southbound.
   - C(gateway_moved) has a gateway C(port) that moved C(from) a chassis C(to) another one.
   - C(port_down) has a C(port) of a workload that is not up.
   - C(bfd_down) has the C(port) and the C(peer) of a BFD session that is down.
   - C(disconnected) has a C(message). The source continues, and reconnects.
-  - Ansible evaluates variables of a rule's action as templates, and C(ovn_host) as a pattern. So braces become C(_) in all texts, and in names of chassis also
-    every character except letters, digits, C(_), C(.) and C(-).
+  - Ansible evaluates variables of a rule's action as templates, and C(ovn_host) as a pattern. So braces become C(_) in
+    all texts, and in names of chassis also every character except letters, digits, C(_), C(.) and C(-).
 options:
   interval:
     description: Seconds between two reads.
     type: int
     default: 5
   patience:
-    description: Seconds that a chassis must be late, or that a port or BFD session must be down, before its event is sent.
+    description: Seconds that a chassis must be late, or that a port or BFD session must be down, before its event is
+      sent.
     type: int
     default: 60
 """
@@ -52,10 +53,10 @@ sys.path.append(str(Path(__file__).absolute().parents[7]))
 async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> None:
     """Send events until ansible-rulebook ends."""
     from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-    from ansible_collections.northbound.ovn.plugins.module_utils._module import SB_SPEC, southbound_queries
-    from ansible_collections.northbound.ovn.plugins.module_utils._ovsdb._errors import InvalidValue, OvsdbError, printable
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._events import State, Watch, read
-    from ansible_collections.northbound.ovn.plugins.plugin_utils._host_names import host_name
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError, printable
+    from ansible_collections.northbound.ovn.plugins.module_utils._task.module import SB_SPEC, southbound_queries
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.events import SouthboundState, Watch, read
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._task.host_names import host_name
 
     spec = {**SB_SPEC, "interval": {"type": "int", "default": 5}, "patience": {"type": "int", "default": 60}}
     checked = ArgumentSpecValidator(spec).validate(args)
@@ -63,7 +64,7 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
         raise ValueError(f"northbound.ovn.ovsdb: {'; '.join(checked.error_messages)}")
     options = checked.validated_parameters
 
-    def state() -> State:
+    def state() -> SouthboundState:
         with closing(southbound_queries(options)) as southbound:
             return read(southbound)
 
@@ -78,5 +79,10 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
             events = [{"type": "disconnected", "message": e.message}] if reachable else []
             reachable = False
         for event in events:
-            await queue.put({key: host_name(text) if key in ("chassis", "from", "to") else printable(re.sub("[{}]", "_", text)) for key, text in event.items()})
+            await queue.put(
+                {
+                    key: host_name(text) if key in ("chassis", "from", "to") else printable(re.sub("[{}]", "_", text))
+                    for key, text in event.items()
+                }
+            )
         await asyncio.sleep(options["interval"])

@@ -1,4 +1,5 @@
-"""Reply to every TCP connection with the name of this server and the address of the client, then with more bytes than one packet holds.
+"""Reply to every TCP connection with the name of this server and the address of the client, then with more bytes than
+one packet holds.
 
 usage: answer.py PORT NAME [both]          both: for IPv4 and IPv6
 """

@@ -1,4 +1,5 @@
-"""Connect to answer.py, and print the replies as JSON: the name of the server, and the address from which it saw the connection.
+"""Connect to answer.py, and print the replies as JSON: the name of the server, and the address from which it saw the
+connection.
 
 usage: ask.py ADDRESS PORT [TIMES]          exits with an error at the first connection that fails or is cut
 """

@@ -26,7 +26,10 @@ class Server(socketserver.ThreadingTCPServer):
 
 
 def ask(address, port):
-    with socket.create_connection((address, port), timeout=PATIENCE) as connection, connection.makefile("rwb", buffering=0) as line:
+    with (
+        socket.create_connection((address, port), timeout=PATIENCE) as connection,
+        connection.makefile("rwb", buffering=0) as line,
+    ):
         while True:
             line.write(b"?\n")
             if not line.readline():

@@ -13,7 +13,9 @@ TUNSETIFF, TAP, NO_HEADER = 0x400454CA, 0x0002, 0x1000
 
 
 def checksum(data):
-    total = sum(struct.unpack(f"!{len(data) // 2}H", data[: len(data) // 2 * 2])) + (data[-1] << 8 if len(data) % 2 else 0)
+    total = sum(struct.unpack(f"!{len(data) // 2}H", data[: len(data) // 2 * 2])) + (
+        data[-1] << 8 if len(data) % 2 else 0
+    )
     total = (total & 0xFFFF) + (total >> 16)
     return ~(total + (total >> 16)) & 0xFFFF
 

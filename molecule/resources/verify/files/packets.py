@@ -5,8 +5,8 @@ usage: packets.py hear              record in all namespaces of this host; print
        packets.py heard FILE        print the output of `hear`, when no more packets arrive
        packets.py judge < BOTH      exit with an error unless each packet has arrived where the module predicts
 
-CHECKS is the result of the module in JSON; BOTH is {"checks": CHECKS, "heard": [TEXT, ...]}. A namespace has the name of its logical port.
-The packets are raw, so no server needs to respond.
+CHECKS is the result of the module in JSON; BOTH is {"checks": CHECKS, "heard": [TEXT, ...]}. A namespace has the name
+of its logical port. The packets are raw, so no server needs to respond.
 """
 
 import collections
@@ -28,7 +28,8 @@ PROTOCOLS = {"icmp": 1, "tcp": 6, "udp": 17}
 MARK = re.compile(rb"packet-(\d+)-")
 ECHO = 8
 TIMES = 3  # each packet is sent, because a busy host may lose one
-PAUSE, QUIET = 0.2, 0.5  # seconds between copies of a packet, and without a packet until the recording counts as complete
+# seconds between copies of a packet, and without a packet until the recording counts as complete
+PAUSE, QUIET = (0.2, 0.5)
 
 
 def enter(name):
@@ -49,7 +50,8 @@ def hear():
             data, where = ear.recvfrom(65536)
             mark = MARK.search(data)
             if mark and where[2] != socket.PACKET_OUTGOING:
-                answer = data[23] == PROTOCOLS["icmp"] and data[34] != ECHO  # an echo or an error carries the packet back
+                # an echo or an error carries the packet back
+                answer = data[23] == PROTOCOLS["icmp"] and data[34] != ECHO
                 print(mark[1].decode(), "answer" if answer else "packet", ears[ear], flush=True)
 
 
@@ -70,7 +72,8 @@ def message(number, check, source):
     if check["protocol"] == "icmp":
         head, tail = struct.pack("!BB", ECHO, 0), struct.pack("!HH", port, 1) + text
         return head + checksum(head + tail) + tail
-    head, tail = ports + struct.pack("!IIBBH", 1, 0, 5 << 4, 2, 65535), struct.pack("!H", 0) + text  # the first packet of a connection
+    # the first packet of a connection
+    head, tail = (ports + struct.pack("!IIBBH", 1, 0, 5 << 4, 2, 65535), struct.pack("!H", 0) + text)
     addresses = socket.inet_aton(source) + socket.inet_aton(check["to"])
     return head + checksum(addresses + struct.pack("!HH", PROTOCOLS["tcp"], len(head + tail) + 2) + head + tail) + tail
 
@@ -114,7 +117,10 @@ def judge(checks, heard):
     for number, kind, name in (line.split() for text in heard for line in text.splitlines()):
         places[int(number), kind].add(name)
     wrong = [
-        f"{check['title']}: {check['summary']}. Packets arrived in {sorted(places[number, 'packet'])}, answers in {sorted(places[number, 'answer'])}"
+        (
+            f"{check['title']}: {check['summary']}. Packets arrived in {sorted(places[number, 'packet'])}, "
+            f"answers in {sorted(places[number, 'answer'])}"
+        )
         for number, check in enumerate(checks)
         if not right(check, places[number, "packet"], places[number, "answer"])
     ]

@@ -47,4 +47,8 @@ ports = others if first == "serve" else others[1:]
 with ThreadPoolExecutor(len(ports)) as pool:
     if first == "serve":
         list(pool.map(serve, ports))
-    print(json.dumps([port for port, reply in zip(ports, pool.map(lambda port: replies(first, others[0], port), ports)) if reply]))
+    print(
+        json.dumps(
+            [port for port, reply in zip(ports, pool.map(lambda port: replies(first, others[0], port), ports)) if reply]
+        )
+    )

@@ -21,7 +21,9 @@ def still(times):
 
 def pings(text):
     sent = int(re.search(r"(\d+) packets transmitted", text)[1])
-    answers = {int(number): float(at) for at, number in re.findall(r"^\[([\d.]+)\] \d+ bytes.* icmp_seq=(\d+) ", text, re.M)}
+    answers = {
+        int(number): float(at) for at, number in re.findall(r"^\[([\d.]+)\] \d+ bytes.* icmp_seq=(\d+) ", text, re.M)
+    }
     # The reply to the last one may have been on its way when the stream stopped.
     lost = [number for number in range(1, sent) if number not in answers]
     return {"sent": sent, "lost": len(lost), "which": lost, "still": still(list(answers.values()))}
@@ -42,7 +44,12 @@ def writes(text):
     }
 
 
-judges = {"pings": ("packets", pings), "outside": ("outside", pings), "conversation": ("conversation", conversation), "writes": ("writes", writes)}
+judges = {
+    "pings": ("packets", pings),
+    "outside": ("outside", pings),
+    "conversation": ("conversation", conversation),
+    "writes": ("writes", writes),
+}
 judged = {}
 for path in map(Path, sys.argv[2:]):
     if path.exists():

@@ -1,6 +1,7 @@
 """Create ports one after the other with the collection's module, and print the result of each as a line of JSON.
 
-usage: PYTHONPATH=modules.zip writes.py OPTIONS     the options of logical_switch_port, as JSON; a number is appended to the name
+usage: PYTHONPATH=modules.zip writes.py OPTIONS     the options of logical_switch_port, as JSON; a number is appended to
+the name
 
 A failed write is not repeated, so the output shows which writes the database has acknowledged.
 """

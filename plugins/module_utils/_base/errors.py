@@ -1,0 +1,175 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The errors of OVSDB servers and clients.
+
+Every error has fields for programs (`code`, `table`, `column`, `object`, `remote`, `details`) and a message for people,
+which names the failure, the object and the remedy.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+
+FEW = 5
+# All control characters except tabs and line breaks, and those that change the direction of a text.
+_CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
+
+
+def few(names: Iterable[str]) -> str:
+    """Join the first names of a long list."""
+    listed = list(names)
+    return ", ".join(listed[:FEW]) + (f" and {len(listed) - FEW} more" if len(listed) > FEW else "")
+
+
+def printable(text: str) -> str:
+    """Replace the characters with which a text of a database or host could hide or imitate other lines of a
+    terminal.
+    """
+    return _CONTROL.sub("\N{REPLACEMENT CHARACTER}", text)
+
+
+class OvsdbError(Exception):
+    """Base of all errors; `code` never changes and is in snake case."""
+
+    code = "ovsdb_error"
+
+    def __init__(
+        self,
+        message: str,
+        *,
+        table: str | None = None,
+        column: str | None = None,
+        object: str | None = None,
+        remote: str | None = None,
+        details: str | None = None,
+    ) -> None:
+        self.message = printable(message)
+        super().__init__(self.message)
+        self.table = table
+        self.column = column
+        self.object = object
+        self.remote = remote
+        self.details = details
+        self.warnings: list[str] = []  # what the task has found before the error
+        self.results: dict[str, str | bool] = {}  # what the task returns in spite of the error
+        self.written = False  # whether the task has changed the database before the error
+
+    def failure(self) -> dict[str, str | None]:
+        """Return the fields for programs: `failure` in a module's result."""
+        return {
+            "code": self.code,
+            "table": self.table,
+            "column": self.column,
+            "object": self.object,
+            "remote": self.remote,
+            "details": self.details,
+        }
+
+
+class ConnectFailed(OvsdbError):
+    """No suitable server was found; `transient` is false if a retry cannot help."""
+
+    code = "connect_failed"
+    transient = True
+
+
+class TlsFailed(ConnectFailed):
+    """The TLS handshake failed, or a TLS file cannot be used."""
+
+    code = "tls_failed"
+    transient = False
+
+
+class NotLeader(ConnectFailed):
+    """The server is not the leader of its cluster."""
+
+    code = "not_leader"
+
+
+class ConnectionLost(ConnectFailed):
+    """The connection broke before the reply; the request may have been executed."""
+
+    code = "connection_lost"
+
+
+class Timeout(OvsdbError):
+    """The deadline passed."""
+
+    code = "timeout"
+
+
+class SchemaMismatch(OvsdbError):
+    """The server lacks a database, table or column, or its type differs."""
+
+    code = "schema_mismatch"
+
+
+class InvalidValue(OvsdbError):
+    """A value is not valid; nothing was sent."""
+
+    code = "invalid_value"
+
+
+class NotFound(OvsdbError):
+    """A referenced row does not exist."""
+
+    code = "not_found"
+
+
+class Ambiguous(OvsdbError):
+    """Several rows have the given name."""
+
+    code = "ambiguous"
+
+
+class Conflict(OvsdbError):
+    """The state of an existing row does not allow the change."""
+
+    code = "conflict"
+
+
+class GuardFailed(OvsdbError):
+    """The condition of a `wait` was not met: rows have changed since they were read."""
+
+    code = "guard_failed"
+
+
+class ConstraintViolation(OvsdbError):
+    """The server rejected a value, a duplicate in an index, or a number of rows."""
+
+    code = "constraint_violation"
+
+
+class ReferentialViolation(OvsdbError):
+    """A row is still referenced, or a reference is dangling."""
+
+    code = "referential_violation"
+
+
+class PermissionDenied(OvsdbError):
+    """The server's role-based access control denied the operation."""
+
+    code = "permission_denied"
+
+
+class TransactionFailed(OvsdbError):
+    """The server rejected the transaction for another reason."""
+
+    code = "transaction_failed"
+
+
+@contextmanager
+def reading_from(remote: str) -> Iterator[None]:
+    """Name the server if its message has another format than an OVSDB server's."""
+    try:
+        yield
+    except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as e:
+        problem = f"{type(e).__name__}: {e}" if isinstance(e, (AttributeError, LookupError, TypeError)) else str(e)
+        raise OvsdbError(
+            f"{remote} does not respond like an OVSDB server; check the address and port: {problem}",
+            remote=remote,
+            details=problem,
+        ) from e

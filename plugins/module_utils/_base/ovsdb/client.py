@@ -1,0 +1,364 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A client of one database: finds a suitable server, reads and writes."""
+
+from __future__ import annotations
+
+import errno
+import os
+import pwd
+import random
+import re
+import time
+from collections.abc import Callable, Mapping
+from functools import lru_cache
+from itertools import compress
+from typing import Any, NamedTuple
+
+from ..errors import (
+    ConnectFailed,
+    ConnectionLost,
+    ConstraintViolation,
+    GuardFailed,
+    InvalidValue,
+    NotLeader,
+    OvsdbError,
+    PermissionDenied,
+    ReferentialViolation,
+    SchemaMismatch,
+    Timeout,
+    TlsFailed,
+    TransactionFailed,
+    reading_from,
+)
+from .connection import Connection, Tls
+from .schema import Schema
+
+REMOTE = re.compile(r"unix:/.+|(tcp|ssl):(\[[0-9A-Fa-f:.%\w]+\]|[^\[\]:\s]+):\d{1,5}")
+RETRY_MIN, RETRY_MAX = 0.05, 1.0  # seconds between two rounds over the remotes
+# Seconds for each of several remotes in the first round; doubled in every further round. Unreachable hosts cost little
+# time, and busy ones get enough.
+PATIENCE = 0.5
+
+_ERRORS = {
+    "timed out": GuardFailed,
+    "constraint violation": ConstraintViolation,
+    "domain error": ConstraintViolation,
+    "range error": ConstraintViolation,
+    "referential integrity violation": ReferentialViolation,
+    "permission error": PermissionDenied,
+    "unknown column": SchemaMismatch,
+    "unknown table": SchemaMismatch,
+    # the cluster may have committed the transaction: the caller reads again
+    "cluster error": ConnectionLost,
+    "not leader": ConnectionLost,
+}
+
+
+# With 100,000 ports, a select by name takes 20 ms, by uuid 0.1 ms, of all names 0.3 s, and of the whole table 1.2 s.
+MANY = 16  # lookups by name in one table, above which one scan of its names is faster than a select for each
+MANY_UUIDS = 5000  # the same for lookups by uuid
+
+
+class Select(NamedTuple):
+    """A `select` operation: the rows of `table` that match all conditions in `where`."""
+
+    table: str
+    where: tuple[tuple[str, str, Any], ...]  # (column, function, value in wire format)
+    columns: tuple[str, ...]
+
+    def operation(self) -> dict[str, Any]:
+        """Return the operation as in RFC 7047 section 5.2.2."""
+        return {
+            "op": "select",
+            "table": self.table,
+            "where": [list(c) for c in self.where],
+            "columns": list(self.columns),
+        }
+
+    def can_match(self, schema: Schema) -> bool:
+        """Whether the schema has the table, and the columns in which the conditions require a value."""
+        return schema.has(self.table) and all(
+            column.startswith("_") or schema.has(self.table, column) or not _requires_value(function, value)
+            for column, function, value in self.where
+        )
+
+
+def _requires_value(function: str, value: Any) -> bool:
+    return function == "!=" if value in (["set", []], ["map", []]) else function in ("==", "includes")
+
+
+def guard(select: Select, rows: list[dict[str, Any]]) -> dict[str, Any]:
+    """Return a `wait` operation that fails the transaction unless `select` still returns `rows` (in wire format)."""
+    return {
+        "op": "wait",
+        "timeout": 0,
+        "table": select.table,
+        "where": [list(c) for c in select.where],
+        "columns": list(select.columns),
+        "until": "==",
+        "rows": rows,
+    }
+
+
+def guard_existence(table: str, uuid: str) -> dict[str, Any]:
+    """Return a `wait` operation that fails the transaction unless the row still exists."""
+    own = ["uuid", uuid]
+    return guard(Select(table, (("_uuid", "==", own),), ("_uuid",)), [{"_uuid": own}])
+
+
+def invoking_user() -> str:
+    """Return the name of the user who runs this process, before sudo."""
+    try:
+        return os.environ.get("SUDO_USER") or pwd.getpwuid(os.getuid()).pw_name
+    except KeyError:  # as in containers
+        return str(os.getuid())
+
+
+def logged(text: str, user: str = "") -> dict[str, Any]:
+    """Return the operation that writes a text and the user to the log of the database."""
+    return {"op": "comment", "comment": f"{text} (user {user or invoking_user()})"}
+
+
+def _strings(values: Mapping[str, str]) -> Any:
+    return ["map", [[key, value] for key, value in sorted(values.items())]]
+
+
+def map_mutations(
+    column: str,
+    actual: Mapping[str, Any],
+    changes: Mapping[str, Any],
+    to_wire: Callable[[dict[str, Any]], Any] = _strings,
+) -> list[list[Any]]:
+    """Return the mutations that change single keys of a map column.
+
+    An existing key is deleted first, since inserting does not change its value.
+
+    :param actual: the current map.
+    :param changes: the new value of each key; `None` removes it.
+    :param to_wire: converts the keys to insert to a map in wire format; by default a map of strings.
+    """
+    mutations: list[list[Any]] = []
+    old = sorted(key for key in changes if key in actual)
+    if old:
+        mutations.append(
+            [column, "delete", ["set", [key for key, dummy in to_wire({key: actual[key] for key in old})[1]]]]
+        )
+    new = {key: value for key, value in changes.items() if value is not None}
+    if new:
+        mutations.append([column, "insert", to_wire(new)])
+    return mutations
+
+
+class Client:
+    """A client of a database. It connects when first needed, and reconnects after a failure.
+
+    :param database: name of the database, such as `OVN_Northbound`.
+    :param remotes: the servers, tried in random order to distribute the load.
+    :param tls: the files for `ssl:` remotes.
+    :param timeout: seconds from creation until all operations of the client must be finished.
+    :param leader_only: only use the leader of a cluster.
+    """
+
+    def __init__(
+        self, database: str, remotes: list[str], tls: Tls | None = None, timeout: float = 30, leader_only: bool = True
+    ) -> None:
+        self.database = database
+        self.deadline = time.monotonic() + timeout
+        self._remotes = list(remotes)
+        self._tls = tls
+        self._leader_only = leader_only
+        self._connection: Connection | None = None
+        self._schema: Schema  # set by _inspect
+        if not remotes:
+            raise InvalidValue("remotes: must not be empty; set at least one, such as ssl:192.0.2.1:6641")
+        for remote in remotes:
+            if not REMOTE.fullmatch(remote):
+                raise InvalidValue(
+                    (
+                        f"remotes: {remote!r} is not valid; use unix:/PATH, tcp:HOST:PORT or ssl:HOST:PORT, "
+                        "with brackets around an IPv6 address"
+                    ),
+                    remote=remote,
+                )
+            if remote.startswith("ssl:") and tls is None:
+                raise InvalidValue(f"remotes: {remote} needs private_key, certificate and ca_cert", remote=remote)
+        if any(remote.startswith("ssl:") for remote in remotes) and tls:
+            tls.install()
+        random.shuffle(self._remotes)
+
+    @property
+    def remote(self) -> str | None:
+        """The current server."""
+        return self._connection.remote if self._connection else None
+
+    @property
+    def schema(self) -> Schema:
+        """The schema of the current server."""
+        self._connected()
+        return self._schema
+
+    def close(self) -> None:
+        """Close the connection; the next call reconnects."""
+        if self._connection:
+            self._connection.close()
+            self._connection = None
+
+    def select(self, *selects: Select) -> list[list[dict[str, Any]]]:
+        """Run selects in one transaction, which gives a consistent view; return a list of rows (in wire format) for
+        each.
+
+        A table that the server's release lacks has no rows, and no row has a value in a column that it lacks.
+        """
+        return self._after([], selects)
+
+    def preview(self, operations: list[dict[str, Any]], *selects: Select) -> list[list[dict[str, Any]]]:
+        """Return the results of selects after some operations, in a transaction that is aborted, so nothing is
+        written.
+        """
+        return self._after(operations, selects)
+
+    def _after(self, operations: list[dict[str, Any]], selects: tuple[Select, ...]) -> list[list[dict[str, Any]]]:
+        possible = [select.can_match(self.schema) for select in selects]
+        reads = [select.operation() for select in compress(selects, possible)]
+        transaction = [*operations, *reads, {"op": "abort"}] if operations else reads
+        results = (
+            self._rows(self.transact(transaction)[len(operations) : len(operations) + len(reads)])[::-1]
+            if transaction
+            else []
+        )
+        return [results.pop() if asked else [] for asked in possible]
+
+    def _rows(self, results: list[dict[str, Any]]) -> list[list[dict[str, Any]]]:
+        with reading_from(str(self.remote)):
+            return [list(result["rows"]) for result in results]
+
+    def transact(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Run one transaction and return the result of each operation.
+
+        :raises GuardFailed: the condition of a `wait` was not met.
+        :raises ConnectionLost: there was no reply; the transaction may have been committed.
+        :raises OvsdbError: the server rejected the transaction; nothing was written.
+        """
+        connection = self._connected()
+        try:
+            results = connection.call("transact", [self.database, *operations], self.deadline)
+        except (ConnectFailed, Timeout):
+            self.close()
+            raise
+        with reading_from(connection.remote):
+            for index, result in enumerate(results):
+                if result and result.get("error"):
+                    operation = operations[index] if index < len(operations) else {}
+                    if operation.get("op") == "abort":
+                        break
+                    if _ERRORS.get(result["error"]) is ConnectionLost:
+                        self.close()
+                    raise _error(result, operation, connection.remote)
+            if len(results) < len(operations):
+                raise ValueError(f"it sent {len(results)} results for {len(operations)} operations")
+            return [result for result in results if result is not None]
+
+    def _connected(self) -> Connection:
+        if self._connection is None:
+            self._connection = self._connect()
+        return self._connection
+
+    def _connect(self) -> Connection:
+        """Try all remotes in rounds until one is suitable, or no retry can help."""
+        pause, patience = RETRY_MIN, PATIENCE
+        while True:
+            errors: list[ConnectFailed] = []
+            for remote in self._remotes:
+                try:
+                    return self._try(remote, patience)
+                except ConnectFailed as e:
+                    errors.append(e)
+            retry = any(e.transient for e in errors) and (len(self._remotes) > 1 or isinstance(errors[0], NotLeader))
+            if not retry or time.monotonic() + pause > self.deadline:
+                raise _on_central_hosts(combined(self.database, errors), self.database)
+            time.sleep(pause)
+            pause, patience = min(2 * pause, RETRY_MAX), 2 * patience
+
+    def _try(self, remote: str, patience: float) -> Connection:
+        deadline = self.deadline if len(self._remotes) == 1 else min(self.deadline, time.monotonic() + patience)
+        connection = Connection(remote, deadline)
+        try:
+            self._inspect(connection, deadline)
+        except OvsdbError as e:
+            connection.close()
+            plain = remote.startswith("tcp:")
+            if not isinstance(e, (ConnectionLost, Timeout) if plain else Timeout):
+                raise
+            problem = "does not respond" if isinstance(e, Timeout) else "closes them"
+            hint = "check the server, or use ssl: if it expects TLS" if plain else "check the server"
+            raise ConnectFailed(f"{remote} accepts connections but {problem}; {hint}", remote=remote) from e
+        return connection
+
+    def _inspect(self, connection: Connection, deadline: float) -> None:
+        """Check in the database `_Server` that this server has the database, is connected to its cluster, and is the
+        leader if necessary.
+        """
+        row = connection.monitor_database(self.database, ("model", "leader", "schema"), deadline)
+        remote = connection.remote
+        if not row:
+            raise _permanent(ConnectFailed(f"{remote} has no database {self.database}; check the port", remote=remote))
+        if not row.get("connected") or not isinstance(row.get("schema"), str):
+            raise NotLeader(f"{remote} is not connected to its cluster", remote=remote)
+        if self._leader_only and row.get("model") == "clustered" and not row.get("leader"):
+            raise NotLeader(
+                f"{remote} is not the leader of its cluster; list all members in remotes, or set leader_only to false",
+                remote=remote,
+            )
+        if self._leader_only and row.get("model") == "relay":
+            raise _permanent(NotLeader(f"{remote} is a relay; set leader_only to false", remote=remote))
+        with reading_from(remote):
+            self._schema = _parsed(row["schema"])
+
+
+@lru_cache(maxsize=8)
+def _parsed(text: str) -> Schema:
+    """Return a schema. All clients share it, because parsing takes longer than most transactions."""
+    return Schema(text)
+
+
+def _permanent(error: ConnectFailed) -> ConnectFailed:
+    error.transient = False
+    return error
+
+
+def _on_central_hosts(error: ConnectFailed, database: str) -> ConnectFailed:
+    """Begin with the remedy if this host has no socket of a database that runs on the central hosts."""
+    if database == "OVN_Northbound" and error.details == os.strerror(errno.ENOENT):
+        error.message = (
+            f"run the task on a host of ovn_central, as with `hosts: ovn_central[0]`, or set remotes: {error.message}"
+        )
+    return error
+
+
+def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
+    """Return one error for the failures of all remotes."""
+    if len(errors) == 1:
+        return errors[0]
+    reasons = "; ".join(dict.fromkeys(e.message for e in errors))
+    kind = TlsFailed if all(isinstance(e, TlsFailed) for e in errors) else ConnectFailed
+    return kind(
+        f"remotes: no suitable server for {database}: {reasons}",
+        remote=",".join(str(e.remote) for e in errors),
+        details=reasons,
+    )
+
+
+def _error(result: dict[str, Any], operation: dict[str, Any], remote: str) -> OvsdbError:
+    error, details = result["error"], result.get("details", "")
+    kind = _ERRORS.get(error, TransactionFailed)
+    remedy = "; remove the remaining references first" if kind is ReferentialViolation else ""
+    table = operation.get("table")
+    where = f"{operation['op']} on {table}" if table else "commit"
+    return kind(
+        f"{remote} rejected the transaction at {where}: {error}: {details}{remedy}",
+        table=table,
+        remote=remote,
+        details=details or error,
+    )

@@ -1,0 +1,338 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One JSON-RPC connection to one OVSDB server (RFC 7047 section 4)."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import json
+import os
+import ssl
+import time
+from typing import Any, NamedTuple
+
+# the module reports a missing library when it runs; its documentation does not need one
+with contextlib.suppress(ImportError):
+    from ovs import poller
+    from ovs.stream import Stream
+
+from ..errors import ConnectFailed, ConnectionLost, OvsdbError, Timeout, TlsFailed, reading_from
+from .schema import check_text
+
+CHUNK = 1 << 18  # bytes per read; larger reads are not faster
+SILENCE = 0.02  # seconds without data after which an apparently incomplete reply is decoded anyway
+LONGEST = 1 << 29  # bytes of a message: several times the whole Northbound of a site with 100,000 ports
+
+
+class Tls(NamedTuple):
+    """Paths of the PEM files for mutual authentication."""
+
+    private_key: str
+    certificate: str
+    ca_cert: str
+
+    def install(self) -> None:
+        """Set the files in the `ovs` library, which keeps them for the whole process."""
+        self.check()
+        Stream.ssl_set_private_key_file(self.private_key)
+        Stream.ssl_set_certificate_file(self.certificate)
+        Stream.ssl_set_ca_cert_file(self.ca_cert)
+
+    def check(self) -> None:
+        """Find a wrong file. The library would only report it when it connects, and leave the socket open."""
+        for option, path in self._asdict().items():
+            if not os.access(path, os.R_OK):
+                raise TlsFailed(
+                    f"{option}: cannot read {path!r}; set the path of a PEM file that the user who runs the module "
+                    "can read"
+                )
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        try:
+            context.load_verify_locations(self.ca_cert)
+        except ssl.SSLError as e:
+            raise TlsFailed(
+                f"ca_cert: {self.ca_cert} contains no certificate in PEM format: {e}", details=str(e)
+            ) from e
+        try:
+            context.load_cert_chain(self.certificate, self.private_key)
+        except ssl.SSLError as e:
+            files = f"certificate {self.certificate} and private_key {self.private_key}"
+            raise TlsFailed(f"{files} do not belong together, or are not in PEM format: {e}", details=str(e)) from e
+
+
+class Framer:
+    """Splits a byte stream into JSON values, in time linear in its length.
+
+    JSON-RPC has no length prefix. Counting braces, which is fast, shows when a value may be complete. The decoder of
+    the standard library then decides, since strings can contain braces too.
+    """
+
+    def __init__(self) -> None:
+        self._chunks: list[bytes] = []
+        self._length = 0
+        self._depth = 0
+        self._decoder = json.JSONDecoder()
+
+    def feed(self, chunk: bytes) -> list[Any]:
+        """Add bytes; return the values that are now complete, usually none or one.
+
+        :raises ValueError: this is not JSON-RPC, whose messages are JSON objects, or a message is too long.
+        """
+        if not self._chunks:
+            chunk = chunk.lstrip()
+            if not chunk:
+                return []
+            if not chunk.startswith(b"{"):
+                raise ValueError(f"it sent {chunk[:40]!r}")
+        self._chunks.append(chunk)
+        self._length += len(chunk)
+        if self._length > LONGEST:
+            raise ValueError(f"it sent a message of more than {LONGEST >> 20} MiB; read fewer rows or columns at once")
+        self._depth += chunk.count(b"{") - chunk.count(b"}")
+        if self._depth or not chunk.rstrip().endswith(b"}"):
+            return []
+        return self.flush()
+
+    def flush(self) -> list[Any]:
+        """Decode the data received so far; an incomplete rest is kept."""
+        data = b"".join(self._chunks)
+        try:
+            text = data.decode()
+        except UnicodeDecodeError:  # cut inside a character
+            self._chunks = [data]
+            return []
+        self._chunks = []
+        del data  # saves memory, since a reply may be large
+        values, start = [], 0
+        while True:
+            while start < len(text) and text[start].isspace():
+                start += 1
+            try:
+                value, start = self._decoder.raw_decode(text, start)
+            except json.JSONDecodeError:
+                break
+            values.append(value)
+        rest = text[start:].encode()
+        self._chunks = [rest] if rest else []
+        self._length = len(rest)
+        self._depth = rest.count(b"{") - rest.count(b"}")
+        return values
+
+    @property
+    def pending(self) -> bool:
+        """Whether there is an incomplete value."""
+        return bool(self._chunks)
+
+
+# Of the local socket, which only root can open, and only where the server runs.
+_REMEDIES = {
+    errno.EACCES: "; run the task as root (become: true)",
+    errno.ENOENT: "; run the task on a host with a running server",
+}
+
+
+class Connection:
+    """A connection that handles one request at a time.
+
+    :param remote: `unix:PATH`, `tcp:HOST:PORT` or `ssl:HOST:PORT`.
+    :param deadline: `time.monotonic()` until which the connection must be established.
+    :raises ConnectFailed: the server refuses connections or is unreachable, or its host is unknown.
+    :raises TlsFailed: the handshake failed.
+    """
+
+    def __init__(self, remote: str, deadline: float) -> None:
+        self.remote = remote
+        self._framer = Framer()
+        self._inbox: list[Any] = []  # messages received after the last reply
+        self._serial = 0
+        self._in_cluster = True  # whether the server is connected to its cluster, as it reports
+        error, self._stream = self._open(remote)
+        try:
+            while not error and (error := self._connect()) == errno.EAGAIN:
+                error = 0
+                # recv_wait also suits a TCP connection in progress, and a TLS handshake waits for the server's reply
+                self._block(deadline, self._stream.recv_wait)
+        except Timeout as e:
+            self.close()
+            raise ConnectFailed(f"cannot connect to {remote}: no response in time", remote=remote) from e
+        except OvsdbError:
+            self.close()
+            raise
+        if error:
+            self.close()
+            reason = os.strerror(error)
+            raise ConnectFailed(
+                f"cannot connect to {remote}: {reason}{_REMEDIES.get(error, '')}", remote=remote, details=reason
+            )
+
+    def _open(self, remote: str) -> tuple[int, Any]:
+        try:
+            error, stream = Stream.open(remote)
+        except ssl.SSLError as e:
+            raise self._tls_failed(e) from e
+        except (OSError, ValueError) as e:
+            raise ConnectFailed(f"cannot connect to {remote}: {e}", remote=remote, details=str(e)) from e
+        return error, stream
+
+    # The TLS stream of the ovs library reports failures as an errno with another meaning. Where the reason matters,
+    # these methods use the socket directly.
+
+    def _connect(self) -> int:
+        try:
+            error = int(Stream.connect(self._stream))
+            if not error and isinstance(self._stream.socket, ssl.SSLSocket):
+                self._stream.socket.do_handshake()
+        except ssl.SSLWantReadError:
+            return errno.EAGAIN
+        except ssl.SSLError as e:
+            raise self._tls_failed(e) from e
+        except OSError as e:
+            raise ConnectFailed(f"cannot connect to {self.remote}: {e}", remote=self.remote, details=str(e)) from e
+        return error
+
+    def _read(self) -> tuple[int, bytes]:
+        if not isinstance(self._stream.socket, ssl.SSLSocket):
+            error, chunk = self._stream.recv(CHUNK)
+            return error, chunk or b""
+        try:
+            return 0, self._stream.socket.recv(CHUNK)
+        except ssl.SSLWantReadError:
+            return errno.EAGAIN, b""
+        except (ssl.SSLZeroReturnError, ssl.SSLEOFError):
+            return 0, b""
+
+    def _tls_failed(self, error: Exception) -> TlsFailed:
+        if isinstance(error, ssl.SSLEOFError):  # a server with TLS reports why it rejects a client
+            remedy = "use tcp: if the server does not use TLS"
+        else:
+            remedy = (
+                "check that private_key, certificate and ca_cert belong together and that ca_cert signed the "
+                "server's certificate"
+            )
+        return TlsFailed(f"TLS with {self.remote} failed: {error}; {remedy}", remote=self.remote, details=str(error))
+
+    def close(self) -> None:
+        """Close the stream. The object cannot be used afterwards."""
+        if self._stream is not None:
+            self._stream.close()
+
+    def monitor_database(self, database: str, columns: tuple[str, ...], deadline: float) -> dict[str, Any]:
+        """Return the row of a database in `_Server`, without columns that have their defaults; empty if the server does
+        not have it.
+
+        The server continues to report changes of this row, in particular when it is disconnected from its cluster. It
+        would then never reply to a request: a leader whose disk is full does not close the connections of its clients.
+        """
+        monitor = {"columns": ["connected", *columns], "where": [["name", "==", database]]}
+        reply = self.call("monitor_cond", ["_Server", None, {"Database": [monitor]}], deadline)
+        with reading_from(self.remote):
+            return next((dict(row["initial"]) for row in reply.get("Database", {}).values()), {})
+
+    def call(self, method: str, params: list[Any], deadline: float) -> Any:
+        """Send one request and return its result.
+
+        :raises ConnectionLost: the connection broke, or the server was disconnected from its cluster; the request may
+            have been executed.
+        :raises Timeout: there was no reply until `deadline` (`time.monotonic()`).
+        """
+        self._serial += 1
+        self._send({"method": method, "params": params, "id": self._serial}, deadline)
+        while True:
+            if not self._inbox:
+                if not self._in_cluster:
+                    raise self._lost(EOFError("the server was disconnected from its cluster"))
+                self._inbox = self._receive(deadline)
+            with reading_from(self.remote):
+                while self._inbox:
+                    message = self._inbox.pop(0)
+                    if message.get("method") == "echo":
+                        self._send({"result": message["params"], "error": None, "id": message["id"]}, deadline)
+                    elif message.get("method") == "update2":
+                        for row in message["params"][1]["Database"].values():
+                            self._in_cluster = row.get("modify", {}).get("connected", self._in_cluster)
+                    elif message.get("id") == self._serial and "result" in message:
+                        if message.get("error"):
+                            raise OvsdbError(
+                                f"{self.remote}: {method} failed: {message['error']}",
+                                remote=self.remote,
+                                details=str(message["error"]),
+                            )
+                        return message["result"]
+
+    def _send(self, message: dict[str, Any], deadline: float) -> None:
+        text = json.dumps(message, separators=(",", ":"))
+        if "\\u0000" in text or "\\ud" in text:
+            check_text(message)
+        view = memoryview(text.encode())
+        while view:
+            try:
+                sent = self._stream.send(view)
+            except (OSError, ssl.SSLError) as e:
+                raise self._lost(e) from e
+            if sent > 0:
+                view = view[sent:]
+            elif -sent == errno.EAGAIN:
+                self._block(deadline, self._stream.send_wait)
+            else:
+                raise self._lost(OSError(-sent, os.strerror(-sent)))
+
+    def _receive(self, deadline: float) -> list[Any]:
+        quiet, tried = time.monotonic() + SILENCE, False
+        while True:
+            try:
+                error, chunk = self._read()
+            except ssl.SSLError as e:  # with TLS 1.3, a client only learns here that the server rejects its certificate
+                raise self._tls_failed(e) from e
+            except OSError as e:
+                raise self._lost(e) from e
+            if error == errno.EAGAIN:
+                if tried or not self._framer.pending:
+                    self._block(deadline, self._stream.recv_wait)
+                elif time.monotonic() < quiet:
+                    self._block(deadline, self._stream.recv_wait, SILENCE)
+                else:  # the reply may be complete, with braces in its strings
+                    tried = True
+                    with reading_from(self.remote):
+                        messages = self._framer.flush()
+                    if messages:
+                        return messages
+            elif error or not chunk:
+                raise self._lost(
+                    OSError(error, os.strerror(error)) if error else EOFError("connection closed by the server")
+                )
+            else:
+                quiet, tried = time.monotonic() + SILENCE, False
+                with reading_from(self.remote):
+                    messages = self._framer.feed(chunk)
+                if messages:
+                    return messages
+                self._left(deadline)  # a server can send without a pause
+
+    def _lost(self, error: Exception) -> ConnectionLost:
+        return ConnectionLost(f"the connection to {self.remote} broke: {error}", remote=self.remote, details=str(error))
+
+    def _block(self, deadline: float, wait: Any, most: float = float("inf")) -> None:
+        """Wait for the event of `wait`, at most `most` seconds.
+
+        :raises Timeout: the deadline has passed.
+        """
+        left = self._left(deadline)
+        events = poller.Poller()
+        wait(events)
+        events.timer_wait(max(1, int(min(left, most) * 1000)))
+        events.block()
+
+    def _left(self, deadline: float) -> float:
+        """Return the seconds until the deadline.
+
+        :raises Timeout: the deadline has passed.
+        """
+        left = deadline - time.monotonic()
+        if left <= 0:
+            raise Timeout(
+                f"no response from {self.remote} in time; increase the timeout if the server is busy",
+                remote=self.remote,
+            )
+        return left

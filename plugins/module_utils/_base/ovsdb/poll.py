@@ -1,0 +1,30 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Wait until a daemon has changed the database."""
+
+from __future__ import annotations
+
+import time
+from contextlib import suppress
+from typing import Callable
+
+from ..errors import OvsdbError, Timeout
+from .client import Client
+
+POLL = 0.02  # seconds between two reads
+
+
+def wait_until(client: Client, reached: Callable[[], bool], timed_out: Callable[[], OvsdbError]) -> None:
+    """Read repeatedly with `reached` until it returns true.
+
+    At the client's deadline, raise the error that `timed_out` returns.
+    """
+    with suppress(Timeout):  # the deadline can pass during a read
+        while not reached():
+            if time.monotonic() + POLL > client.deadline:
+                break
+            time.sleep(POLL)
+        else:
+            return
+    raise timed_out()

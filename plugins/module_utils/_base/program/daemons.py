@@ -1,0 +1,226 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The daemons of a copy of the network.
+
+They cannot change the host's network, end with the task, and leave no files behind.
+"""
+
+from __future__ import annotations
+
+import os
+import shlex
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from glob import glob
+from typing import Any, Optional
+
+from ..errors import ConnectFailed, OvsdbError, Timeout
+from ..ovsdb.connection import Connection
+from ..untrusted_files import open_file, read_text
+from .shell import DaemonFailed, Shell
+
+__all__ = ["PATIENCE", "DaemonFailed", "Daemons", "NotIsolated", "is_running"]
+
+# Runs a command in a network namespace of its own, or else without capabilities, or not at all: ovn-controller writes
+# routes, and Open vSwitch reads them.
+_ISOLATE = """for way in "unshare --user --map-root-user --net" "unshare --net"; do
+    $way true && exec $way "$@"
+done
+drop="setpriv --no-new-privs --inh-caps=-all"
+for way in "$drop --bounding-set=-all" "$drop" env; do
+    $way grep -q '^CapPrm:[[:space:]]*0*$' /proc/self/status && exec $way "$@"
+done
+exec env OVN_NOT_ISOLATED=1 "$@"
+"""
+_LATE = "does not respond in time; raise timeout"
+_NICE = 5  # the real daemons of the host get the CPU first, and the OOM killer takes those of the copy first
+_PATH = 80  # characters: a socket can have 107
+_LOG = 1000  # characters of a log in an error
+_COPY = "in the copy of the network: "
+PATIENCE = 0.1  # seconds between two checks of the daemons during a wait
+
+
+class NotIsolated(OvsdbError):
+    """The daemons would run with privileges in the network of the host."""
+
+    code = "not_isolated"
+
+
+class Daemons:
+    """Running programs, and the temporary directory `folder` for their files.
+
+    As a context manager, it explains errors and closes itself.
+
+    :param run: `run_command` of a module.
+    :param deadline: `time.monotonic()` until which the programs must respond.
+    """
+
+    def __init__(self, run: Callable[..., Any], deadline: float) -> None:
+        self.deadline = deadline
+        self._run = run
+        self._logs: dict[int, str] = {}
+        self._inner: list[Daemons] = []
+        self._watched = 0.0
+        self._shell = Shell(run, "ovn-twin", ["sh", "-c", _ISOLATE, "sh"])
+        self.folder = self._shell.folder
+        if self._shell.ask('echo "$OVN_NOT_ISOLATED"\n'):
+            self.close()
+            raise NotIsolated(
+                "a copy of the network could change the routes of this host, which allows it neither to create a "
+                "network namespace nor to drop its capabilities; install unshare and setpriv (util-linux), "
+                "or run the task without root privileges"
+            )
+        if len(self.folder) > _PATH:
+            self.close()
+            raise DaemonFailed(
+                f"{_COPY}the path {self.folder} is too long for sockets; "
+                "set the environment variable TMPDIR to a shorter one"
+            )
+
+    def __enter__(self) -> Daemons:
+        return self
+
+    def __exit__(self, kind: object, error: Optional[BaseException], traceback: object) -> None:
+        try:
+            if error:
+                self._explain(error)
+        finally:
+            self.close()
+
+    @contextmanager
+    def explained(self) -> Iterator[None]:
+        """Replace an error by its cause, if the directory is full or a daemon has ended, and mark the errors of the
+        copy as such.
+        """
+        try:
+            yield
+        except (OSError, OvsdbError) as e:
+            self._explain(e)
+            raise
+
+    def _explain(self, error: BaseException) -> None:
+        if not isinstance(error, (OSError, OvsdbError)):
+            return
+        self._check_space(str(error))
+        if isinstance(error, OSError):
+            self._check_daemons()
+        elif isinstance(error, DaemonFailed):
+            _mark(error)
+        # not the options, and not the databases of the site
+        elif self.folder in (error.remote or "") or (isinstance(error, Timeout) and not error.remote):
+            self._check_daemons()
+            if isinstance(error, ConnectFailed) and self.left <= 0:
+                error.message = f"a daemon {_LATE}"
+            _mark(error)
+
+    @contextmanager
+    def inner(self) -> Iterator[Daemons]:
+        """Return further daemons that end earlier. Until then, `watch` includes them."""
+        with Daemons(self._run, self.deadline) as daemons:
+            self._inner.append(daemons)
+            try:
+                yield daemons
+            finally:
+                self._inner.remove(daemons)
+
+    def watch(self) -> None:
+        """Check that a wait can still succeed. Frequent calls cost nothing.
+
+        :raises DaemonFailed: a program has ended, or the directory is full.
+        """
+        if time.monotonic() - self._watched >= PATIENCE:
+            for daemons in (self, *self._inner):
+                daemons._check_space()
+                daemons._check_daemons()
+            self._watched = time.monotonic()
+
+    def _check_space(self, *texts: str) -> None:
+        try:
+            self._shell.check_space(*texts, *map(_end, self._logs.values()))
+        except DaemonFailed as e:
+            _mark(e)
+            raise
+
+    def _check_daemons(self) -> None:
+        for pid in self._logs:
+            if not is_running(pid):
+                raise self.failed(pid)
+
+    def start(self, folder: str, *commands: Sequence[str]) -> int:
+        """Start a program in the foreground, and return its process ID.
+
+        :param folder: the directory for its sockets and its log.
+        :param commands: the program, after those that must succeed before.
+        """
+        *before, program = map(shlex.join, commands)
+        log = f"{folder}/{os.path.basename(commands[-1][0])}.log"
+        directories = " ".join(f"{name}_RUNDIR={shlex.quote(folder)}" for name in ("OVS", "OVN"))
+        steps = " && ".join([f"export {directories}", *before, f"exec nice -n {_NICE} {program}"])
+        pid = int(
+            self._shell.ask(
+                f'(echo 1000 >/proc/self/oom_score_adj; {steps}) >{shlex.quote(log)} 2>&1 & daemons="$daemons $!"; '
+                "echo $!\n"
+            )
+        )
+        self._logs[pid] = log
+        return pid
+
+    @property
+    def left(self) -> float:
+        """The seconds until the deadline."""
+        return self.deadline - time.monotonic()
+
+    def connect(self, pid: int, path: str) -> Connection:
+        """Return a connection to a program, as soon as it has created its socket."""
+        while True:
+            try:
+                return Connection(f"unix:{path}", self.deadline)
+            except ConnectFailed as e:
+                if self.left < 0 or not is_running(pid):
+                    raise self.failed(pid) from e
+                time.sleep(0.001)  # nothing else tells when a program has created its socket
+
+    def failed(self, pid: int) -> DaemonFailed:
+        """Return the error for a program that has ended or does not respond."""
+        log = self._logs[pid]
+        what = _LATE if is_running(pid) else "has ended"
+        return DaemonFailed(f"{_COPY}{os.path.basename(log)[:-4]} {what}: {_end(log)}".removesuffix(": "), object=log)
+
+    def are_busy(self) -> bool:
+        """Return whether a program has work: one of its threads runs, or waits for a CPU or a disk.
+
+        :raises DaemonFailed: a program has ended, or the deadline has passed.
+        """
+        for pid in self._logs:
+            if self.left < 0 or not is_running(pid):
+                raise self.failed(pid)
+            for path in glob(f"/proc/{pid}/task/*/stat"):
+                with suppress(FileNotFoundError, ProcessLookupError):  # the thread can have ended
+                    if read_text(path).rpartition(")")[2].split()[0] in "RD":
+                        return True
+        return False
+
+    def close(self) -> None:
+        """End all programs and remove their files."""
+        self._shell.close()
+
+
+def _mark(error: OvsdbError) -> None:
+    """Begin a message with the copy, so that it is not taken for one about the site."""
+    error.message = _COPY + error.message.removeprefix(_COPY)
+    error.args = (error.message,)
+
+
+def _end(log: str) -> str:
+    """Return the last lines of a log."""
+    with suppress(OSError), open_file(log) as file:
+        file.seek(max(0, file.seek(0, os.SEEK_END) - _LOG))
+        return file.read().decode(errors="replace").strip()
+    return ""
+
+
+def is_running(pid: int) -> bool:
+    """Return whether a program runs. One that has ended remains a process without a file until its parent ends."""
+    return os.path.exists(f"/proc/{pid}/exe")

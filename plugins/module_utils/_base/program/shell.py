@@ -1,0 +1,107 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A shell with a temporary directory.
+
+It ends its processes and removes the directory when the task ends, however it ends.
+"""
+
+from __future__ import annotations
+
+import errno
+import os
+import shlex
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from typing import Any
+
+from ..errors import OvsdbError
+
+# Starts a shell in a session of its own, in which it gets no signal of a terminal, with two pipes.
+_START = """commands=/proc/self/fd/$1 answers=/proc/self/fd/$2
+shift 2
+setsid "$@" sh <$commands >$answers 2>/dev/null &
+"""
+# The shell runs the commands that it reads. Its input ends when this process closes it, or is killed.
+# If it cannot create the directory, it ends without an answer, which `ask` reports.
+_BEGIN = """trap '' HUP INT TERM
+folder=$(mktemp -d {template}) || exit
+trap 'exec 2>/dev/null; kill -KILL $daemons $(cat "$folder/{pidfile}"); wait; rm -rf "$folder"' EXIT
+echo "$folder"
+"""
+PIDFILE = "detached.pid"  # of a daemon that is not a child of the shell
+_FULL = (os.strerror(errno.ENOSPC), os.strerror(errno.EDQUOT))
+# bytes, with less of which a directory counts as full: programs remove what they have written in part
+_RESERVE = 1 << 16
+
+
+class DaemonFailed(OvsdbError):
+    """A daemon has ended or does not respond, or has no space for its files."""
+
+    code = "daemon_failed"
+
+
+class Shell:
+    """The shell, and its temporary directory `folder`.
+
+    It ends the processes in its variable `daemons`, and the one in `PIDFILE`.
+
+    :param run: `run_command` of a module.
+    :param name: the beginning of the directory's name.
+    :param wrapper: the command that starts the shell.
+    """
+
+    def __init__(self, run: Callable[..., Any], name: str, wrapper: Sequence[str] = ()) -> None:
+        self._parent = os.environ.get("TMPDIR") or "/tmp"
+        (commands, own), (answers, its) = os.pipe(), os.pipe()
+        run(["sh", "-c", _START, "sh", str(commands), str(its), *wrapper], pass_fds=[commands, its])
+        os.close(commands)
+        os.close(its)
+        self._commands, self._answers = os.fdopen(own, "w"), os.fdopen(answers)
+        try:
+            self.folder = self.ask(
+                _BEGIN.format(template=shlex.quote(f"{self._parent}/{name}-XXXXXX"), pidfile=PIDFILE)
+            )
+        except DaemonFailed:
+            self.close()
+            raise DaemonFailed(
+                (
+                    f"cannot create a temporary directory in {self._parent}; "
+                    "set the environment variable TMPDIR to one with free space"
+                ),
+                object=self._parent,
+            ) from None
+
+    def ask(self, commands: str) -> str:
+        """Run commands, and return the line that they print."""
+        with suppress(BrokenPipeError):
+            self._commands.write(commands)
+            self._commands.flush()
+        line = self._answers.readline()
+        if not line:
+            raise DaemonFailed("the shell that starts the daemons has ended")
+        return line.rstrip("\n")
+
+    def check_space(self, *texts: str) -> None:
+        """Check that the directory has free space, and that none of the errors or logs in `texts` reports a lack of it.
+
+        :raises DaemonFailed: the directory is full.
+        """
+        is_full = any(words in text for text in texts for words in _FULL)
+        with suppress(OSError):
+            disk = os.statvfs(self.folder)
+            free = (disk.f_bavail if os.geteuid() else disk.f_bfree) * disk.f_frsize
+            is_full = is_full or (disk.f_blocks > 0 and free < _RESERVE) or (disk.f_files > 0 and not disk.f_ffree)
+        if is_full:
+            remedy = "free some, or set the environment variable TMPDIR to another directory"
+            raise DaemonFailed(
+                f"the temporary directory {self._parent} has too little space; {remedy}", object=self._parent
+            )
+
+    def close(self) -> None:
+        """End the processes and remove the directory."""
+        if not self._answers.closed:
+            with suppress(BrokenPipeError):
+                self._commands.close()
+            self._answers.read()  # until the shell has ended
+            self._answers.close()

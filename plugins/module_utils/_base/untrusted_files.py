@@ -1,0 +1,158 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Files and processes of this host that other users can write, replace or name."""
+
+from __future__ import annotations
+
+import errno
+import os
+import re
+import stat
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from typing import BinaryIO, NamedTuple, Optional
+
+_SMALL = 1024 * 1024  # bytes: more than any pidfile or command line of a daemon has
+_LINKS = 40  # the limit of the kernel
+# systemd uses one hierarchy or both; in another one, all are in the root
+_GROUP = re.compile(r"^(?:\d+:name=systemd|0:):(/.+)$", re.MULTILINE)
+
+
+def trusted_users() -> set[int]:
+    """Return the IDs of root, the current user, and the user who has become root with sudo."""
+    return {0, os.geteuid(), int(os.environ.get("SUDO_UID") or 0)}
+
+
+@contextmanager
+def _find(path: str, root: str = "/", may_be_new: bool = False) -> Iterator[tuple[int, str, int]]:
+    """Yield the directory of a regular file, its name there, and the file itself, or -1 for a new one.
+
+    Only links of `trusted_users` are followed.
+    """
+    trusted = trusted_users()
+    with ExitStack() as opened:
+
+        def enter(name: str, directory: Optional[int] = None) -> int:
+            entry = os.open(name, os.O_PATH | (0 if directory is None else os.O_NOFOLLOW), dir_fd=directory)
+            opened.callback(os.close, entry)
+            return entry
+
+        way = [enter(root)]
+        steps = (os.path.join(os.getcwd(), path) if root == "/" else path).split("/")[::-1]
+        links, name = 0, ""
+        while steps:
+            step = steps.pop()
+            if step == "..":
+                way = way[:-1] or way
+            elif step not in ("", "."):
+                name = step
+                try:
+                    entry = enter(step, way[-1])
+                except FileNotFoundError:
+                    if steps or not may_be_new:
+                        raise
+                    way.append(-1)
+                    break
+                found = os.fstat(entry)
+                if not stat.S_ISLNK(found.st_mode):
+                    way.append(entry)
+                    continue
+                links += 1
+                if found.st_uid not in trusted:
+                    raise PermissionError(
+                        errno.EACCES, f"{step} is a link of another user, which is not followed", path
+                    )
+                if links > _LINKS:
+                    raise OSError(errno.ELOOP, os.strerror(errno.ELOOP), path)
+                target = os.readlink("", dir_fd=entry)
+                steps += target.split("/")[::-1]
+                way = way[:1] if target.startswith("/") else way
+        if way[-1] != -1 and not stat.S_ISREG(os.fstat(way[-1]).st_mode):
+            raise OSError(errno.EINVAL, "not a regular file", path)
+        yield way[-2], name, way[-1]
+
+
+def open_file(path: str, root: str = "/") -> BinaryIO:
+    """Open a regular file for reading, and refuse what could block, such as a FIFO.
+
+    Links are followed only if root, the current user, or the user who has
+    become root with sudo owns them.
+
+    :param root: the root directory of another process, such as `/proc/7/root`. No link leads out of it.
+    """
+    with _find(path, root) as (_directory, _name, file):
+        return open(f"/proc/self/fd/{file}", "rb")
+
+
+def write_file(path: str, content: bytes) -> None:
+    """Create or replace a regular file, with the rules of `open_file`. It keeps its mode and, if possible, its owner.
+
+    The content goes into a new file, since the old one can be a hard link to any other.
+    """
+    with _find(path, may_be_new=True) as (directory, name, old):
+        new = f".ovn-{os.urandom(8).hex()}"
+        descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o666 if old == -1 else 0o600, dir_fd=directory)
+        try:
+            with os.fdopen(descriptor, "wb") as file:
+                if old != -1:
+                    before = os.fstat(old)
+                    os.fchmod(descriptor, before.st_mode & 0o666)
+                    with suppress(OSError):
+                        os.fchown(descriptor, before.st_uid, before.st_gid)
+                file.write(content)
+            os.replace(new, name, src_dir_fd=directory, dst_dir_fd=directory)
+        except BaseException:
+            os.unlink(new, dir_fd=directory)
+            raise
+
+
+def read_file(path: str, limit: int = _SMALL, root: str = "/") -> bytes:
+    """Return the content of a file that `open_file` opens. A larger one than the limit is an error."""
+    with open_file(path, root) as file:
+        content = file.read(limit + 1)
+    if len(content) > limit:
+        raise OSError(errno.EFBIG, f"larger than {limit} bytes", path)
+    return content
+
+
+def read_text(path: str) -> str:
+    """Return the text of a small file."""
+    return read_file(path).decode(errors="replace")
+
+
+class Process(NamedTuple):
+    """A process. Its user chooses the command line and the environment, but neither the user ID nor the unit."""
+
+    pid: int
+    uid: int
+    argv: list[str]
+    unit: Optional[str]  # the system unit of this host that has started it, not one of a user or a container
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """The environment at its start."""
+        return dict(word.partition("=")[::2] for word in read_text(f"/proc/{self.pid}/environ").split("\0"))
+
+
+def read_process(pid: int) -> Process:
+    """Return a running process."""
+    user = re.search(r"^Uid:\t\d+\t(\d+)", read_text(f"/proc/{pid}/status"), re.MULTILINE)
+    if not user:
+        raise ProcessLookupError(errno.ESRCH, "no user ID", f"/proc/{pid}/status")
+    argv = read_text(f"/proc/{pid}/cmdline").rstrip("\0").split("\0")
+    return Process(pid, int(user[1]), argv, unit_of(read_text(f"/proc/{pid}/cgroup"), read_text("/proc/1/cgroup")))
+
+
+def unit_of(groups: str, first: str) -> Optional[str]:
+    """Return the system unit that a control group belongs to. Users and containers name the groups below theirs.
+
+    :param groups: `/proc/PID/cgroup`.
+    :param first: the same of systemd itself, whose group is not the root if this host is a container.
+    """
+    group, top = (found[1] if (found := _GROUP.search(text)) else "" for text in (groups, first))
+    unit = re.fullmatch(
+        r"(?!/user\.slice/)(?:/[^/]+\.slice)+/([\w:.\\@-]+\.service)",
+        group.removeprefix(top.removesuffix("/init.scope").rstrip("/")),
+    )
+    return unit[1] if unit else None

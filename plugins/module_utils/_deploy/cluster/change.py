@@ -1,0 +1,181 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Change a member: create its file, join and leave a cluster, move its file aside, change the election timer."""
+
+from __future__ import annotations
+
+import os
+import time
+from typing import Any
+
+from ..._base.disk import sync_directory
+from ..._base.program.run import Run
+from .backup import unpack
+from .member import ClusterError, Database, run_tool
+from .removal import refuse_to_leave
+from .server import member_status
+from .workspace import workspace
+
+# Seconds that a server may take to commit one step of the timer, and to leave. A lost election takes several election
+# timers.
+_PATIENCE = 30
+_LEAVING = 180
+# Seconds to wait until enough servers are running: a new leader does not know them yet, and other members may be
+# leaving.
+_SETTLING = 3
+
+
+def stop_server(run: Run, db: Database, unit: str | None) -> None:
+    """Stop the server that has the database file open."""
+    if not unit:
+        raise ClusterError(f"{db.file} is in use by a running server. Set the option 'unit' to its systemd unit.")
+    run_tool(run, ["systemctl", "stop", unit])
+
+
+def move_aside(db: Database, why: str, successor: str | None = None) -> str:
+    """Rename the database file, or replace it by another file. The old file is kept, and a replacement is atomic."""
+    target = f"{db.file}.{why}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}"
+    if successor:
+        os.link(db.file, target)
+        os.replace(successor, db.file)
+    else:
+        os.rename(db.file, target)
+    return target
+
+
+def create(run: Run, db: Database, address: str | None, election_timer: int | None, contents: str) -> None:
+    """Create a standalone database, or the first member of a new cluster, from a schema or another database."""
+    os.makedirs(db.data_directory, exist_ok=True)
+    if address is None:
+        run_tool(run, ["ovsdb-tool", "create", db.file, contents])
+        return
+    timer = [f"--election-timer={election_timer}"] if election_timer else []
+    run_tool(run, ["ovsdb-tool", *timer, "create-cluster", db.file, contents, address])
+
+
+def restore(run: Run, db: Database, address: str | None, election_timer: int | None, backup: str) -> None:
+    """Create a database from a backup, with the same rows and uuids.
+
+    With an address, it is the first member of a new cluster.
+    """
+    os.makedirs(db.data_directory, exist_ok=True)
+    with workspace(db.data_directory, ".restoring-") as work:
+        unpack(backup, f"{work}/plain")
+        if address is None:
+            os.rename(f"{work}/plain", db.file)
+        else:
+            create(run, db, address, election_timer, f"{work}/plain")
+        sync_directory(db.data_directory)
+
+
+def join(run: Run, db: Database, address: str, remotes: list[str], cid: str | None) -> None:
+    """Create the file of a member that joins the cluster of these servers when its server starts."""
+    os.makedirs(db.data_directory, exist_ok=True)
+    known = [f"--cid={cid}"] if cid else []
+    run_tool(run, ["ovsdb-tool", *known, "join-cluster", db.file, db.name, address, *remotes])
+
+
+def leave(run: Run, db: Database, patience: int = _LEAVING, check_mode: bool = False) -> None:
+    """Leave the cluster and wait until a majority has agreed. Fails if too few of the remaining servers are running."""
+    deadline = time.monotonic() + min(patience, _SETTLING)
+    while True:
+        status = member_status(run, db)
+        refusal = refuse_to_leave(db.name, status)
+        if not refusal or len(status["servers"]) == 1 or time.monotonic() >= deadline:
+            break
+        time.sleep(0.2)
+    if refusal:
+        raise ClusterError(refusal)
+    if not check_mode:
+        hand_over(run, db, status["election_timer"] / 1000)
+        run_tool(run, ["ovs-appctl", "-T", "10", "-t", db.control, "cluster/leave", db.name])
+        run_tool(run, ["ovsdb-client", "-t", str(patience), "wait", f"unix:{db.socket}", db.name, "removed"])
+
+
+def hand_over(run: Run, db: Database, patience: float) -> None:
+    """Transfer the leadership to another member, and wait until this member knows the new leader.
+
+    A leader that leaves transfers the leadership as well, but asks to leave before there is a new leader. That fails,
+    and up to Open vSwitch 3.5 it tries again only after a whole election timer. A follower leaves at once. The command
+    has the name of a test, but does the same as the server before each snapshot. If it has no effect, leaving only
+    takes longer.
+    """
+    deadline = time.monotonic() + patience
+    while time.monotonic() < deadline:
+        status = member_status(run, db)
+        if status.get("role") == "leader":
+            run(["ovs-appctl", "-T", "10", "-t", db.control, "cluster/failure-test", "transfer-leadership"])
+        elif status["quorate"]:
+            return
+        time.sleep(0.05)
+
+
+def election_timer_steps(current: int, wanted: int) -> list[int]:
+    """The values to set in sequence. A server accepts at most twice the current value, and any lower value."""
+    steps = []
+    while current < wanted:
+        current = min(current * 2, wanted)
+        steps.append(current)
+    return steps or ([wanted] if current > wanted else [])
+
+
+def set_election_timer(run: Run, db: Database, member: dict[str, Any], wanted: int, check_mode: bool) -> bool:
+    """Set the election timer of the cluster. Only the leader can do this; on other members nothing happens."""
+    status = member["status"]
+    if not status or status.get("role") != "leader" or not status["quorate"]:
+        return False
+    if check_mode:
+        return bool(election_timer_steps(status["election_timer"], wanted))
+    return bool(reach_election_timer(run, db, wanted, _PATIENCE, check_mode))
+
+
+def reach_election_timer(run: Run, db: Database, wanted: int, patience: float, check_mode: bool) -> list[int]:
+    """Wait until the cluster has the wanted election timer, and return the steps that this member made.
+
+    The leader makes the steps, and the other members wait. The leader may change between two steps.
+    """
+    deadline = time.monotonic() + patience
+    made: list[int] = []
+    while True:
+        status = member_status(run, db)
+        steps = election_timer_steps(status["election_timer"], wanted)
+        is_leader = status.get("role") == "leader" and status["quorate"]
+        if check_mode:
+            return steps if is_leader else []
+        if not steps:
+            return made
+        if time.monotonic() >= deadline:
+            raise ClusterError(
+                f"{db.name}: the election timer is still {status['election_timer']} ms instead of {wanted} ms after "
+                f"{patience:g} s. {find_leader(status)}"
+            )
+        # The next step must wait until the cluster has agreed on this one.
+        if is_leader and status["election_timer_next"] is None:
+            command = [
+                "ovs-appctl",
+                "-T",
+                "10",
+                "-t",
+                db.control,
+                "cluster/change-election-timer",
+                db.name,
+                str(steps[0]),
+            ]
+            code, out, error = run(command)
+            if code == 0:
+                made.append(steps[0])
+            elif member_status(run, db).get("role") == "leader":
+                raise ClusterError(f"'{' '.join(command)}' failed: {(error or out).strip()}")
+        time.sleep(0.1)
+
+
+def find_leader(status: dict[str, Any]) -> str:
+    """A sentence that says where to run a command that only the leader accepts."""
+    if status.get("leader") == "self":
+        return "This member is the leader, but too few other members respond."
+    for server in status["servers"]:
+        if server["sid"] == status.get("leader"):
+            return f"Only the leader can do this: run the task on all members, or on the host of {server['address']}."
+    return f"The cluster has no leader: a majority of its {len(status['servers'])} servers must be running."

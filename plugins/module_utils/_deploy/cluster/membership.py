@@ -1,0 +1,109 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the module ovsdb_member does: create or join a cluster and set the listeners, or leave it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ..._base.program.run import Run
+from .backup import read_backup
+from .change import create, join, leave, move_aside, restore, set_election_timer, stop_server
+from .listeners import listener_operations, listener_rows, read_listeners, served, write_listeners
+from .member import ClusterError, Database
+
+Row = Mapping[str, Any]
+
+
+def _set_aside(run: Run, db: Database, member: Row, params: Row, why: str) -> str | None:
+    """Stop the server that uses the file, and rename the file."""
+    if member["storage"] == "none":
+        return None
+    if member["running"]:
+        stop_server(run, db, params["unit"] or member["unit"])
+    return move_aside(db, why)
+
+
+def _make_file(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:
+    """Create or join a cluster if the host has no member yet."""
+    wanted = "clustered" if params["address"] else "standalone"
+    if member["storage"] == wanted:
+        return {"action": "kept"}
+    if member["storage"] in ("clustered", "broken"):
+        raise ClusterError(
+            f"{db.file} is {member['storage']} ({member['detail'] or member['cid']}); it stays unchanged."
+        )
+    if not params["join"] and not params["create"]:
+        raise ClusterError(
+            f"{db.file}: no {wanted} database exists. Set 'join' to join a cluster, or 'create' if none exists yet; "
+            "a second cluster would split the database."
+        )
+    result: dict[str, Any] = {"action": "joined" if params["join"] else "created"}
+    if params["backup"] and not params["join"]:
+        if member["storage"] == "standalone":
+            raise ClusterError(
+                f"backup: {db.file} already exists. Move away the database that the new cluster should not use."
+            )
+        read_backup(params["backup"], db.name)
+    if check_mode:
+        return result
+    aside = _set_aside(run, db, member, params, member["storage"])
+    if aside:
+        result["moved"] = aside
+    if params["join"]:
+        join(run, db, params["address"], params["join"], params["cid"])
+    elif params["backup"]:
+        restore(run, db, params["address"], params["election_timer"], params["backup"])
+    else:
+        schema = params["schema"] or db.schema
+        contents = aside if aside and member["storage"] == "standalone" else schema
+        create(run, db, params["address"], params["election_timer"], contents)
+    return result
+
+
+def keep(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:
+    """Ensure the file, the election timer and the listeners."""
+    result = {"action": "kept"} if params["relay"] else _make_file(run, db, member, params, check_mode)
+    before: dict[str, Any] = {"storage": member["storage"]}
+    after: dict[str, Any] = {
+        "storage": "none" if params["relay"] else "clustered" if params["address"] else "standalone"
+    }
+    changed = result["action"] != "kept"
+    if params["election_timer"] and member["status"] and not changed:
+        before["election_timer"] = member["status"].get("election_timer")
+        timed = set_election_timer(run, db, member, params["election_timer"], check_mode)
+        after["election_timer"] = params["election_timer"] if timed else before["election_timer"]
+        changed = changed or timed
+    if params["listeners"] is not None:
+        online = member["running"] and not result.get("moved") and served(run, db)
+        current = read_listeners(run, db, online)
+        wanted = listener_rows(params["listeners"])
+        operations = listener_operations(current, wanted)
+        before["listeners"] = [
+            {key: value for key, value in current[target].items() if key != "_uuid"} for target in sorted(current)
+        ]
+        after["listeners"] = sorted(wanted, key=lambda row: row["target"])
+        if operations and not check_mode:
+            write_listeners(run, db, online, operations)
+        changed = changed or bool(operations)
+    return {**result, "changed": changed, "diff": {"before": before, "after": after}}
+
+
+def retire(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:
+    """Leave the cluster and move the file aside."""
+    if member["storage"] == "none":
+        return {"action": "kept", "changed": False}
+    if member["storage"] == "clustered" and not member["running"]:
+        raise ClusterError(f"{db.name}: the server is not running, so it cannot leave its cluster. Start it first.")
+    result: dict[str, Any] = {
+        "action": "left",
+        "changed": True,
+        "diff": {"before": {"storage": member["storage"]}, "after": {"storage": "none"}},
+    }
+    if not check_mode:
+        if member["storage"] == "clustered":
+            leave(run, db)
+        result["moved"] = _set_aside(run, db, member, params, "left")
+    return result

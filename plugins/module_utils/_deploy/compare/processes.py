@@ -1,0 +1,188 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the daemons of OVN on this host, also those that containers and snaps run."""
+
+from __future__ import annotations
+
+import json
+import os
+import posixpath
+import pwd
+import re
+import stat
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any, NamedTuple, Optional
+
+from ..._base.errors import OvsdbError
+from ..._base.program.run import Run
+from ..._base.untrusted_files import Process, open_file, read_file, read_process, read_text
+from .json_rpc import ask
+
+Row = dict[str, Any]
+
+_RUN = {"ovsdb-server": "openvswitch", "ovs-vswitchd": "openvswitch", "ovn-northd": "ovn", "ovn-controller": "ovn"}
+# The cgroup of a container that root has started. It has only slices above it, since users, services and guests choose
+# the names below their own cgroups.
+_CONTAINER = re.compile(
+    r"^(?:0:|\d+:name=systemd):(?:/[^/\n]+\.slice)*/(?:libpod_parent/|[^/\n]+\.service/(?=libpod-payload))?(docker|libpod)(?:-payload)?[-/]([0-9a-f]{64})\b",
+    re.MULTILINE,
+)
+_UNIT = re.compile(r"[\w:.\\@-]+\.service")
+_MOUNTS = 1 << 26  # bytes: a host can have thousands of containers
+_ENGINES = {"docker": "docker", "libpod": "podman"}
+_DESCRIBE = '{{.Name}} {{index .Config.Labels "PODMAN_SYSTEMD_UNIT"}}'
+
+
+class ProcessError(OvsdbError):
+    """A daemon is running, but its files cannot be read."""
+
+    code = "process_error"
+
+
+def processes(run: Run) -> list[Row]:
+    """Return the running daemons, with what is needed to replace them."""
+    # Every user and every guest can give a process the name of a daemon.
+    users = {0, os.geteuid()}
+    with suppress(KeyError):  # Debian has no such user
+        users.add(pwd.getpwnam("openvswitch").pw_uid)
+    return [
+        row for pid in sorted(map(int, filter(str.isdecimal, os.listdir("/proc")))) for row in _daemon(run, pid, users)
+    ]
+
+
+def _daemon(run: Run, pid: int, users: set[int]) -> Iterator[Row]:
+    """Describe a process if it is a daemon of OVN."""
+    with suppress(OSError):  # it has ended, or another user has given it an endless command line
+        process = read_process(pid)
+        program = os.path.basename(process.argv[0])  # a monitor process has another name
+        if program in _RUN and process.uid in users:
+            try:
+                # Any user can start a program with the set-user-ID bit.
+                if not os.stat(f"/proc/{pid}/exe").st_mode & stat.S_ISUID:
+                    yield _describe(run, process, program)
+            except (OSError, ValueError) as e:
+                if read_process(pid) == process:
+                    raise ProcessError(
+                        f"{program} (process {pid}) cannot be examined: {e}. Run the task as root, or correct the file."
+                    ) from e
+
+
+def _describe(run: Run, process: Process, program: str) -> Row:
+    """Return what is needed to replace a daemon."""
+    directory = f"/proc/{process.pid}"
+    control = _control(process, program)
+    version = re.search(r"\d+\.\d+\.\d+", str(ask(f"{directory}/root{control}", "version")))
+    remotes, files = _configuration(process)
+    return {
+        "program": program,
+        "pid": process.pid,
+        "release": version[0] if version else None,
+        "remotes": remotes,
+        "unit": process.unit or _unit(run, directory),
+        "control": host_path(directory, control),
+        **_database(directory, files),
+    }
+
+
+def _control(process: Process, program: str) -> str:
+    """Return the control socket of a daemon, as the daemon itself sees it."""
+    given = [word.partition("=")[2] for word in process.argv if word.startswith("--unixctl=")]
+    name = _RUN[program]
+    run_directory = process.environment.get("OVN_RUNDIR" if name == "ovn" else "OVS_RUNDIR") or f"/run/{name}"
+    pids = re.search(r"^NSpid:.*\t(\d+)$", read_text(f"/proc/{process.pid}/status"), re.MULTILINE)
+    return _plain(given[-1] if given else f"{run_directory}/{program}.{pids[1] if pids else ''}.ctl")
+
+
+def _configuration(process: Process) -> tuple[list[str], list[str]]:
+    """Return the addresses and the databases of a server. They are on its command line, or in a configuration file."""
+    path = next((word.partition("=")[2] for word in process.argv if word.startswith("--config-file=")), None)
+    if path:
+        configured = json.loads(read_file(path, root=f"/proc/{process.pid}/root"))
+        return list(configured.get("remotes", ())), list(configured.get("databases", ()))
+    return [word.partition("=")[2] for word in process.argv if word.startswith("--remote=")], process.argv[1:]
+
+
+def _database(directory: str, files: list[str]) -> Row:
+    """Return the name of the first database of a server, its file, and its Raft address."""
+    for path in filter(os.path.isabs, files):
+        try:
+            with open_file(path, f"{directory}/root") as file:
+                if file.readline(200).startswith(b"OVSDB "):
+                    begin = json.loads(file.readline())  # in a member of a cluster, it can have all rows
+                    return {
+                        "database": begin["name"],
+                        "file": host_path(directory, path),
+                        "address": begin.get("local_address"),
+                    }
+        except PermissionError:
+            raise
+        except OSError:
+            continue  # it is the value of an option, such as a socket
+    return {"database": None, "file": None, "address": None}
+
+
+def controller_keys(found: list[Row]) -> dict[str, str]:
+    """Return the configuration of ovn-controller from the database of Open vSwitch, if one of the processes serves
+    it.
+    """
+    select = {"op": "select", "table": "Open_vSwitch", "where": [], "columns": ["external_ids"]}
+    for row in found:
+        if row["database"] == "Open_vSwitch":
+            # A socket of systemd has no path on the command line. It is in the run directory, as the control socket.
+            opened = f"{posixpath.dirname(row['control'] or '')}/db.sock"
+            socket = next((_plain(remote[6:]) for remote in row["remotes"] if remote.startswith("punix:")), opened)
+            results = ask(f"/proc/{row['pid']}/root{socket}", "transact", "Open_vSwitch", select)
+            rows = results[0].get("rows", []) if results else []  # a new database has no row yet
+            return dict(rows[0]["external_ids"][1]) if rows else {}
+    return {}
+
+
+def _plain(path: str) -> str:
+    """Return a path without the link /var/run, which would lead out of a container."""
+    return path.replace("/var/run/", "/run/", 1) if path.startswith("/var/run/") else path
+
+
+def host_path(directory: str, path: str) -> Optional[str]:
+    """Return the path of a process' file on this host, or `None` if the file disappears with its container."""
+    mounts = [mount for mount in _mounts(f"{directory}/mountinfo") if _below(path, mount.point)]
+    if not mounts:
+        return None
+    mount = max(mounts, key=lambda one: len(one.point))
+    within = os.path.join(mount.root, os.path.relpath(path, mount.point))
+    for own in _mounts("/proc/self/mountinfo"):
+        if own.device == mount.device and _below(within, own.root):
+            found = os.path.normpath(os.path.join(own.point, os.path.relpath(within, own.root)))
+            with suppress(OSError):
+                if os.path.samefile(found, f"{directory}/root{path}") and (found == path or mount.point != "/"):
+                    return os.path.realpath(found)
+    return None
+
+
+class _Mount(NamedTuple):
+    device: str
+    root: str  # the mounted directory of the device
+    point: str
+
+
+def _mounts(path: str) -> Iterator[_Mount]:
+    for line in read_file(path, _MOUNTS).decode(errors="replace").split("\n")[:-1]:
+        device, root, point = line.split(" ")[2:5]
+        yield _Mount(device, root, point)
+
+
+def _below(path: str, directory: str) -> bool:
+    return os.path.commonpath([os.path.normpath(path), directory]) == directory
+
+
+def _unit(run: Run, directory: str) -> Optional[str]:
+    """Return the unit of systemd that starts the container of a process."""
+    container = _CONTAINER.search(read_text(f"{directory}/cgroup"))
+    if not container:
+        return None
+    _code, out, _error = run([_ENGINES[container[1]], "inspect", "--format", _DESCRIBE, container[2]])
+    name, _space, label = out.strip().lstrip("/").partition(" ")
+    # podman labels containers of its own units, and kolla-ansible names its units after them.
+    candidates = [unit for unit in (label, f"kolla-{name}-container.service") if _UNIT.fullmatch(unit)]
+    return next((unit for unit in candidates if run(["systemctl", "cat", unit])[0] == 0), None)

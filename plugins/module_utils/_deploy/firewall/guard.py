@@ -1,0 +1,201 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Rules of nftables that refuse hosts at some ports. They are in a table of their own, and concern no other port."""
+
+from __future__ import annotations
+
+import ipaddress
+import os
+import re
+import shutil
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from ..._base.errors import InvalidValue
+from ..._base.program.run import Run
+from ..._base.untrusted_files import read_text
+from .rules import merged
+
+TABLE = "inet northbound_ovn"
+FILE = "/etc/northbound-ovn.nft"
+_REFUSE = "reject with tcp reset"
+_RULE = re.compile(r"tcp dport \{ (.+?) \}(?: ip6? saddr \{ (.+) \})? (accept|reject)")
+
+
+class Guard(NamedTuple):
+    """Who may reach the guarded ports. The own address of a host counts before a network that contains it."""
+
+    admitted: dict[int, set[str]]  # addresses and networks, by port
+    refused: set[str]  # at all these ports
+    closed: set[int]  # the ports that refuse everybody who is not admitted
+
+
+def wanted(ports: Iterable[Mapping[str, Any]], refused: Iterable[str]) -> Guard:
+    """The rules for the module's options."""
+    ports = list(ports)
+    for number in (port["port"] for port in ports):
+        if not 1 <= number <= 65535:
+            raise InvalidValue(f"ports: port {number} must be between 1 and 65535")
+    admitted = {port["port"]: _normal(port["admitted"], "ports: admitted") for port in ports}
+    return Guard(admitted, _normal(refused, "refused"), {port["port"] for port in ports if not port["others"]})
+
+
+def _normal(sources: Iterable[str], option: str) -> set[str]:
+    try:
+        networks = {ipaddress.ip_network(source) for source in sources}
+        return {str(network.network_address if network.num_addresses == 1 else network) for network in networks}
+    except ValueError as e:
+        raise InvalidValue(f"{option}: {e}. List addresses such as 192.0.2.1 and networks such as 192.0.2.0/24") from e
+
+
+def extended(before: Guard, after: Guard) -> Guard:
+    """The new rules with those of earlier runs. What the new ones say about a host replaces the earlier rule."""
+    admitted = {
+        port: after.admitted.get(port, set()) | (before.admitted.get(port, set()) - after.refused)
+        for port in {*before.admitted, *after.admitted}
+    }
+    return Guard(admitted, before.refused | after.refused, before.closed | after.closed)
+
+
+def turned_away(guard: Guard) -> set[str]:
+    """The addresses and networks that some port refuses.
+
+    A chassis that is also a central host is admitted at all of them.
+    """
+    return {
+        source
+        for source in guard.refused
+        if "/" in source or not all(source in admitted for admitted in guard.admitted.values())
+    }
+
+
+def render(guard: Guard) -> str:
+    """The rules as a file for `nft`, which replaces the table in one step."""
+    rules = "".join(f"\t\t{rule}\n" for rule in _rules(guard))
+    if "reject" not in rules:
+        return ""
+    lines = [f"table {TABLE}", f"delete table {TABLE}", f"table {TABLE} {{", "\tchain input {"]
+    return "\n".join(
+        [
+            *lines,
+            "\t\ttype filter hook input priority -10; policy accept;",
+            '\t\tiif "lo" accept',
+            rules + "\t}",
+            "}",
+            "",
+        ]
+    )
+
+
+def stored(path: str) -> str:
+    """The rules that the host loads when it starts."""
+    if not os.path.exists(path):
+        return ""
+    return read_text(path)
+
+
+def loaded(run: Run, nft: str, text: str) -> bool:
+    """Whether the kernel has these rules, or none if the text is empty."""
+    status, listed, _error = run([nft, "--numeric", "list", "table", *TABLE.split()])
+    return not text if status else _meaning(listed) == _meaning(text)
+
+
+def _meaning(text: str) -> list[str]:
+    """The words of a table, in one form for the file and for the list of `nft`, which sorts addresses and joins
+    adjacent ones to ranges.
+    """
+    table = text.partition(f"table {TABLE} {{")[2]
+    return re.findall(r"[^\s{},;]+", re.sub(r"(?<=saddr )(\{.*?\}|\S+)", lambda found: _collapsed(found[0]), table))
+
+
+def _collapsed(sources: str) -> str:
+    found: list[object] = []
+    try:
+        for source in re.findall(r"[^\s{},]+", sources):
+            first, _dash, last = source.partition("-")
+            found += (
+                ipaddress.summarize_address_range(ipaddress.ip_address(first), ipaddress.ip_address(last))
+                if last
+                else [first]
+            )
+        return " ".join(merged(map(str, found)))
+    except (ValueError, InvalidValue):  # a rule of somebody else, with a named set for instance
+        return sources
+
+
+def in_force(run: Run, guard: Guard, prune: bool) -> bool:
+    """Whether the file and the kernel have these rules. Without `prune`, they may have more."""
+    before = stored(FILE)
+    text = render(guard if prune else extended(parse(before), guard))
+    return text == before and (loaded(run, "nft", text) if shutil.which("nft") else not text)
+
+
+def _rules(guard: Guard) -> Iterator[str]:
+    for port, sources in sorted(guard.admitted.items()):
+        yield from _each([port], {source for source in sources if "/" not in source}, "accept")
+    yield from _each(guard.admitted, guard.refused, _REFUSE)
+    for port in sorted(guard.closed):
+        yield from _each([port], {source for source in guard.admitted[port] if "/" in source}, "accept")
+    if guard.closed:
+        yield f"tcp dport {{ {_list(guard.closed)} }} {_REFUSE}"
+
+
+def _each(ports: Iterable[int], sources: set[str], verdict: str) -> Iterator[str]:
+    """A rule for each IP version."""
+    for family, mine in (
+        ("ip", {source for source in sources if ":" not in source}),
+        ("ip6", {source for source in sources if ":" in source}),
+    ):
+        if mine:
+            # nftables accepts no set with an address and its network.
+            distinct = merged(mine) if any("/" in source for source in mine) else sorted(mine)
+            yield f"tcp dport {{ {_list(ports)} }} {family} saddr {{ {', '.join(distinct)} }} {verdict}"
+
+
+def _list(ports: Iterable[int]) -> str:
+    return ", ".join(map(str, sorted(ports)))
+
+
+def parse(text: str) -> Guard:
+    """The rules of a file that `render` has written."""
+    guard = Guard({}, set(), set())
+    for ports, sources, verdict in _RULE.findall(text):
+        numbers = {int(port) for port in ports.split(", ")}
+        for number in numbers:
+            guard.admitted.setdefault(number, set()).update(sources.split(", ") if verdict == "accept" else [])
+        if verdict == "reject":
+            guard.refused.update(filter(None, sources.split(", ")))
+            guard.closed.update(set() if sources else numbers)
+    return guard
+
+
+def peers(run: Run, program: str = "ss") -> dict[int, set[str]]:
+    """The hosts that are connected to each TCP port of this host."""
+    found: dict[int, set[str]] = {}
+    for line in run([program, "--no-header", "--numeric", "--tcp", "state", "established"])[1].splitlines():
+        (own, _colon, port), (peer, _colon, _port) = (end.rpartition(":") for end in line.split()[2:4])
+        if peer != own:
+            found.setdefault(int(port), set()).add(re.sub(r"\[|\]|%.*|::ffff:(?=.*\.)", "", peer))
+    return found
+
+
+def strangers(guard: Guard, port: int, connected: Iterable[str]) -> tuple[list[str], list[str]]:
+    """Who of the connected hosts is refused at a port: those that the rules list, and those that they only do not
+    admit.
+    """
+    listed, others = [], []
+    for peer in sorted(connected):
+        if peer in guard.admitted[port]:
+            continue
+        if _contains(guard.refused, peer):
+            listed.append(peer)
+        elif port in guard.closed and not _contains(guard.admitted[port], peer):
+            others.append(peer)
+    return listed, others
+
+
+def _contains(sources: set[str], peer: str) -> bool:
+    address = ipaddress.ip_address(peer)
+    return peer in sources or any(address in ipaddress.ip_network(source) for source in sources if "/" in source)

@@ -1,0 +1,170 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the connections of this host's workloads from the connection tracking of Open vSwitch."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from datetime import datetime, timezone
+from itertools import islice
+from typing import Any, NamedTuple, Optional
+
+from ..._base.program.run import PATIENCE, Run
+from ..._base.untrusted_files import read_text
+
+PEERS = 1000  # addresses that are listed for the same service
+NUMBERS = 100  # services that are listed for the same two addresses
+_MOST_OF_PORT = 10000  # connections that are kept for a logical port
+_MOST = 50000  # and for all of them
+_IDLE = 9  # parts of the time without work for each part with it
+_EPHEMERAL = 32768  # the first port that Linux uses for clients
+_ENTRY = re.compile(
+    r"^(?P<protocol>\w+),"
+    r"orig=\(src=(?P<source>[^,]+),dst=(?P<destination>[^,)]+)(?:,sport=(?P<from>\d+),dport=(?P<port>\d+)|,id=\d+,type=(?P<type>\d+),code=\d+)?\),reply=\(src=(?P<server>[^,]+),dst=[^,)]+(?:,sport=(?P<served>\d+),dport=\d+)?[^)]*\)(?:,\w+=[^,]+)*?,zone=(?P<zone>\d+)(?:.*\bstate=(?P<state>\w+))?",
+    re.MULTILINE,
+)
+
+
+class TrackedConnection(NamedTuple):
+    """Connections that differ only in their source port.
+
+    :param port: the logical port that is one of the two ends.
+    :param source: the address that opened them; empty for many.
+    :param number: the destination port, or the type of ICMP.
+    """
+
+    port: str
+    protocol: str
+    source: str
+    destination: str
+    number: int
+
+
+Times = tuple[str, str]  # the first and the last one
+
+
+class TrackedConnections(dict[TrackedConnection, Times]):
+    """The connections that were read.
+
+    :param left_out: the logical ports that have more of them than are kept.
+    """
+
+    def __init__(self, *arguments: Any) -> None:
+        super().__init__(*arguments)
+        self.left_out: set[str] = set()
+
+    def limit(self) -> None:
+        """Remove the newest connections of workloads that have very many, such as those of a port scan."""
+        counts: Counter[Any] = Counter()
+        # those that stand for many come first
+        for one in sorted(self, key=lambda one: bool(one.source and one.destination)):
+            limits = {one[:4]: NUMBERS, one.port: _MOST_OF_PORT, None: _MOST}
+            if any(counts[group] >= most for group, most in limits.items()):
+                del self[one]
+                self.left_out.add(one.port)
+            else:
+                counts.update(limits.keys())
+
+
+class UnreadableConntrack(Exception):
+    """A daemon does not tell its connections."""
+
+
+def record(run: Run, seconds: float, interval: float) -> tuple[TrackedConnections, float]:
+    """Read the connections until the time is over, and return them with the longest pause between two readings."""
+    end, longest = time.monotonic() + seconds, 0.0
+    found = TrackedConnections()
+    while True:
+        began, now = time.monotonic(), datetime.now(timezone.utc).isoformat(timespec="seconds")
+        tracked = _tracked(run)
+        while some := list(islice(tracked, _MOST)):
+            for one in some:
+                found[one] = (found.get(one, (now, now))[0], now)
+            condensed(found)
+            found.limit()
+        done = time.monotonic()
+        pause = min(max(interval, _IDLE * (done - began)), end - done)
+        if pause <= 0:
+            return found, longest
+        longest = max(longest, pause)
+        time.sleep(pause)
+
+
+def _tracked(run: Run) -> Iterator[TrackedConnection]:
+    """Return the connections that are tracked now."""
+    zones = {}
+    for line in _output(run, ["ovn-appctl", "-T", "10", "-t", "ovn-controller", "ct-zone-list"]).splitlines():
+        name, _space, number = line.rpartition(" ")
+        if not name.endswith(("_dnat", "_snat")):  # the zones of routers and switches
+            zones[number] = name
+    for datapath in _output(run, ["ovs-appctl", "-T", "10", "dpctl/dump-dps"]).split():
+        yield from connections(_output(run, ["ovs-appctl", "-T", "60", "dpctl/dump-conntrack", datapath]), zones)
+
+
+def fill(run: Run, is_userspace: bool) -> Optional[dict[str, int]]:
+    """Return how many connections the datapath tracks, and the limit; `None` if they cannot be read.
+
+    The kernel tracks those of its own datapath.
+    """
+    try:
+        if is_userspace:
+            values = [
+                _output(run, ["ovs-appctl", PATIENCE, f"dpctl/ct-get-{key}", "netdev@ovs-netdev"])
+                for key in ("nconns", "maxconns")
+            ]
+        else:
+            values = [read_text(f"/proc/sys/net/netfilter/nf_conntrack_{key}") for key in ("count", "max")]
+        return dict(zip(("count", "limit"), map(int, values)))
+    except (UnreadableConntrack, OSError, ValueError):
+        return None
+
+
+def _output(run: Run, command: list[str]) -> str:
+    code, out, error = run(command)
+    if code:
+        raise UnreadableConntrack(f"{' '.join(command)}: {error.strip() or out.strip()}")
+    return out
+
+
+def connections(text: str, zones: Mapping[str, str]) -> Iterator[TrackedConnection]:
+    """Return the connections in the output of `dpctl/dump-conntrack`.
+
+    A connection to a load balancer is returned twice: as the client opened it, and to the backend. So is one that seems
+    to come from a server: if a connection is older than its tracking, the first packet can be a reply.
+
+    :param zones: the logical ports by the number of their zone.
+    """
+    for entry in _ENTRY.finditer(text):
+        port = zones.get(entry["zone"])
+        if port is None or (entry["state"] or "").startswith("SYN"):  # without an answer yet
+            continue
+        number = int(entry["port"] or entry["type"] or 0)
+        yield TrackedConnection(port, entry["protocol"], entry["source"], entry["destination"], number)
+        if entry["server"] != entry["destination"]:
+            yield TrackedConnection(
+                port, entry["protocol"], entry["source"], entry["server"], int(entry["served"] or number)
+            )
+        if int(entry["from"] or number) < _EPHEMERAL <= number:
+            yield TrackedConnection(port, entry["protocol"], entry["destination"], entry["source"], int(entry["from"]))
+
+
+def condensed(found: dict[TrackedConnection, Times]) -> dict[TrackedConnection, Times]:
+    """Join the connections that differ only in one of their addresses, if there are many."""
+    for source in (True, False):
+        alike: dict[TrackedConnection, list[TrackedConnection]] = {}
+        for one in found:
+            alike.setdefault(one._replace(source="") if source else one._replace(destination=""), []).append(one)
+        for joined, some in alike.items():
+            if len(some) > (1 if joined in found else PEERS):
+                times = [found.pop(one) for one in some]
+                found[joined] = min(first for first, _last in times), max(last for _first, last in times)
+    return found
+
+
+def to_result(found: Mapping[TrackedConnection, Times]) -> list[dict[str, Any]]:
+    """Return the connections as a module result."""
+    return [{**one._asdict(), "first": first, "last": last} for one, (first, last) in sorted(found.items())]

@@ -1,0 +1,96 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read what Open vSwitch reports about the interfaces of this host."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from typing import Any
+
+from ..._base.errors import OvsdbError
+from ..._base.ovsdb.client import Client, Select
+from ..._base.untrusted_files import read_text
+from .vlans import carried
+
+_STATE = ("error", "admin_state", "link_state", "lacp_current", "bfd_status")
+_COLUMNS = {
+    "Bridge": ("name", "ports"),
+    "Port": ("_uuid", "interfaces", "external_ids", "tag", "trunks", "vlan_mode", "bond_mode", "bond_active_slave"),
+    "Interface": ("_uuid", "name", "type", "mac_in_use", "mtu", "ofport", "options", "external_ids", "bfd", *_STATE),
+}
+
+
+def everything(client: Client) -> list[dict[str, Any]]:
+    """Return all interfaces with native values, their bridge, and the `external_ids` and VLANs of their port."""
+    results = client.select(*(Select(table, (), columns) for table, columns in _COLUMNS.items()))
+    bridges, ports, interfaces = (
+        [
+            {column: client.schema.column(table, column).to_native(value) for column, value in row.items()}
+            for row in rows
+        ]
+        for table, rows in zip(_COLUMNS, results)
+    )
+    place = {uuid: {"bridge": bridge["name"]} for bridge in bridges for uuid in bridge["ports"]}
+    owners = {uuid: port for port in ports for uuid in port["interfaces"]}
+    return [
+        {
+            **row,
+            **place[port["_uuid"]],
+            "port": port["external_ids"],
+            "vlans": carried(port),
+            "standby": _is_standby(row, port),
+        }
+        for row, port in ((row, owners[row["_uuid"]]) for row in interfaces)
+    ]
+
+
+def _is_standby(row: Mapping[str, Any], port: Mapping[str, Any]) -> bool:
+    """Return whether a bond ignores what this member receives.
+
+    Without LACP partners, it uses only its active member, except in the mode balance-slb.
+    """
+    is_other = len(port["interfaces"]) > 1 and port["bond_active_slave"] not in (None, row["mac_in_use"])
+    return is_other and not row["lacp_current"] and port["bond_mode"] != "balance-slb"
+
+
+def with_packet_socket() -> set[int]:
+    """Return the indexes of the devices whose packets a program receives.
+
+    The socket of a deleted device has the index -1.
+    """
+    return {int(line.split()[4]) for line in read_text("/proc/net/packet").splitlines()[1:]}
+
+
+def replaced(rows: Iterable[Mapping[str, Any]]) -> set[str]:
+    """Return the interfaces whose device was deleted and created again.
+
+    The userspace datapath keeps the packet socket of the old one.
+    """
+    with suppress(FileNotFoundError):  # a kernel without packet sockets
+        indexes = with_packet_socket()
+        if -1 in indexes:
+            unread = {name for index, name in socket.if_nameindex() if index not in indexes}
+            return {row["name"] for row in rows if row["type"] in ("", "system")} & unread
+    return set()
+
+
+def read(client: Client, names: Iterable[str]) -> list[dict[str, Any]]:
+    """Return the existing interfaces of these names."""
+    selects = [Select("Interface", (("name", "==", name),), ("name", "error", "admin_state")) for name in names]
+    return [row for rows in client.select(*selects) for row in rows]
+
+
+def down(rows: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Return the names of the interfaces that are administratively down."""
+    return [row["name"] for row in rows if row["admin_state"] == "down"]
+
+
+def refuse_broken(rows: Iterable[Mapping[str, Any]], option: str) -> None:
+    """Fail if Open vSwitch cannot use one of the interfaces, which `option` of the module names."""
+    for row in rows:
+        if isinstance(row["error"], str) and row["error"]:
+            message = f"{option}: Open vSwitch cannot use {row['name']}: {row['error']}"
+            raise OvsdbError(message, table="Interface", column="error", object=row["name"], details=row["error"])

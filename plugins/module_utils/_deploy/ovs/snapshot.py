@@ -1,0 +1,151 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read and change bridges, ports and interfaces of the local Open vSwitch, and wait until ovs-vswitchd has applied the
+changes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any, Callable
+
+from ..._base.errors import NotFound, OvsdbError, Timeout
+from ..._base.ovsdb.client import Client, Select, guard
+from ..._base.ovsdb.commit import commit
+from ..._base.ovsdb.poll import wait_until
+
+DATABASE = "Open_vSwitch"
+
+_COLUMNS = {
+    "Bridge": ("_uuid", "name", "datapath_type", "fail_mode", "other_config"),
+    "Port": ("_uuid", "name", "interfaces"),
+    "Interface": ("_uuid", "name", "type", "mac", "options", "external_ids"),
+}
+_PORT = ("_uuid", "name", "interfaces", "external_ids", "bond_mode", "lacp", "tag", "trunks", "vlan_mode")
+
+Row = Mapping[str, Any]
+
+
+@dataclass
+class OvsSnapshot:
+    """Rows as native values, by table and name, and the guards that fail a transaction if one of them has changed."""
+
+    root: Row
+    rows: dict[str, dict[str, Row]] = field(default_factory=lambda: {table: {} for table in _COLUMNS})
+    bridge_of: dict[str, str] = field(default_factory=dict)  # name of the bridge by port
+    # by bridge, each with its interfaces by name as `members`
+    ports_of: dict[str, list[Row]] = field(default_factory=dict)
+    guards: list[dict[str, Any]] = field(default_factory=list)
+
+
+def read(client: Client, bridges: Iterable[str] = (), ports: Iterable[str] = ()) -> OvsSnapshot:
+    """Read the root row and the existing bridges, ports and interfaces with these names."""
+    root = Select("Open_vSwitch", (), ("_uuid", "external_ids"))
+    names = [("Bridge", b) for b in sorted(set(bridges))]
+    names += [(table, p) for p in sorted(set(ports)) for table in ("Port", "Interface")]
+    selects = [root, *(Select(table, (("name", "==", name),), _COLUMNS[table]) for table, name in names)]
+    found = client.select(*selects)
+    if not found[0]:
+        raise NotFound(
+            "the database Open_vSwitch is empty; start Open vSwitch, or run ovs-vsctl init", table="Open_vSwitch"
+        )
+    snapshot = OvsSnapshot(_native(client, "Open_vSwitch", found[0][0]))
+    snapshot.guards = [guard(select, rows) for select, rows in zip(selects, found)]
+    for (table, name), rows in zip(names, found[1:]):
+        if rows:
+            snapshot.rows[table][name] = _native(client, table, rows[0])
+    _find_bridges(client, snapshot)
+    return snapshot
+
+
+def _find_bridges(client: Client, snapshot: OvsSnapshot) -> None:
+    """Find the bridges of the existing ports."""
+    ports = list(snapshot.rows["Port"].values())
+    selects = [Select("Bridge", (("ports", "includes", ["uuid", port["_uuid"]]),), ("name",)) for port in ports]
+    for port, select, rows in zip(ports, selects, client.select(*selects)):
+        snapshot.guards.append(guard(select, rows))
+        if rows:
+            snapshot.bridge_of[port["name"]] = rows[0]["name"]
+
+
+def read_ports(client: Client, snapshot: OvsSnapshot, bridges: Iterable[str]) -> None:
+    """Add all ports of these bridges to the snapshot."""
+
+    def rows(table: str, key: str, values: Iterable[Any], columns: tuple[str, ...]) -> list[Row]:
+        selects = [
+            Select(table, ((key, "==", ["uuid", value] if key == "_uuid" else value),), columns) for value in values
+        ]
+        found = client.select(*selects) if selects else []
+        snapshot.guards += [guard(select, some) for select, some in zip(selects, found)]
+        return [_native(client, table, row) for some in found for row in some]
+
+    for bridge in rows("Bridge", "name", bridges, ("name", "ports")):
+        ports = sorted(rows("Port", "_uuid", bridge["ports"], _PORT), key=lambda port: str(port["name"]))
+        found = rows(
+            "Interface",
+            "_uuid",
+            [uuid for port in ports for uuid in port["interfaces"]],
+            ("_uuid", "name", "type", "options"),
+        )
+        found.sort(key=lambda one: str(one["name"]))
+        snapshot.ports_of[bridge["name"]] = [
+            {**port, "members": {one["name"]: one for one in found if one["_uuid"] in port["interfaces"]}}
+            for port in ports
+        ]
+
+
+def _native(client: Client, table: str, row: Row) -> Row:
+    return {column: client.schema.column(table, column).to_native(value) for column, value in row.items()}
+
+
+@dataclass(frozen=True)
+class Attempt:
+    """The result of one read and plan: the operations, and the state before and after them."""
+
+    operations: list[dict[str, Any]]
+    before: dict[str, Any]
+    after: dict[str, Any]
+    row: dict[str, Any]
+
+
+def change(client: Client, attempt: Callable[[], Attempt], what: str, check: bool) -> tuple[bool, Attempt]:
+    """Run `attempt`, which reads and plans, and commit its operations.
+
+    Repeat this if another client has changed the rows meanwhile.
+
+    :param what: the name of the task, for messages and for the log of the database.
+    :param check: whether to only plan.
+    :returns: whether there are changes, and the attempt that made them.
+    """
+
+    def request(now: Attempt) -> list[dict[str, Any]]:
+        return [*now.operations, {"op": "comment", "comment": what}] if now.operations and not check else []
+
+    done = commit(client, attempt, request, what)
+    report = done.lost or done.last
+    return bool(report.operations), report
+
+
+def notify() -> list[dict[str, Any]]:
+    """Return the operation that makes ovs-vswitchd report when it has applied the transaction."""
+    return [{"op": "mutate", "table": "Open_vSwitch", "where": [], "mutations": [["next_cfg", "+=", 1]]}]
+
+
+def wait_applied(client: Client) -> None:
+    """Wait until ovs-vswitchd has applied the configuration in the database."""
+    select = Select("Open_vSwitch", (), ("next_cfg", "cur_cfg"))
+    wanted = client.select(select)[0][0]["next_cfg"]
+
+    def timed_out() -> OvsdbError:
+        return Timeout(
+            (
+                "ovs-vswitchd did not apply the new configuration in time; "
+                "check that it is running (systemctl status ovs-vswitchd)"
+            ),
+            table="Open_vSwitch",
+            column="cur_cfg",
+        )
+
+    wait_until(client, lambda: client.select(select)[0][0]["cur_cfg"] >= wanted, timed_out)

@@ -1,0 +1,110 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The VLANs that the ports of a bridge transport. 0 stands for packets without a tag. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple, Optional
+
+from .finding import SOME, Finding
+
+Row = Mapping[str, Any]
+
+
+class VlanDevice(NamedTuple):
+    """A VLAN device on a port of an uplink's Linux bridge.
+
+    The kernel gives it the frames of its VLAN before the bridge, even while it is down.
+    """
+
+    name: str
+    vlan: int
+    parent: str
+    linux_bridge: str
+    network: str
+
+    @property
+    def effect(self) -> str:
+        """What the device does, as a sentence."""
+        return (
+            f"{self.name} takes the frames of VLAN {self.vlan} from {self.parent} before the Linux bridge "
+            f"{self.linux_bridge} sees them."
+        )
+
+    @property
+    def remedy(self) -> str:
+        """How the host and OVN can share the VLAN."""
+        return (
+            f"Make {self.linux_bridge} VLAN-aware (in Proxmox VE: bridge-vlan-aware yes), "
+            f"move the guests and addresses of {self.name} to VLAN {self.vlan} of {self.linux_bridge}, "
+            f"and delete {self.name}."
+        )
+
+    @property
+    def warning(self) -> str:
+        """The text for a reader who does not know which VLANs OVN uses."""
+        return (
+            f'The physical network "{self.network}" cannot use VLAN {self.vlan}. '
+            f"{self.effect} Ignore this if OVN does not need it. {self.remedy}"
+        )
+
+
+def devices(links: Sequence[Row], network: str, linux_bridge: str) -> Iterator[VlanDevice]:
+    """Yield the VLAN devices on the ports of a Linux bridge.
+
+    :param links: the output of `ip -details -json link show`.
+    """
+    ports = {link["ifname"] for link in links if link.get("master") == linux_bridge}
+    for link in links:
+        details = link.get("linkinfo", {})
+        if details.get("info_kind") != "vlan" or link.get("link") not in ports:
+            continue
+        if details["info_data"]["protocol"] == "802.1Q":  # a device for 802.1ad leaves these frames alone
+            yield VlanDevice(link["ifname"], details["info_data"]["id"], link["link"], linux_bridge, network)
+
+
+def carried(port: Row) -> Optional[list[int]]:
+    """Return the VLANs of a row of the table Port; `None` for all."""
+    own = [] if port["tag"] is None else [port["tag"]]
+    mode = port["vlan_mode"] or ("access" if own else "trunk")
+    if mode in ("access", "dot1q-tunnel"):
+        return own or [0]
+    return sorted({*port["trunks"], *(own if mode != "trunk" else ())}) if port["trunks"] else None
+
+
+def missing(chassis: Row, network: str, localnet: str, vlan: Optional[int]) -> Iterator[Finding]:
+    """Yield the reasons why a chassis does not get the VLAN of a port of type localnet.
+
+    :param chassis: the result `chassis` of controller_info.
+    """
+    yield from _excluded(chassis["vlans"], network, localnet, vlan)
+    for row in chassis.get("vlan_devices", ()):
+        device = VlanDevice(**row)
+        if device.network == network and device.vlan == vlan:
+            text = f'The uplink of the physical network "{network}" does not receive VLAN {vlan}, which {localnet} has.'
+            yield Finding("wrong_vlan", text, device.effect, device.remedy, SOME, network=network)
+
+
+def _excluded(
+    vlans: Mapping[str, Sequence[int]], network: str, localnet: str, vlan: Optional[int]
+) -> Iterator[Finding]:
+    """Yield a finding if no interface of a physical network transports the VLAN of a port of type localnet.
+
+    :param vlans: those of the networks that do not transport all.
+    """
+    if network in vlans and (vlan or 0) not in vlans[network]:
+        text = (
+            f'The interfaces of the physical network "{network}" do not transport '
+            f"{f'VLAN {vlan}' if vlan else 'untagged packets'}, which {localnet} has."
+        )
+        seen = f"Their ports in Open vSwitch only have VLAN {', '.join(map(str, vlans[network][:10]))}."
+        yield Finding(
+            "wrong_vlan",
+            text,
+            seen,
+            f"Correct tag and trunks of these ports (ovs-vsctl list Port), or the tag of {localnet}.",
+            SOME,
+            network=network,
+        )

@@ -1,0 +1,201 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the module vif does: plug an interface into the bridge and configure its device, or unplug it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, replace
+from typing import Any, Optional
+
+from ..._base.errors import NotFound, OvsdbError, Timeout
+from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.connection import Tls
+from ..._base.ovsdb.poll import wait_until
+from ..._base.program.run import Run
+from ..ovs import controller_status, interfaces, snapshot
+from . import link as _link
+from . import resolver, vif_port
+from . import vif as _vif
+from .devices import Devices
+from .ingress_filter import IngressFilter
+from .port_settings import Port
+
+
+def _wait_installed(client: Client, vif: _vif.Vif, before: str | None) -> dict[str, str]:
+    """Wait until ovn-controller reports that the flows of the port are installed; `before` is the time of a previous
+    installation to ignore.
+    """
+    select = Select("Interface", (("name", "==", vif.name),), ("external_ids",))
+    keys: dict[str, str] = {}
+
+    def installed() -> bool:
+        rows = client.select(select)[0]
+        keys.clear()
+        keys.update(rows[0]["external_ids"][1] if rows else {})
+        return keys.get("ovn-installed") == "true" and (before is None or keys.get("ovn-installed-ts") != before)
+
+    def timed_out() -> OvsdbError:
+        return Timeout(
+            f"iface_id: ovn-controller did not install the flows of {vif.iface_id} in time. "
+            "Check that a logical switch port of this name exists, that requested-chassis allows this chassis, "
+            "and that ovn-controller is connected (ovn-appctl -t ovn-controller connection-status).",
+            table="Interface",
+            column="external_ids",
+            object=vif.name,
+        )
+
+    wait_until(client, installed, timed_out)
+    return keys
+
+
+def _has_lost_device(client: Client, vif: _vif.Vif, devices: Devices) -> bool:
+    """Whether Open vSwitch still uses a device that was recreated, or that ended with its network namespace."""
+    if vif.kind == "internal":
+        return _vif.find(client, vif).interface is not None and devices.find(vif.name, vif.link.netns)[0] is None
+    if vif.kind or devices.receives(vif.name):
+        return False
+    found = _vif.find(client, vif)
+    return found.interface is not None and found.userspace
+
+
+@dataclass
+class VifTask:
+    """One run of the module. `client` is connected to the database of Open vSwitch."""
+
+    client: Client
+    devices: Devices
+    run: Run
+    params: Mapping[str, Any]
+    check_mode: bool
+    show_warnings: Callable[[Iterable[str]], None]
+
+    def apply(self, vif: _vif.Vif, tls: Optional[Tls]) -> dict[str, Any]:
+        """Bring the interface into the state of the options, and return the module's result."""
+        if self.params["state"] == "absent":
+            return self._with_resolver(vif, Port(), self._unplug(vif))
+        return self._plug_port(vif, tls) if self.params["port"] and vif.kind == "internal" else self._plug(vif)
+
+    def _protect_host(self, vif: _vif.Vif, wanted: bool) -> tuple[bool, bool]:
+        """Add or remove the ingress filter of a device, and return whether it has one before and afterwards."""
+        own = IngressFilter(self.devices.tc, vif.name)
+        before = own.is_set() if wanted else own.exists()
+        if not self.check_mode and wanted != own.exists():
+            if wanted:
+                self.show_warnings(filter(None, [own.add()]))
+            else:
+                own.remove()
+        return before, wanted
+
+    def _plug(self, vif: _vif.Vif) -> dict[str, Any]:
+        """Create and configure the interface and its device."""
+        installed_before: list[str | None] = []
+        if not vif.kind and self.devices.read("", vif.name) is None:
+            raise NotFound(
+                f"name: this host has no device {vif.name}; create it first, or use type internal", object=vif.name
+            )
+
+        stale = _has_lost_device(self.client, vif, self.devices)
+        if stale:
+            _changed, removed = self._remove(vif)
+            vif = _vif.again(vif, removed.before["external_ids"])
+
+        def attempt() -> snapshot.Attempt:
+            found = _vif.find(self.client, vif)
+            if stale:  # still there in check mode
+                found = replace(found, interface=None, port=None)
+            same = found.interface and found.interface["external_ids"].get("iface-id") == vif.iface_id
+            installed_before.append(None if same or not found.interface else found.installed_ts)
+            return _vif.present(vif, found)
+
+        changed, done = snapshot.change(self.client, attempt, f"ansible northbound.ovn.vif {vif.name}", self.check_mode)
+        if changed and not self.check_mode:
+            snapshot.wait_applied(self.client)
+            interfaces.refuse_broken(interfaces.read(self.client, [vif.name]), "name")
+        row, before, after = dict(done.row), dict(done.before), dict(done.after)
+        filtered = (False, False) if vif.kind else self._protect_host(vif, _vif.find(self.client, vif).userspace)
+        if not vif.socket:
+            changed = self._configure(vif, row, before, after) or changed
+        if any(filtered):
+            before.update({"ingress_filter": filtered[0]} if before else {})
+            after["ingress_filter"], changed = filtered[1], changed or not all(filtered)
+        if self.params["wait_installed"] and not self.check_mode:
+            row["external_ids"] = _wait_installed(self.client, vif, installed_before[-1])
+        return {"changed": changed, "row": row, "diff": {"before": before, "after": after}}
+
+    def _configure(self, vif: _vif.Vif, row: dict[str, Any], before: dict[str, Any], after: dict[str, Any]) -> bool:
+        """Configure the device in the kernel, add it to the result and the diff, and return whether it changed."""
+        now, stale = self.devices.find(vif.name, vif.link.netns)
+        if now is None and not self.check_mode:
+            raise NotFound(
+                f"name: Open vSwitch did not create the device {vif.name}; see /var/log/openvswitch/ovs-vswitchd.log",
+                object=vif.name,
+            )
+        commands, then = _link.plan(vif.name, vif.link, now or _link.Device(), self.devices.namespaces())
+        if stale:
+            commands.insert(0, _link.delete(vif.name, vif.link.netns or ""))
+        if not self.check_mode:
+            self.devices.run(commands)
+        before.update(now.to_diff(vif.link) if now and before else {})
+        after.update(then.to_diff(vif.link))
+        row.update({k: list(v) if isinstance(v, tuple) else v for k, v in vars(then).items() if v is not None})
+        return bool(commands)
+
+    def _remove(self, vif: _vif.Vif) -> tuple[bool, snapshot.Attempt]:
+        """Remove the interface from its bridge."""
+        changed, done = snapshot.change(
+            self.client,
+            lambda: _vif.absent(_vif.find(self.client, vif)),
+            f"ansible northbound.ovn.vif {vif.name}",
+            self.check_mode,
+        )
+        if changed and not self.check_mode:
+            snapshot.wait_applied(self.client)
+        return changed, done
+
+    def _unplug(self, vif: _vif.Vif) -> dict[str, Any]:
+        """Remove the interface from its bridge, and its namespace if nothing else is in it."""
+        changed, done = self._remove(vif)
+        before = dict(done.before)
+        if changed and self._protect_host(vif, wanted=False)[0]:
+            before["ingress_filter"] = True
+        netns = vif.link.netns
+        if netns and netns in self.devices.namespaces() and self.devices.contains_only(netns, vif.name):
+            changed, before["netns"] = True, netns
+            if not self.check_mode:
+                self.devices.run([["netns", "delete", netns]])
+        return {"changed": changed, "row": {}, "diff": {"before": before, "after": {}}}
+
+    def _plug_port(self, vif: _vif.Vif, tls: Optional[Tls]) -> dict[str, Any]:
+        """Create an internal interface with the settings of its port."""
+        status = controller_status.local_status(self.client)
+        try:
+            port = vif_port.find_port(
+                self.run, status, vif.iface_id, tls, self.params["timeout"], wait=not self.check_mode
+            )
+        except NotFound as missing:
+            if not self.check_mode:
+                raise
+            self.show_warnings(
+                [
+                    (
+                        f"{missing.message}. The task fails unless an earlier one creates the port; "
+                        "the diff lacks its settings."
+                    )
+                ]
+            )
+            return self._plug(vif)
+        result = self._plug(replace(vif, link=vif_port.complete(vif.link, port, vif.iface_id)))
+        return self._with_resolver(vif, port, result)
+
+    def _with_resolver(self, vif: _vif.Vif, port: Port, result: dict[str, Any]) -> dict[str, Any]:
+        """Give the namespace the DNS settings of a port, remove other files of the interface, and add both to the
+        result.
+        """
+        now = resolver.own_files(vif.name)
+        wanted = resolver.wanted_files(now, vif.link.netns or "", port.dns, port.domains)
+        if not self.check_mode:
+            resolver.write(vif.name, now, wanted)
+        diff = {"before": {**result["diff"]["before"], **now}, "after": {**result["diff"]["after"], **wanted}}
+        return {**result, "changed": result["changed"] or now != wanted, "diff": diff}

@@ -1,0 +1,110 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the databases in an archive of northbound.ovn.collect.
+
+An archive is a ZIP file that anyone can have written. Only members with fixed names are read, and none of its names
+becomes a path.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import zipfile
+import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import IO, Any
+
+from ..._base.disk import create_private
+from ..._base.errors import InvalidValue
+from ..._base.untrusted_files import open_file
+from ..._deploy.cluster.file_format import STANDALONE, read_records
+
+FORMAT = 1
+CONTENTS = "contents.json"
+DATABASES = {name: f"databases/{name}.db" for name in ("OVN_Northbound", "OVN_Southbound")}
+OUTDATED = "so it may be outdated"  # in the note about a database
+LARGEST = 1 << 30  # bytes of a database
+_SMALL = 32 << 20  # bytes; a larger member must not be more repetitive than a database is
+_RATIO = 100
+_DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, LookupError, TypeError, RuntimeError, OverflowError)
+
+
+def unpack_databases(path: str, directory: str) -> tuple[list[str], list[str]]:
+    """Write the Northbound and the Southbound of an archive into a directory.
+
+    Return their files, and warnings if they may have been outdated.
+
+    :raises InvalidValue: the file is not an intact archive, or lacks a database.
+    """
+    files = [f"{directory}/{name}.db" for name in DATABASES]
+    with _opened(path) as (archive, size):
+        warnings = _check_contents(path, archive, size)
+        for (name, member), file in zip(DATABASES.items(), files):
+            with _member(archive, member, size) as packed, create_private(file) as plain:
+                shutil.copyfileobj(packed, plain)
+            _check_database(file, name)
+    return files, warnings
+
+
+@contextmanager
+def _opened(path: str) -> Iterator[tuple[zipfile.ZipFile, int]]:
+    """Return an archive and its size, and explain what goes wrong while it is read."""
+    try:
+        with open_file(path) as file, zipfile.ZipFile(file) as archive:
+            yield archive, os.fstat(file.fileno()).st_size
+    except OSError as e:
+        raise InvalidValue(f"archive: cannot unpack {path}: {e.strerror or e}", object=path) from e
+    except _DAMAGE as e:
+        text = (
+            f"archive: {path} is damaged, or is not an archive of northbound.ovn.collect ({e!s:.200}); copy it again, "
+            "or collect a new one"
+        )
+        raise InvalidValue(text, object=path) from e
+
+
+def _member(archive: zipfile.ZipFile, name: str, size: int, most: int = LARGEST) -> IO[bytes]:
+    """Open a member. It ends at the size that the archive states for it."""
+    found = [entry for entry in archive.infolist() if entry.filename == name]
+    if len(found) != 1:
+        raise ValueError(f"it has {len(found) or 'no'} files named {name}")
+    if found[0].compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED) or found[0].flag_bits & 1:
+        raise ValueError(f"{name} is encrypted, or has an unknown compression")
+    if found[0].file_size > min(most, max(_SMALL, _RATIO * size)):
+        raise ValueError(f"{name} would unpack to {found[0].file_size} bytes")
+    return archive.open(found[0])
+
+
+def _check_contents(path: str, archive: zipfile.ZipFile, size: int) -> list[str]:
+    """Refuse an archive of another format, and tell why one has no database.
+
+    Return the warnings about its databases.
+    """
+    with _member(archive, CONTENTS, size, _SMALL) as file:
+        contents: Any = json.loads(file.read(_SMALL))
+    if contents["format"] != FORMAT:
+        raise InvalidValue(
+            f"archive: {path} has the format {contents['format']!s:.20}, not {FORMAT}; "
+            "use the release of northbound.ovn that has written it"
+        )
+    for entry in contents["missing"]:
+        if entry["name"] in DATABASES.values():
+            raise InvalidValue(
+                f"archive: {path} lacks {entry['name']}; collect a new one. The reason was: {entry['why']!s:.500}",
+                object=path,
+            )
+    notes = {entry["name"]: str(entry["note"]) for entry in contents["files"] if entry["name"] in DATABASES.values()}
+    return [f"archive: {name}: {note:.500}" for name, note in notes.items() if OUTDATED in note]
+
+
+def _check_database(file: str, name: str) -> None:
+    """Verify the checksums of a database. ovsdb-server would silently skip a damaged record."""
+    with open_file(file) as stream:
+        records = read_records(stream, STANDALONE)
+        if json.loads(next(records, b"{}"))["name"] != name:
+            raise ValueError(f"{DATABASES[name]} has another database")
+        if sum(1 for dummy in records) != 1:
+            raise ValueError(f"{DATABASES[name]} is not a snapshot of a database")

@@ -1,0 +1,175 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the logs of this host and the state of its daemons.
+
+A daemon that is stopped or frozen costs its own files, and no others.
+"""
+
+from __future__ import annotations
+
+import gzip
+import json
+import os
+import re
+import zlib
+from collections.abc import Collection, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from typing import Any
+
+from ..._base.errors import OvsdbError, Timeout
+from ..._base.program.run import Run
+from ..._base.untrusted_files import open_file
+from .catalog import ANY, BRIDGE, CHASSIS, LARGEST_FILE, LOGS, OPEN_VSWITCH, SOURCES, DaemonQueries
+from .output import output
+from .parcel import Parcel
+from .secrets import MAPS, REMOVED, clean_text, is_secret, without_keys
+
+_PATIENCE = 10  # seconds for a command
+_RATIO = 30  # how much smaller a text gets at best; more of it is not read
+_ROTATED = 512 << 20  # bytes; the end of a larger compressed log takes too long to reach
+_BRIDGE = re.compile(r"\w[\w.-]*")  # ovs-ofctl takes other names for a path or an address
+
+
+def directory(variable: str, default: str) -> str:
+    """Return a directory of the daemons, which the environment can override as it does for their own programs."""
+    return os.environ.get(variable) or default
+
+
+def host_state(run: Run, roles: Collection[str], size: int) -> Parcel:
+    """Return the files of this host, without secrets.
+
+    :param size: the bytes that they may have after compression.
+    """
+    parcel, most = Parcel(), min(LARGEST_FILE, _RATIO * size)
+    secrets: list[str] = []
+    bridges: list[str] = []
+    if CHASSIS in roles:
+        try:
+            tables = _open_vswitch(run, secrets)
+            bridges = sorted(row["name"] for row in tables.get("Bridge", ()) if _BRIDGE.fullmatch(row["name"]))
+            parcel.add(OPEN_VSWITCH, without_keys(json.dumps(tables, indent=1).encode()), most)
+        except OvsdbError as e:
+            parcel.missing[OPEN_VSWITCH] = e.message
+    texts = Parcel()
+    with ThreadPoolExecutor(len(SOURCES)) as threads:
+        list(
+            threads.map(
+                lambda source: _ask(run, source, bridges or ["br-int"], texts, most),
+                [one for one in SOURCES if one.role in (ANY, *roles)],
+            )
+        )
+    _read_logs(roles, texts, most)
+    parcel.files.update({name: clean_text(text, secrets) for name, text in texts.files.items()})
+    parcel.notes.update(texts.notes)
+    parcel.missing.update(
+        {name: clean_text(why.encode(), secrets).decode(errors="replace") for name, why in texts.missing.items()}
+    )
+    return parcel
+
+
+def _open_vswitch(run: Run, secrets: list[str]) -> dict[str, list[dict[str, Any]]]:
+    """Return the rows of Open vSwitch, with the counters that a backup lacks. Their secrets move into a list."""
+    socket = f"unix:{directory('OVS_RUNDIR', '/var/run/openvswitch')}/db.sock"
+    text = output(run, ["ovsdb-client", "--format=json", "dump", socket, "Open_vSwitch"], _PATIENCE, 4 * LARGEST_FILE)
+    try:
+        dumped = [json.loads(line) for line in text.splitlines()]
+    except ValueError as e:
+        raise OvsdbError("the database is too large") from e
+    tables = {
+        table["caption"].split()[0]: [dict(zip(table["headings"], map(_plain, row))) for row in table["data"]]
+        for table in dumped
+    }
+    for values in (row[column] for rows in tables.values() for row in rows for column in MAPS if column in row):
+        for key in filter(is_secret, values):
+            secrets.append(values[key])
+            values[key] = REMOVED
+    return tables
+
+
+def _plain(value: Any) -> Any:
+    """Return a value of OVSDB without its type."""
+    if not isinstance(value, list):
+        return value
+    kind, content = value
+    return (
+        {_plain(key): _plain(item) for key, item in content}
+        if kind == "map"
+        else [*map(_plain, content)]
+        if kind == "set"
+        else content
+    )
+
+
+def _ask(run: Run, source: DaemonQueries, bridges: Sequence[str], parcel: Parcel, most: int) -> None:
+    silent, sockets = "", directory("OVN_RUNDIR", "/var/run/ovn")
+    for name, line in source.commands.items():
+        command = [word.format(run=sockets) for word in line.split()]
+        try:
+            if silent:
+                raise Timeout(silent)
+            if command[-1] == BRIDGE:
+                parcel.add(name, _of_bridges(run, command[:-1], bridges, most), most)
+            else:
+                parcel.add(name, output(run, command, _PATIENCE, LARGEST_FILE if name.endswith(".log") else most), most)
+        except OvsdbError as e:
+            silent = e.message if isinstance(e, Timeout) else ""
+            if silent or name not in source.optional:
+                parcel.missing[name] = e.message
+
+
+def _of_bridges(run: Run, command: list[str], bridges: Sequence[str], most: int) -> bytes:
+    """Return the output for all bridges, the shortest first, so that a limit cuts only that of the integration
+    bridge.
+    """
+    texts: list[bytes] = []
+    errors = []
+    for bridge in bridges:
+        try:
+            text = output(run, [*command, bridge], _PATIENCE, most)
+        except Timeout:
+            raise
+        except OvsdbError as e:
+            errors.append(e)
+            text = f"{e.message}\n".encode()
+        texts.append(f"# {bridge}\n".encode() + text)
+    if len(errors) == len(bridges):
+        raise errors[0]
+    texts.sort(key=len)
+    return b"".join(texts)
+
+
+def _read_logs(roles: Collection[str], parcel: Parcel, most: int) -> None:
+    """Add the end of each log. It continues the previous one, since logrotate may have run a moment ago."""
+    for package, logs in LOGS.items():
+        top = directory("OVN_LOGDIR" if package == "ovn" else "OVS_LOGDIR", f"/var/log/{package}")
+        for daemon, role in logs.items():
+            name, path = f"logs/{daemon}.log", f"{top}/{daemon}.log"
+            try:
+                text = _end(path, most + 1)
+            except OSError as e:
+                if role in roles or not isinstance(e, FileNotFoundError):
+                    parcel.missing[name] = f"{path}: {e.strerror}"
+                continue
+            parcel.add(name, text if len(text) > most else _previous(path, most + 1) + text, most)
+
+
+def _end(path: str, size: int) -> bytes:
+    with open_file(path) as file:
+        file.seek(max(0, file.seek(0, os.SEEK_END) - size))
+        return file.read(size)
+
+
+def _previous(path: str, size: int) -> bytes:
+    """Return the end of the log that logrotate has moved away last; nothing if it cannot be read."""
+    with suppress(OSError):
+        return _end(f"{path}.1", size)
+    with suppress(OSError, EOFError, zlib.error), open_file(f"{path}.1.gz") as packed, gzip.open(packed) as file:
+        text = b""
+        while file.tell() < _ROTATED:
+            more = file.read(LARGEST_FILE)
+            if not more:
+                return text
+            text = (text + more)[-size:]
+    return b""

@@ -1,0 +1,81 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A cause why a connection fails, and the report of it for people."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple, Optional
+
+from ..._base.errors import NotFound, printable
+
+# These codes only tell where packets end, since nothing has shown why.
+LOCATED = (
+    "lost",
+    "lost_between",
+    "answer_lost",
+    "no_answer",
+    "outside_silent",
+    "sender_blocked",
+    "not_forwarded",
+    "stalls",
+)
+
+
+class NoAddress(NotFound):
+    """Hosts outside OVN have no address for the receiver."""
+
+    code = "no_address"
+
+
+class Cause(NamedTuple):
+    """Why a connection fails.
+
+    :param code: the kind of the cause, which never changes.
+    :param text: the cause in one sentence.
+    :param seen: the evidence.
+    :param remedy: what to do.
+    :param chassis: where to do it; `None` if it concerns the databases.
+    """
+
+    code: str
+    text: str
+    seen: str
+    remedy: str
+    chassis: Optional[str] = None
+
+
+def capitalized(text: str) -> str:
+    """Return a text as the beginning of a sentence."""
+    return text[:1].upper() + text[1:]
+
+
+def lines(
+    question: str,
+    connects: Optional[bool],
+    cause: Optional[Mapping[str, Any]],
+    fine: Iterable[str],
+    notes: Iterable[str] = (),
+) -> list[str]:
+    """Return the report of what the databases show.
+
+    :param connects: `None` if nothing is wrong, but no packets have shown that the connection works.
+    :param notes: what can stop other packets.
+    """
+    verdict = "does not connect" if cause else "connects" if connects else "no cause found"
+    return labeled(f"{question}: {verdict}.", [*parts_of(cause), ("Fine", "; ".join(fine)), ("Note", "; ".join(notes))])
+
+
+def parts_of(cause: Optional[Mapping[str, Any]]) -> list[tuple[str, str]]:
+    """Return the texts of a cause, each with its label."""
+    labels = ("Where", "Seen", "Try") if cause and cause["code"] in LOCATED else ("Cause", "Seen", "Do")
+    return list(zip(labels, (cause["text"], cause["seen"], cause["remedy"]))) if cause else []
+
+
+def labeled(headline: str, parts: Iterable[tuple[str, str]]) -> list[str]:
+    """Return the lines of a report, without the empty parts."""
+    return [
+        printable(" ".join(line.splitlines()))
+        for line in [headline, *(f"{label:<8} {text}" for label, text in parts if text)]
+    ]

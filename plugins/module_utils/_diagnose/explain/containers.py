@@ -1,0 +1,66 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the port of a container that the question names with its host."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ..._base.errors import Ambiguous, NotFound, few
+from ..._ovn.graph.ports import Network, is_address
+
+Hosts = Mapping[str, Mapping[str, Any]]  # the results of the module container_info, by host
+
+
+class HostFailed(NotFound):
+    """A host has not told the port of its container."""
+
+    code = "host_failed"
+
+
+def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
+    """Return the port of `HOST:CONTAINER`. Other names stay as they are, and ports can have such names, too.
+
+    :raises NotFound: the container does not exist, or has no port.
+    :raises Ambiguous: it has several ports.
+    """
+    host, dummy, container = name.partition(":")
+    if host not in hosts or is_address(name) or network.find(name):
+        return name
+    if "containers" not in hosts[host]:
+        why = str(hosts[host].get("msg") or "The run does not include this host.")
+        raise HostFailed(
+            f"{option}: {host} does not show its container {container}; check whether the host is reachable",
+            object=host,
+            details=why,
+        )
+    row = next(row for row in hosts[host]["containers"] if row["name"] == container)
+    ports = row["ports"]
+    if len(ports) > 1:
+        raise Ambiguous(
+            f"{option}: {name} has {len(ports)} ports: {few(ports)}; use the name of one of them",
+            object=name,
+            details=", ".join(ports),
+        )
+    if ports:
+        return str(ports[0])
+    if not row["exists"]:
+        raise NotFound(
+            (
+                f"{option}: {host} has no container {container}; "
+                "list its containers with podman ps --all or docker ps --all"
+            ),
+            object=host,
+        )
+    if not row["pid"]:
+        raise NotFound(
+            (
+                f"{option}: the container {container} is not running on {host}; "
+                f"start it with {row['runtime']} start {container}"
+            ),
+            object=name,
+        )
+    remedy = "start it with --network ovn, or connect it with northbound.ovn.vif"
+    raise NotFound(f"{option}: the container {container} on {host} is not connected to OVN; {remedy}", object=name)

@@ -1,0 +1,68 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The overview of a network as plain data."""
+
+from __future__ import annotations
+
+from typing import Any, Optional
+
+from ..._base.addresses import parse_entry
+from ..._manage.address_conflicts.model import option, words
+from .read import BindingStates, NorthboundRows
+from .routers import gateway_results, router_results
+from .rules import DIRECTIONS, SwitchRules
+from .scope import OverviewScope, owner_of
+from .services import TranslatedAddresses
+from .subnets import subnet_results
+
+
+def overview(site: NorthboundRows, bindings: BindingStates, network: Optional[str] = None) -> dict[str, Any]:
+    """Return the result of the module network_info.
+
+    :param network: see `OverviewScope`.
+    """
+    scope = OverviewScope(site, network)
+    services, rules = TranslatedAddresses(scope), SwitchRules(scope)
+    groups, filtered = rules.groups(), rules.filtered()
+    workloads = [
+        {
+            **_workload(scope, uuid, bindings),
+            "floating_ips": services.floating_ips.get(uuid, []),
+            "groups": groups.get(uuid, []),
+            "unfiltered": [direction for direction in DIRECTIONS if (uuid, direction) not in filtered],
+        }
+        for uuid in scope.workloads
+    ]
+    return {
+        "network": network,
+        "southbound": bindings.known,
+        "subnets": subnet_results(scope),
+        "workloads": workloads,
+        "routers": router_results(scope),
+        "gateways": [*gateway_results(scope, bindings)],
+        "nat": services.nat,
+        "load_balancers": services.balancers(),
+        "acls": rules.results(),
+        "default_drop": rules.default_drop,
+    }
+
+
+def _workload(scope: OverviewScope, uuid: str, bindings: BindingStates) -> dict[str, Any]:
+    switch = scope.switch_of[uuid]
+    port = switch.ports[uuid]
+    entries = [
+        parse_entry(text)
+        for text in (*switch.entries(uuid), *words(option(port, "virtual-ip") if port["type"] == "virtual" else ""))
+    ]
+    chassis, state = bindings.of(port["name"])
+    return {
+        "name": scope.workloads[uuid],
+        "port": port["name"],
+        "owner": owner_of(port),
+        "subnet": scope.names[switch.uuid],
+        "mac": next((entry.mac for entry in entries if entry.mac), None),
+        "addresses": [*dict.fromkeys(ip.address for entry in entries for ip in entry.ips)],
+        "chassis": chassis,
+        "state": "disabled" if port["enabled"] is False else "remote" if port["type"] == "remote" else state,
+    }

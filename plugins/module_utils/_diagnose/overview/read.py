@@ -1,0 +1,116 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read all that an overview shows: the Northbound in one transaction, and the port bindings in another."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import NamedTuple, Optional, Union
+
+from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.schema import is_uuid
+from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Switch
+from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, POLICY, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
+from ..._ovn.southbound.ports import CHASSIS, PARENTS, is_down
+from ..._ovn.southbound.read import native_rows
+
+# Beyond those that the model of switches and routers needs.
+_MORE = {
+    SWITCH: ("external_ids", "acls", "dns_records"),
+    ROUTER: ("external_ids",),
+    POLICY: ("match",),
+    BALANCER: ("protocol", "ip_port_mappings"),
+    "ACL": ("direction", "tier", "priority", "match", "action", "options"),
+    "Port_Group": ("name", "ports", "acls", "external_ids"),
+    "Address_Set": ("name",),
+    "DNS": ("records",),
+    "Gateway_Chassis": ("chassis_name", "priority"),
+    "HA_Chassis": ("chassis_name", "priority"),
+    "HA_Chassis_Group": ("ha_chassis",),
+    "NB_Global": ("options",),
+}
+
+Datapath = Union[Switch, RouterAddresses]
+
+
+class NorthboundRows:
+    """All switches and routers, and the other tables by name.
+
+    :ivar attached: the switch of each router port that has one, by uuid; `router_of` has its router.
+    :ivar disabled: the router ports that are disabled, or whose switch port is.
+    """
+
+    def __init__(self, client: Client) -> None:
+        selects = [
+            Select(table, (), ("_uuid", *COLUMNS.get(table, ()), *_MORE.get(table, ())))
+            for table in {**COLUMNS, **_MORE}
+        ]
+        self.tables: dict[str, Table] = {
+            select.table: {row["_uuid"]: row for row in rows}
+            for select, rows in zip(selects, native_rows(client, *selects))
+        }
+        self.rows = AddressRows(client)
+        for table in COLUMNS:
+            if self.tables[table]:
+                self.rows.take(table, self.tables[table])
+        self.switches = {uuid: Switch(self.rows, uuid, row) for uuid, row in self.tables[SWITCH].items()}
+        self.routers = {uuid: RouterAddresses(self.rows, uuid, row) for uuid, row in self.tables[ROUTER].items()}
+        self.attached = {link.uuid: switch for switch in self.switches.values() for link in switch.links.values()}
+        self.router_of = {uuid: router for router in self.routers.values() for uuid in router.links}
+        self.disabled = {
+            link.uuid
+            for switch in self.switches.values()
+            for uuid, link in switch.links.items()
+            if not switch.is_enabled(uuid)
+        }
+
+    def routers_at(self, switch: Switch) -> list[RouterAddresses]:
+        """Return the routers that have a port in a switch."""
+        return [
+            *dict.fromkeys(self.router_of[link.uuid] for link in switch.links.values() if link.uuid in self.router_of)
+        ]
+
+    def switches_at(self, router: RouterAddresses) -> list[Switch]:
+        """Return the switches in which a router has a port."""
+        return [*dict.fromkeys(self.attached[uuid] for uuid in router.links if uuid in self.attached)]
+
+    def peer(self, link: RouterPort) -> Optional[RouterAddresses]:
+        """Return the router to which a router port is connected without a switch."""
+        found = self.rows.find(ROUTER_PORT, "name", [link.row["peer"]] if link.row["peer"] else [])
+        return next((self.router_of[uuid] for uuid in found if uuid in self.router_of), None)
+
+
+class Binding(NamedTuple):
+    """The chassis of a port, and its state."""
+
+    chassis: Optional[str]
+    state: str
+
+
+class BindingStates:
+    """The port bindings. Without a client, their states are unknown."""
+
+    def __init__(self, client: Optional[Client] = None) -> None:
+        self.known = client is not None
+        ports, chassis = native_rows(client, PARENTS, CHASSIS) if client else ([], [])
+        hosts = Counter(row["hostname"] for row in chassis)
+        self._hostnames = {
+            row["name"]: row["hostname"]
+            for row in chassis
+            if is_uuid(row["name"]) and row["hostname"] and hosts[row["hostname"]] == 1
+        }
+        names = {row["_uuid"]: self.title(row["name"]) for row in chassis}
+        self._bound = {
+            port["logical_port"]: Binding(names[port["chassis"]], "down" if is_down(port) else "up")
+            for port in ports
+            if port["chassis"] in names
+        }
+
+    def title(self, chassis: str) -> str:
+        """Return the name of a chassis; its hostname if the name is a UUID, as by default."""
+        return str(self._hostnames.get(chassis, chassis))
+
+    def of(self, port: str) -> Binding:
+        """Return the binding of a port by its name in the Southbound."""
+        return self._bound.get(port) or Binding(None, "unbound" if self.known else "unknown")

@@ -1,0 +1,65 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keep sockets open from one task to a later one.
+
+So all chassis listen before the first test packet, whatever their clocks and speeds are.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import socket
+import struct
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any
+
+from ..._base.errors import NotFound
+
+_PATIENCE = 900  # seconds; longer than any test
+_MOST = 250  # sockets that one message can have
+
+
+def keep(number: int, sockets: Sequence[socket.socket], notes: Any) -> None:
+    """Start a process that gives the sockets and the notes to `take`, and ends then. It leaves no file."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as door:
+        door.bind(_address(number))
+        door.listen()
+        if os.fork():
+            return
+        try:
+            os.setsid()
+            os.closerange(0, 3)  # Ansible waits until the output is closed
+            door.settimeout(_PATIENCE)
+            caller = door.accept()[0]
+            if _is_own(caller):
+                socket.send_fds(caller, [json.dumps(notes).encode()], [one.fileno() for one in sockets])
+        finally:
+            os._exit(0)
+
+
+def take(number: int) -> tuple[list[socket.socket], Any]:
+    """Return what `keep` got.
+
+    :raises NotFound: no process keeps it.
+    """
+    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as keeper, suppress(OSError, ValueError):
+        keeper.settimeout(30)
+        keeper.connect(_address(number))
+        if _is_own(keeper):
+            notes, descriptors, _flags, _address_of_keeper = socket.recv_fds(keeper, 1 << 18, _MOST)
+            return [socket.socket(fileno=one) for one in descriptors], json.loads(notes)
+    raise NotFound(f"number: this host does not observe the test {number}; run the module with step=listen first")
+
+
+def _address(number: int) -> str:
+    return f"\0northbound.ovn.packet_test.{number}"
+
+
+def _is_own(connection: socket.socket) -> bool:
+    """Return whether the other end belongs to this user. Any user can use such an address."""
+    return bool(
+        struct.unpack("iII", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[1] == os.geteuid()
+    )

@@ -1,0 +1,69 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Refuse to write databases, columns and keys that belong to daemons, unless the task overrules this. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Optional
+
+from ..._base.errors import InvalidValue
+from ..._base.ovsdb.schema import Schema
+from ..._ovn.tables.daemon_columns import OWNERS, SHARED, columns_of_daemons
+from ..._ovn.tables.declare import Column
+
+HINT = "remove it from the task, or set overrule_daemons: true"
+
+
+def refuse_database(database: str) -> None:
+    """Refuse to write a database that belongs to daemons."""
+    if database in OWNERS:
+        raise InvalidValue(
+            f"database: {OWNERS[database]} write the rows of {database}, and overwrite or misinterpret other changes;"
+            " to write them anyway, set overrule_daemons: true"
+        )
+
+
+def refuse_system(table: str, columns: Mapping[str, Any], where: str) -> None:
+    """Refuse the columns that only the server writes."""
+    for name in ("_uuid", "_version"):
+        if name in columns:
+            raise InvalidValue(
+                f"{where}{name} is written by the server and cannot be set; remove it from the task",
+                table=table,
+                column=name,
+            )
+
+
+def refuse_owned(schema: Schema, table: str, columns: Mapping[str, Any], where: str) -> None:
+    """Refuse columns and map keys that belong to daemons.
+
+    :param where: start of the error message.
+    """
+    for name, value in columns.items():
+        if is_owned(schema, table, name):
+            raise InvalidValue(
+                f"{where}{name} of {table} is written by daemons and cannot be set; {HINT}", table=table, column=name
+            )
+        declared = shared_column(schema, table, name)
+        owned = sorted(set(value) & declared.daemon_keys) if declared and isinstance(value, dict) else []
+        if owned:
+            raise InvalidValue(
+                f"{where}{name}: {', '.join(owned)} is written by daemons and cannot be set; {HINT}",
+                table=table,
+                column=name,
+            )
+
+
+def is_owned(schema: Schema, table: str, name: str) -> bool:
+    """Whether a column belongs to daemons."""
+    return schema.column(table, name).ephemeral or name in columns_of_daemons(schema.name, table)
+
+
+def shared_column(schema: Schema, table: str, name: str) -> Optional[Column]:
+    """Return the declaration of a map of which some keys belong to daemons."""
+    entity = SHARED.get((schema.name, table))
+    return (
+        next((column for column in entity.columns if column.name == name and not column.key), None) if entity else None
+    )

@@ -1,0 +1,126 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the parent's column that holds a row of any table."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Optional
+
+from ..._base.errors import InvalidValue
+from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.schema import NO_UUID, Schema, is_uuid
+from ..._ovn.tables.declare import Parent
+from ..rows.expected import ExpectedRows
+from ..rows.names import naming
+from .values import native
+from .where import single_uuid
+
+
+@dataclass(frozen=True)
+class Location:
+    """The column that holds a row.
+
+    :param parent: its declaration, and the name or uuid of the parent.
+    :param holds_one: it holds at most one row, which needs no other identity.
+    """
+
+    parent: tuple[Parent, str]
+    holds_one: bool
+    label: str
+
+
+def locations(schema: Schema, table: str, location: Optional[Location]) -> tuple[Parent, ...]:
+    """Return all columns that can hold rows of a table, with the given one in place of its general declaration."""
+    places = [_place(schema, *holder) for holder in schema.holders(table)]
+    if location:
+        own = location.parent[0]
+        places = [own if (place.table, place.column) == (own.table, own.column) else place for place in places]
+    return tuple(places)
+
+
+def location_of(
+    client: Client, table: str, given: Optional[dict[str, Any]], expected: Optional[ExpectedRows] = None
+) -> Optional[Location]:
+    """Return the location that the option parent describes, or the only possible one.
+
+    :raises NotFound: the parent does not exist.
+    :raises Ambiguous: several rows match the description of the parent.
+    """
+    schema = client.schema
+    holders = schema.holders(table)
+    if given is None:
+        only = [holder for holder in holders if schema.has_one_row(holder[0]) and not schema.column(*holder).is_map]
+        return _location(schema, _place(schema, *only[0]), "", None) if len(holders) == 1 and only else None
+    if not holders:
+        raise InvalidValue(
+            f"parent: not supported for {table}, since no column can hold its rows; omit it", table=table
+        )
+    place = _place(schema, *_holder(table, given, holders))
+    return _location(schema, place, _name(client, place, given, expected), given.get("key"))
+
+
+def _holder(table: str, given: dict[str, Any], holders: list[tuple[str, str]]) -> tuple[str, str]:
+    """Return the column that the task means, of those that can hold rows of the table."""
+    fitting = [holder for holder in holders if holder[0] == given["table"] and given.get("column") in (None, holder[1])]
+    if len(fitting) != 1:
+        requested = given["table"] + (f".{given['column']}" if given.get("column") else "")
+        known = ", ".join(".".join(holder) for holder in holders)
+        problem = "is ambiguous" if fitting else "does not hold such rows"
+        raise InvalidValue(
+            f"parent: {requested} {problem}; for rows of {table}, it must be one of {known}", table=table
+        )
+    return fitting[0]
+
+
+def _place(schema: Schema, table: str, column: str) -> Parent:
+    if schema.has_one_row(table):
+        return Parent("", table, column)
+    ref = naming(schema, table)
+    return Parent(f"{table}.{column}", table, column, key=ref.key if ref else "")
+
+
+def _name(client: Client, place: Parent, given: dict[str, Any], expected: Optional[ExpectedRows]) -> str:
+    """Return the parent's name, if the task gives it, or its uuid."""
+    where, uuid = given.get("where"), given.get("uuid")
+    if where and uuid:
+        raise InvalidValue("parent: where: cannot be combined with uuid; set one of them", table=place.table)
+    if uuid:
+        if not is_uuid(uuid):
+            raise InvalidValue(f"parent: uuid: {uuid!r} is not a valid uuid; use where for names", table=place.table)
+        return str(uuid)
+    if not place.option:
+        return ""
+    if not where:
+        raise InvalidValue(
+            f"parent: where: required to identify the {place.table}; set where or uuid", table=place.table
+        )
+    if list(where) == [place.key]:
+        name = native(client.schema.column(place.table, place.key), where[place.key], "parent: where: ")
+        if name and not is_uuid(name):
+            return str(name)
+    return single_uuid(client, place.table, where, "parent: where", expected)
+
+
+def _location(schema: Schema, place: Parent, name: str, key: Any) -> Location:
+    column = schema.column(place.table, place.column)
+    where = f"in {place.table}.{place.column}"
+    if column.is_map:
+        if key is None:
+            raise InvalidValue(
+                f"parent: key: required, since {place.column} of {place.table} is a map",
+                table=place.table,
+                column=place.column,
+            )
+        at = next(iter(native(column, {key: None}, "parent: key: ", keep_null=True)))
+        column.to_wire({at: NO_UUID})  # checks the key
+        place = Parent(place.option, place.table, place.column, place.key, at=at)
+        where += f":{at}"
+    elif key is not None:
+        raise InvalidValue(
+            f"parent: key: not supported, since {place.column} of {place.table} is not a map; omit it",
+            table=place.table,
+            column=place.column,
+        )
+    return Location((place, name), column.is_map or column.is_optional, where + (f" of {name}" if name else ""))

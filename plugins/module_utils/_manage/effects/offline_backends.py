@@ -1,0 +1,126 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Wait for the first health checks of a written load balancer.
+
+Since OVN 26.09, a new backend gets no connections before them.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Collection
+from contextlib import closing, suppress
+from typing import NamedTuple
+
+from ..._base.errors import OvsdbError, few
+from ..._base.ovsdb.client import Client, Select
+from ..._ovn.southbound.read import Row, native_rows, rows_of, where
+from ..._ovn.southbound.unchecked_backends import OFFLINE, backends_start_offline, wait_for_statuses
+from ..._ovn.tables.releases import older
+
+_MAPPINGS = Select("Load_Balancer", (), ("ip_port_mappings",))
+_OFFLINE_MONITORS = Select("Service_Monitor", (OFFLINE,), ("logical_port", "port", "options"))
+_BINDINGS = Select("Port_Binding", (), ("logical_port", "up"))
+_DEFAULTS = {"interval": 5, "timeout": 3, "success_count": 1}  # of ovn-controller
+_PAUSE = 0.2  # seconds between two reads
+_RESERVE = 2  # seconds of the task's time limit, for the flows of the backends that are online
+
+
+class Backend(NamedTuple):
+    """A backend that is offline.
+
+    :param patience: the seconds after which it would be online if it answered.
+    """
+
+    logical_port: str
+    port: int
+    patience: int
+
+
+def wait_for_backends(northbound: Client, southbound: Callable[[], Client], balancers: Collection[str]) -> list[str]:
+    """Wait until the running backends of load balancers are online, and return a warning if some stay offline.
+
+    The change is written, so nothing fails.
+
+    :param balancers: the uuids of the load balancers.
+    """
+    try:
+        ports = _checked_ports(northbound, balancers)
+        if not ports:
+            return []
+        offline = _wait(northbound, southbound, ports)
+    except OvsdbError as error:
+        return _unread_backends_warnings(northbound, error)
+    if not offline:
+        return []
+    names = few(sorted({f"{backend.logical_port}:{backend.port}" for backend in offline}))
+    return [
+        (
+            f"wait: backends get no connections, because they have not answered their health checks yet: {names}; "
+            "check the service and the ACLs there"
+        )
+    ]
+
+
+def _unread_backends_warnings(northbound: Client, error: OvsdbError) -> list[str]:
+    """Return a warning that the backends were not read, unless the release uses new backends at once."""
+    if older(northbound.schema.name, "26.09", northbound.schema.version):
+        return []
+    return [
+        (
+            "wait: it is unknown whether the backends have passed their first health checks, and get connections: "
+            f"{error.message}"
+        )
+    ]
+
+
+def _checked_ports(northbound: Client, balancers: Collection[str]) -> set[str]:
+    if not balancers:
+        return set()
+    mappings = [
+        mapping for row in rows_of(northbound, _MAPPINGS, balancers) for mapping in row["ip_port_mappings"].values()
+    ]
+    return {mapping.partition(":")[0] for mapping in mappings}
+
+
+def _wait(northbound: Client, southbound: Callable[[], Client], ports: set[str]) -> list[Backend]:
+    """Return the backends at these ports that are still offline after their first health checks."""
+    with closing(southbound()) as client:
+        if not backends_start_offline(client):
+            return []
+        client.deadline = northbound.deadline
+        offline = _offline_backends(client, ports)
+        patience = max((backend.patience for backend in offline), default=0)
+        end = min(time.monotonic() + patience, northbound.deadline - _RESERVE)
+        while offline and time.monotonic() < end:
+            time.sleep(_PAUSE)
+            offline = _offline_backends(client, ports)
+    wait_for_statuses(northbound, "hv", southbound)
+    return offline
+
+
+def _offline_backends(southbound: Client, ports: set[str]) -> list[Backend]:
+    """Return the offline backends at those of the ports that are up. No health check reaches the others."""
+    (monitors,) = native_rows(southbound, _OFFLINE_MONITORS)
+    names = ports & {monitor["logical_port"] for monitor in monitors}
+    if not names:
+        return []
+    bindings = native_rows(southbound, *(where(_BINDINGS, "logical_port", name) for name in names))
+    running = {row["logical_port"] for rows in bindings for row in rows if row["up"]}
+    return [
+        Backend(monitor["logical_port"], monitor["port"], _patience(monitor))
+        for monitor in monitors
+        if monitor["logical_port"] in running
+    ]
+
+
+def _patience(monitor: Row) -> int:
+    """Return the seconds for the checks that a backend must pass, and for a first one that is sent before its flows
+    exist.
+    """
+    options = dict(_DEFAULTS)
+    for key in _DEFAULTS:
+        with suppress(KeyError, ValueError):
+            options[key] = int(monitor["options"][key])
+    return (options["success_count"] + 1) * (options["interval"] + options["timeout"])

@@ -1,0 +1,65 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the chassis of a site mean for a network: which of them can be its gateways, and the MTU of their tunnels."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ..._base.ovsdb.client import Client, Select
+from ..._ovn.mtu import ETHERNET, OVERHEAD, for_workloads, recorded_underlay
+from ..._ovn.southbound.read import items, native_rows, pairs
+
+_CHASSIS = Select("Chassis", (), ("name", "encaps", "other_config"))
+_ENCAPS = Select("Encap", (), ("_uuid", "type", "ip"))
+_IPSEC = Select("SB_Global", (), ("ipsec",))
+
+
+class ChassisNetworks(NamedTuple):
+    """A chassis with its physical networks, and the MTU that its tunnels leave for workloads, at most that of an
+    ordinary network.
+    """
+
+    name: str
+    networks: list[str]
+    is_gateway: bool
+    mtu: int
+    is_userspace: bool
+
+
+def read_chassis(southbound: Client) -> list[ChassisNetworks]:
+    """Return the chassis of this site, without those of other sites and hardware VTEPs."""
+    rows, encaps, settings = native_rows(southbound, _CHASSIS, _ENCAPS, _IPSEC)
+    tunnels = {encap["_uuid"]: encap for encap in encaps if encap["type"] in OVERHEAD}
+    encrypted = any(row["ipsec"] for row in settings)
+    found = []
+    for row in rows:
+        config, own = row["other_config"], [tunnels[uuid] for uuid in row["encaps"] if uuid in tunnels]
+        if own and "true" not in (config.get("is-remote"), config.get("is-vtep")):
+            options = items(config.get("ovn-cms-options"))
+            mtu = for_workloads(
+                recorded_underlay(options), [encap["type"] for encap in own], [encap["ip"] for encap in own], encrypted
+            )
+            networks, is_userspace = (
+                [*pairs(config.get("ovn-bridge-mappings"))],
+                config.get("datapath-type") == "netdev",
+            )
+            found.append(
+                ChassisNetworks(
+                    row["name"], networks, "enable-chassis-as-gw" in options, min(mtu, ETHERNET), is_userspace
+                )
+            )
+    return found
+
+
+def tunnel_mtu(chassis: Iterable[ChassisNetworks]) -> int:
+    """Return the MTU that fits all tunnels; without chassis, that of Geneve over IPv4."""
+    return min((one.mtu for one in chassis), default=ETHERNET - OVERHEAD["geneve"])
+
+
+def gateways_for(network: str, chassis: Iterable[ChassisNetworks]) -> list[str]:
+    """Return the gateway chassis that have a physical network, or all that have it if none of them is a gateway."""
+    connected = [one for one in chassis if network in one.networks]
+    return [one.name for one in connected if one.is_gateway] or [one.name for one in connected]

@@ -1,0 +1,108 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the dictionaries of the options key by key, so that one mistake hides no other. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from typing import Any, Optional, TypeVar
+
+from ..._ovn.values import InvalidPolicy, expect, mapping
+from ..security_groups.mistakes import AlreadyReported, Mistakes
+from . import values
+
+T = TypeVar("T")
+Reader = Callable[[Any, str], T]  # gets a value and its place
+
+MOST_ENTRIES = 100_000  # workloads, or entries of another key
+
+
+class OptionMistakes(Mistakes):
+    """The mistakes in the options of a network, and the warnings about them."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.warnings: list[str] = []
+
+
+class OptionReader:
+    """One dictionary, such as the uplink or a workload. A key without a value counts as omitted."""
+
+    def __init__(self, given: Any, known: Collection[str], place: str, findings: OptionMistakes) -> None:
+        self.place = place
+        self.findings = findings
+        self._given: Mapping[str, Any] = mapping(given, place)
+        self._earlier_mistakes = len(findings.messages)
+        self._has_unknown_key = False
+        for key in self._given:
+            if key not in known:
+                self._has_unknown_key = True
+                findings.add(f"{self.place_of(key)}: unknown key; {values.unknown(key, known)}")
+
+    def place_of(self, key: str) -> str:
+        """Return the place of a key in the options."""
+        return f"{self.place}.{key}" if self.place else key
+
+    def has(self, key: str) -> bool:
+        """Whether a key has a value."""
+        return self._given.get(key) is not None
+
+    def raw(self, key: str, default: Any = None) -> Any:
+        """Return a value as it was written."""
+        return self._given[key] if self.has(key) else default
+
+    def read(self, key: str, reader: Reader[T]) -> Optional[T]:
+        """Return a value; `None` if it is omitted or has a mistake."""
+        value = self._given.get(key)
+        if value is None:
+            return None
+        return self.findings.attempt(reader, value, self.place_of(key))
+
+    def require(self, key: str, reader: Reader[T], example: str) -> Optional[T]:
+        """Return a value that must not be omitted; `None` after a mistake."""
+        if self._given.get(key) not in (None, [], ""):
+            return self.read(key, reader)
+        if key in self._given or not self._has_unknown_key:  # otherwise, it is probably the misspelt one
+            self.findings.add(f"{self.place_of(key)}: is required, such as {example}")
+        return None
+
+    def warn_without_value(self, key: str, effect: str, remedy: str) -> None:
+        """Warn if a key that protects something has no value, as after an empty variable."""
+        if key in self._given and self._given[key] is None:
+            self.findings.warnings.append(f"{self.place_of(key)}: has no value, so {effect}; {remedy}")
+
+    @property
+    def has_mistakes(self) -> bool:
+        """Whether a key that was read so far has a mistake."""
+        return len(self.findings.messages) > self._earlier_mistakes
+
+
+def readable(value: Optional[T]) -> T:
+    """Return a value, or stop reading the current entry if the value had a mistake."""
+    if value is None:
+        raise AlreadyReported
+    return value
+
+
+def named_entries(given: Any, place: str, findings: OptionMistakes) -> dict[str, Any]:
+    """Return the entries of a key by their names, sorted, so that their order in the options decides nothing."""
+    expect(not isinstance(given, list), place, "must be a dictionary with the names as keys, not a list")
+    expect(
+        len(mapping(given, place)) <= MOST_ENTRIES,
+        place,
+        f"must have at most {MOST_ENTRIES:,} entries; divide the network",
+    )
+    entries = {}
+    for key, value in given.items():
+        try:
+            entries[values.name(key, place)] = value
+        except InvalidPolicy as e:
+            findings.add(str(e))
+            entries[str(key)] = value  # a reference to it is no further mistake
+    first_spelling: dict[str, str] = {}
+    for name in sorted(entries):
+        first = first_spelling.setdefault(name.lower(), name)
+        if first != name:
+            findings.add(f"{place}.{name}: differs from {first} only in case, which DNS ignores; rename one of them")
+    return {name: entries[name] for name in sorted(entries)}

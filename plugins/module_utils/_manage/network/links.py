@@ -1,0 +1,292 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the options `uplink` and `subnets`. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from functools import partial
+from typing import Any, Optional
+
+from ..._base.addresses import SubnetRange, subnet_of, text_of
+from ..._ovn.mtu import ETHERNET
+from ..._ovn.values import InvalidPolicy, expect, flag, listed, number, text
+from ..security_groups.mistakes import AlreadyReported
+from . import values
+from .entry import OptionMistakes, OptionReader, readable
+from .model import IPV6_MTU, Link, Segment, Subnet, Uplink, version_of
+
+_UPLINK = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis", "mtu")
+_SUBNET = (
+    "cidr",
+    "gateway",
+    "addresses",
+    "dns",
+    "domain",
+    "mtu",
+    "outside",
+    "isolated",
+    "physical",
+    "vlan",
+    "link_local",
+)
+_LINK_LOCAL = ("any", "eui64")
+_OUTSIDE = ("nat", "routed", "none")
+_SHORT = 0xFFFF  # the last IPv6 address that is chosen by default, so that addresses stay short
+
+
+def read_uplink(options: Any, findings: OptionMistakes) -> Uplink:
+    """Return the uplink."""
+    entry = OptionReader(options, _UPLINK, "uplink", findings)
+    physical = entry.require("network", values.name, "public, the name of a physical network in the bridge mappings")
+    vlan = entry.read("vlan", values.vlan)
+    entry.warn_without_value("vlan", "the uplink is in the untagged network", "set the VLAN, or omit the key")
+    ranges = entry.require("addresses", values.ranges, "192.0.2.10-192.0.2.99")
+    routers = entry.require("gateway", lambda given, _place: _uplink_gateways(listed(given), ranges), "192.0.2.254/24")
+    servers = entry.read("dns", _servers)
+    pinned = entry.read("address", values.addresses)
+    chassis = entry.read("chassis", _chassis)
+    mtu = entry.read("mtu", partial(_mtu, routers or ()))
+    if entry.has_mistakes or physical is None or ranges is None or routers is None:
+        raise AlreadyReported
+    for one in ranges:
+        version = version_of(one.first)
+        expect(version in routers, "uplink.addresses", f"{one.text} needs an IPv{version} address in uplink.gateway")
+    return Uplink(
+        key="uplink",
+        cidrs={version: cidr for version, (_gateway, cidr) in routers.items()},
+        gateways={version: gateway for version, (gateway, _cidr) in routers.items()},
+        ranges=ranges,
+        dns=servers or [],
+        segment=Segment(physical, vlan),
+        pinned=pinned or [],
+        chassis=chassis,
+        mtu=mtu or ETHERNET,
+    )
+
+
+def _chassis(given: Any, place: str) -> list[str]:
+    names = [*dict.fromkeys(text(name, place) for name in listed(given))]
+    expect(bool(names) and all(name.split() == [name] for name in names), place, "must be names of chassis, or omitted")
+    return names
+
+
+def _uplink_gateways(given: list[Any], ranges: Optional[list[SubnetRange]]) -> dict[int, tuple[int, SubnetRange]]:
+    """Return the physical router and the subnet for each IP version.
+
+    A link-local IPv6 router is in the /64 of the first range.
+    """
+    local = [word for word in given if str(word).lower().startswith("fe80:")]
+    found = values.interfaces([word for word in given if word not in local], "uplink.gateway", "192.0.2.254/24")
+    for gateway, cidr in found.values():
+        expect(
+            values.hosts(cidr).has(gateway),
+            "uplink.gateway",
+            f"{text_of(gateway)} must be the address of the physical router in {cidr.text}",
+        )
+    for word in local:
+        own = next(
+            (subnet_of(f"{text_of(one.first)}/64") for one in readable(ranges) if version_of(one.first) == 6), None
+        )
+        if own is None or 6 in found:
+            raise InvalidPolicy(
+                f"uplink.gateway: {word} must be the only IPv6 gateway, and needs an IPv6 range in uplink.addresses"
+            )
+        found[6] = values.address(word, "uplink.gateway"), own
+    return found
+
+
+def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink], findings: OptionMistakes) -> Subnet:
+    """Return one subnet."""
+    place = f"subnets.{name}"
+    expect(name != "uplink", place, "this name is reserved; use another one")
+    entry = OptionReader(options, _SUBNET, place, findings)
+    cidrs = entry.require("cidr", _cidrs, "10.1.0.0/24") or {}
+    physical = entry.read("physical", values.name)
+    vlan = entry.read("vlan", values.vlan)
+    isolated = entry.read("isolated", flag) or False
+    named_gateways = entry.read("gateway", partial(_gateways, cidrs)) or {}
+    ranges = entry.read("addresses", partial(_ranges, cidrs)) or []
+    modes = entry.read("outside", partial(_outside_modes, findings)) or {}
+    servers = entry.read("dns", _servers)
+    domain = entry.read("domain", _domain)
+    mtu = entry.read("mtu", partial(_mtu, cidrs))
+    link_local = entry.read("link_local", lambda given, key: values.choice(given, _LINK_LOCAL, key))
+    _warn_of_missing_values(entry)
+    if entry.has_mistakes:
+        raise AlreadyReported
+
+    expect(vlan is None or physical is not None, f"{place}.vlan", "needs physical, the name of the physical network")
+    segment = Segment(physical, vlan) if physical else None
+    outside = _outside(entry, cidrs, modes, is_behind_router=not segment and not isolated)
+    gateways = _router_addresses(
+        cidrs, named_gateways, isolated, uplink.gateways if uplink and uplink.segment == segment else {}
+    )
+    if servers is None:
+        servers = _inherited_servers(uplink, outside, is_physical=bool(segment) and not isolated)
+    if link_local is None:  # in a physical network, a workload could take the address of a real router
+        link_local = "eui64" if segment else "any"
+    return Subnet(
+        key=place,
+        cidrs=cidrs,
+        gateways=gateways,
+        ranges=_with_default_ranges(ranges, cidrs, segment, place),
+        # Without a server, the gateway takes its place. OVN answers for the network's own names at any address.
+        dns=[server for server in servers if version_of(server) in cidrs] or [*gateways.values()][:1],
+        segment=segment,
+        name=name,
+        isolated=isolated,
+        outside=outside,
+        next_hops=named_gateways if isolated else gateways,
+        domain=domain or _domain(f"{network}.internal", f"{place}.domain"),
+        mtu=mtu,
+        any_link_local=6 in cidrs and link_local == "any",
+    )
+
+
+def _outside(
+    entry: OptionReader, versions: Iterable[int], modes: Mapping[int, str], is_behind_router: bool
+) -> dict[int, str]:
+    """Return how a subnet reaches the uplink in each of its IP versions, with the defaults."""
+    if is_behind_router:
+        return {version: modes.get(version, "nat") for version in versions}
+    expect(
+        not entry.has("outside"),
+        entry.place_of("outside"),
+        "has no effect in an isolated or physical subnet, which is not behind the router; remove it",
+    )
+    return dict.fromkeys(versions, "none")
+
+
+def _warn_of_missing_values(entry: OptionReader) -> None:
+    entry.warn_without_value("isolated", "the subnet is not isolated", "write true or false")
+    if entry.has("physical"):
+        entry.warn_without_value("vlan", "the subnet is in the untagged network", "set the VLAN, or omit the key")
+    else:
+        entry.warn_without_value("outside", "the subnet reaches the outside", "write nat, routed or none")
+        entry.warn_without_value("link_local", "port security permits all link-local addresses", "write any or eui64")
+
+
+def _cidrs(given: Any, place: str) -> dict[int, SubnetRange]:
+    cidrs = {}
+    for version, (address, cidr) in values.interfaces(given, place, "10.1.0.0/24").items():
+        expect(
+            address == cidr.first,
+            place,
+            f"{text_of(address)} is a host of {cidr.text}; write {cidr.text}, and set gateway for the router",
+        )
+        expect(
+            cidr.last - cidr.first > 2,
+            place,
+            f"{cidr.text} has no room for a router and a workload; use a shorter prefix",
+        )
+        cidrs[version] = cidr
+    return cidrs
+
+
+def _gateways(cidrs: Mapping[int, SubnetRange], given: Any, place: str) -> dict[int, int]:
+    gateways = values.addresses(given, place)
+    for gateway in gateways:
+        _expect_inside(SubnetRange(gateway, gateway, text_of(gateway)), map(values.hosts, cidrs.values()), place)
+    return {version_of(gateway): gateway for gateway in gateways}
+
+
+def _router_addresses(
+    cidrs: Mapping[int, SubnetRange], named: Mapping[int, int], isolated: bool, physical_routers: Mapping[int, int]
+) -> dict[int, int]:
+    """Return the addresses of a subnet's router. In an isolated subnet, the key `gateway` names a workload instead.
+
+    :param physical_routers: the gateways of the uplink, if the subnet is in the same physical network.
+    """
+    addresses = {}
+    for version, cidr in cidrs.items():
+        default = physical_routers[version] if cidr.has(physical_routers.get(version, 0)) else cidr.first + 1
+        if not isolated:
+            addresses[version] = named.get(version, default)
+        elif named.get(version) == default:
+            addresses[version] = values.hosts(cidr).last
+        else:
+            addresses[version] = default
+    return addresses
+
+
+def _inherited_servers(uplink: Optional[Uplink], outside: Mapping[int, str], is_physical: bool) -> list[int]:
+    """Return the DNS servers of the uplink that a subnet can reach."""
+    if uplink is None:
+        return []
+    return [server for server in uplink.dns if is_physical or outside.get(version_of(server), "none") != "none"]
+
+
+def _domain(given: Any, place: str) -> str:
+    return values.name(text(given, place).removesuffix("."), place).lower()
+
+
+def _mtu(versions: Collection[int], given: Any, place: str) -> int:
+    smallest = IPV6_MTU if 6 in versions else 576
+    return number(given, smallest, 65000, place)
+
+
+def check_overlaps(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> None:
+    """Refuse subnets that the router, or a workload behind it, could not tell apart."""
+    links: list[Link] = [*([uplink] if uplink else []), *(subnet for subnet in subnets if not subnet.isolated)]
+    earlier: list[tuple[SubnetRange, Link]] = []
+    for cidr, link in sorted(((cidr, one) for one in links for cidr in one.cidrs.values()), key=lambda pair: pair[0]):
+        earlier = [(other, its) for other, its in earlier if other.overlaps(cidr)]
+        for other, its in earlier:
+            is_same = link.segment is not None and link.segment == its.segment
+            expect(
+                is_same,
+                f"{link.key}: {cidr.text}",
+                f"overlaps {other.text} of {its.key}; use different subnets, or put them into different networks",
+            )
+        earlier.append((cidr, link))
+
+
+def _servers(given: Any, place: str) -> list[int]:
+    return [*dict.fromkeys(values.address(server, place) for server in listed(given))]
+
+
+def _expect_inside(part: SubnetRange, cidrs: Iterable[SubnetRange], place: str) -> None:
+    known = [*cidrs]
+    if not known:
+        raise AlreadyReported
+    is_inside = any(cidr.has(part.first) and cidr.has(part.last) for cidr in known)
+    expect(is_inside, place, f"{part.text} must be among the hosts of {' or '.join(cidr.text for cidr in known)}")
+
+
+def _ranges(cidrs: Mapping[int, SubnetRange], given: Any, place: str) -> list[SubnetRange]:
+    ranges = values.ranges(given, place)
+    for one in ranges:
+        _expect_inside(one, cidrs.values(), place)
+    return ranges
+
+
+def _with_default_ranges(
+    ranges: list[SubnetRange], cidrs: Mapping[int, SubnetRange], segment: Optional[Segment], place: str
+) -> list[SubnetRange]:
+    """Return where addresses are chosen: by default in the whole subnet."""
+    covered = {version_of(one.first) for one in ranges}
+    defaults = []
+    for version, cidr in cidrs.items():
+        if version in covered:
+            continue
+        if segment and segment.vlan is None:
+            raise InvalidPolicy(
+                f"{place}.addresses: needs the free range of {cidr.text}, "
+                "since OVN does not know the hosts of a physical network"
+            )
+        defaults.append(cidr._replace(last=min(cidr.last, cidr.first + _SHORT)) if version == 6 else cidr)
+    return sorted([*ranges, *defaults])
+
+
+def _outside_modes(findings: OptionMistakes, given: Any, place: str) -> dict[int, str]:
+    """Return how a subnet reaches the uplink, by IP version."""
+    if not isinstance(given, Mapping):
+        return dict.fromkeys((4, 6), values.choice(given, _OUTSIDE, place))
+    entry = OptionReader(given, ("ipv4", "ipv6"), place, findings)
+    modes = {}
+    for version in (4, 6):
+        entry.warn_without_value(f"ipv{version}", "the subnet reaches the outside", "write nat, routed or none")
+        modes[version] = values.choice(entry.raw(f"ipv{version}", "nat"), _OUTSIDE, place)
+    return modes

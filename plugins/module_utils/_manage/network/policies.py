@@ -1,0 +1,143 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The routing policies of a network's router. Pure."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+from ..._base.addresses import SubnetRange
+from ..._ovn.values import listed
+from ..security_groups.text import Row, one_of
+from .choices import Choices
+from .model import DesiredNetwork, version_of
+from .routes import EVERYTHING, Route, RouterRows, routes_of, size_of, without
+
+_GUARD = 1000
+_EXCEPTION, _CLOSED = 2, 1  # below the policies that a user adds
+_FOR_OVN = (
+    "(udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547)"  # groups always allow these DHCP packets
+)
+_INTERNET = 64  # a route to this fraction of all addresses, or more, is a default route, such as 0.0.0.0/1 of a VPN
+
+
+def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
+    """Return the policies that follow from the keys of a network."""
+    if any(workload.groups for workload in network.workloads.values()):
+        yield _policy(_GUARD, "drop", _FOR_OVN)
+    link = json.dumps(network.router_port("uplink"))
+    for version in (4, 6) if network.uplink else ():
+        inside = [subnet for subnet in network.subnets.values() if subnet.at_router and version in subnet.cidrs]
+        closed = {subnet.name: subnet.cidrs[version].text for subnet in inside if subnet.outside[version] == "none"}
+        # the filter of the uplink drops these packets too, but only after the router has asked for the next hop
+        if closed:
+            yield _policy(_CLOSED, "drop", f"outport == {link}", one_of(f"ip{version}.src", [*closed.values()]))
+            yield from (
+                _policy(_EXCEPTION, "allow", match)
+                for match in dict.fromkeys(_translated(network, choices, version, {*closed}))
+            )
+
+
+def add_anti_spoofing(router: Row, uplink: str, foreign: RouterRows) -> None:
+    """Add the policies that compare the source of each packet at the uplink with the routes of the router.
+
+    :param router: with the rows of `document`.
+    :param uplink: the name of its port in the uplink.
+    :param foreign: what others have added to the router. Their ports have no outward filter, because this network
+        cannot follow their changes.
+    """
+    own = RouterRows(_rows(router, "ports"), _rows(router, "static_routes"))
+    ports = [*own.ports, *foreign.ports]
+    routes = routes_of(RouterRows(ports, [*own.static_routes, *foreign.static_routes]))
+    outside = {
+        uplink,
+        *(str(port.get("name")) for port in ports if port.get("gateway_chassis") or port.get("ha_chassis_group")),
+    }
+    inside = [str(port.get("name")) for port in own.ports if str(port.get("name")) not in outside]
+    filters: list[Row] = []
+    for version in (4, 6):
+        of_version = [route for route in routes if version_of(route.cidr.first) == version]
+        filters += _inward(uplink, version, of_version, outside)
+        if any(route.port == uplink for route in of_version):
+            filters += _outward(uplink, version, of_version, inside)
+    written = [(policy.get("priority"), policy.get("match")) for policy in _rows(router, "policies")]
+    router["policies"] = [
+        *listed(router["policies"]),
+        *(policy for policy in filters if (policy["priority"], policy["match"]) not in written),
+    ]
+
+
+def _rows(router: Row, option: str) -> list[Row]:
+    return [row for row in listed(router.get(option)) if isinstance(row, dict)]
+
+
+def _inward(uplink: str, version: int, routes: list[Route], outside: set[str]) -> Iterator[Row]:
+    """Drop packets from the uplink with a source that lies behind the router."""
+    leaving = [route.cidr for route in routes if route.port in outside]
+    behind: list[str] = []
+    for cidr, port in routes:
+        if port not in outside and size_of(cidr) * _INTERNET < size_of(EVERYTHING[version]):
+            # the longest prefix wins
+            behind += without(cidr, [other for other in leaving if size_of(other) <= size_of(cidr)])
+    if behind:
+        yield _policy(
+            _GUARD, "drop", f"inport == {json.dumps(uplink)}", one_of(f"ip{version}.src", [*dict.fromkeys(behind)])
+        )
+
+
+def _outward(uplink: str, version: int, routes: list[Route], inside: list[str]) -> Iterator[Row]:
+    """Drop packets to the uplink with a source that does not lie behind the port at which they have arrived.
+
+    A policy that allows the others would override those of the user that drop.
+    """
+    sources: dict[str, set[SubnetRange]] = {port: set() for port in inside}
+    for cidr, port in routes:
+        if port in sources:
+            sources[port].add(cidr)
+    for port, cidrs in sources.items():
+        forged = without(EVERYTHING[version], cidrs)
+        if not forged:
+            continue
+        # OVN multiplies the flows of several negations, so a list of their complement is cheaper.
+        term = f"ip{version}.src != {min(cidrs).text}" if len(cidrs) == 1 else one_of(f"ip{version}.src", forged)
+        yield _policy(_GUARD, "drop", f"inport == {json.dumps(port)}", f"outport == {json.dumps(uplink)}", term)
+
+
+def is_generated(network: DesiredNetwork, match: str) -> bool:
+    """Whether a policy that drops is one of this file, and not of `document`."""
+    return match == _FOR_OVN or json.dumps(network.router_port("uplink")) in match
+
+
+def _policy(priority: int, action: str, *terms: str) -> Row:
+    return {"priority": priority, "match": " && ".join(terms), "action": action}
+
+
+def _translated(network: DesiredNetwork, choices: Choices, version: int, closed: set[str]) -> Iterator[str]:
+    """Return matches for the packets of subnets without SNAT that get an outside address anyway: those of floating IPs,
+    and replies of backends.
+    """
+
+    def of(kind: str, names: list[str]) -> list[str]:
+        return [
+            address for name in names for address in choices.addresses[kind, name] if (":" in address) == (version == 6)
+        ]
+
+    senders = of(
+        "workloads",
+        [
+            name
+            for name, workload in network.workloads.items()
+            if version in workload.floating and workload.subnet.name in closed
+        ],
+    )
+    if senders:
+        yield one_of(f"ip{version}.src", senders)
+    for balancer in network.balancers:
+        backends = of("workloads", [backend.name for backend in balancer.backends if backend.subnet.name in closed])
+        if backends and balancer.link in (None, network.uplink):
+            yield (
+                f"{one_of(f'ip{version}.src', backends)} && "
+                f"{one_of(f'{balancer.protocol}.src', [*map(str, sorted({*balancer.ports.values()}))])}"
+            )

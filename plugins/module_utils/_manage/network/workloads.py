@@ -1,0 +1,308 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the options `workloads` and `load_balancers`. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from functools import partial
+from typing import Any, NamedTuple, Optional
+
+from ..._base.addresses import subnet_of, text_of
+from ..._ovn.tables.forms import BOOLEANS
+from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, text
+from ..security_groups.mistakes import AlreadyReported
+from . import values
+from .entry import OptionMistakes, OptionReader, readable
+from .model import Balancer, Link, Subnet, Uplink, Workload, version_of
+
+_WORKLOAD = (
+    "subnet",
+    "groups",
+    "floating_ip",
+    "forward",
+    "address",
+    "mac",
+    "port",
+    "chassis",
+    "port_security",
+    "on_demand",
+    "was",
+)
+_BALANCER = ("port", "to", "protocol", "address", "subnet", "health_check", "was")
+_PROTOCOLS = ("tcp", "udp", "sctp")
+
+
+class Surroundings(NamedTuple):
+    """What workloads and load balancers refer to. An uplink or subnet with a mistake is `None`."""
+
+    has_uplink: bool
+    uplink: Optional[Uplink]
+    subnets: Mapping[str, Optional[Subnet]]
+    groups: Collection[str]
+    findings: OptionMistakes
+
+    def subnet(self, given: Any, place: str) -> Subnet:
+        """Return the subnet that a key names."""
+        return readable(self.subnets[values.reference(given, self.subnets, place, "subnets")])
+
+    def named_groups(self, given: Any, place: str) -> list[str]:
+        """Return the security groups that a key names."""
+        return values.references(given, self.groups, place, "security_groups")
+
+    def outside_versions(self, subnets: Iterable[Subnet], place: str) -> list[int]:
+        """Return the IP versions in which hosts outside can reach all of these subnets."""
+        expect(self.has_uplink, place, "needs an address outside, but the network has no uplink; add one")
+        versions = [*readable(self.uplink).cidrs]
+        for subnet in subnets:
+            expect(
+                subnet.at_router,
+                place,
+                f"{subnet.key} is {'isolated' if subnet.isolated else 'physical'}, so the router does not reach it",
+            )
+            versions = [version for version in versions if version in subnet.cidrs]
+            expect(bool(versions), place, f"{subnet.key} has no IP version in common with the uplink")
+        return versions
+
+
+class _Floating(NamedTuple):
+    """The IP versions of a workload's floating IPs, and those that are pinned."""
+
+    versions: list[int]
+    pinned: list[int]
+
+
+def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[Workload, list[Balancer]]:
+    """Return a workload, and its forwards."""
+    entry = OptionReader({} if options is None else options, _WORKLOAD, f"workloads.{name}", surroundings.findings)
+    if len(surroundings.subnets) == 1 and not entry.has("subnet"):
+        (subnet,) = surroundings.subnets.values()
+    else:
+        subnet = entry.require("subnet", partial(_single_subnet, surroundings), "web, a key of subnets")
+    groups = entry.read("groups", surroundings.named_groups)
+    entry.warn_without_value("groups", "the workload is not filtered", "name its security groups, or write []")
+    floating = entry.read("floating_ip", partial(_floating, subnet, surroundings)) or _Floating([], [])
+    forwarded = entry.read("forward", _forwarded_ports) or {}
+    pinned = entry.read("address", partial(_pinned_in_subnet, subnet))
+    mac = entry.read("mac", values.mac)
+    port = entry.read("port", values.name)
+    chassis = entry.read("chassis", lambda given, place: ",".join(text(one, place) for one in listed(given)))
+    permitted = entry.read("port_security", _permitted) if entry.has("port_security") else []
+    on_demand = entry.read("on_demand", flag)
+    was = entry.read("was", values.name)
+    if entry.has_mistakes or subnet is None:
+        raise AlreadyReported
+    workload = Workload(
+        name=name,
+        subnet=subnet,
+        port=port or name,
+        groups=groups or [],
+        mac=mac,
+        pinned=pinned or [],
+        floating=floating.versions,
+        pinned_floating=floating.pinned,
+        permitted=permitted,
+        chassis=chassis or None,
+        on_demand=on_demand or False,
+        was=was,
+    )
+    place = entry.place_of("forward")
+    forwards = [
+        Balancer(
+            f"{name}-{protocol}",
+            place,
+            protocol,
+            ports,
+            [workload],
+            surroundings.outside_versions([subnet], place),
+            is_forward=True,
+        )
+        for protocol, ports in forwarded.items()
+    ]
+    return workload, forwards
+
+
+def _single_subnet(surroundings: Surroundings, given: Any, place: str) -> Subnet:
+    expect(
+        not isinstance(given, list),
+        place,
+        "must be one subnet, not a list; for a machine with several interfaces, add a workload for each of them",
+    )
+    return surroundings.subnet(given, place)
+
+
+def _pinned(given: Any, versions: Collection[int], place: str, where: str) -> list[int]:
+    addresses = values.addresses(given, place)
+    for address in addresses:
+        expect(version_of(address) in versions, place, f"{text_of(address)} needs IPv{version_of(address)} in {where}")
+    return addresses
+
+
+def _pinned_in_subnet(subnet: Optional[Subnet], given: Any, place: str) -> list[int]:
+    if given == "auto":
+        return []
+    if subnet is None:
+        return values.addresses(given, place)
+    addresses = _pinned(given, subnet.cidrs, place, subnet.key)
+    for address in addresses:
+        cidr = subnet.cidrs[version_of(address)]
+        expect(
+            values.hosts(cidr).has(address),
+            place,
+            f"{text_of(address)} must be a host of {cidr.text}, the subnet of {subnet.key}",
+        )
+    return addresses
+
+
+def _floating(own_subnet: Optional[Subnet], surroundings: Surroundings, given: Any, place: str) -> _Floating:
+    word = str(given).lower()
+    if given == [] or BOOLEANS.get(word) is False:
+        return _Floating([], [])
+    subnet = readable(own_subnet)
+    versions = surroundings.outside_versions([subnet], place)
+    if word == "auto" or BOOLEANS.get(word):
+        translated = [version for version in versions if subnet.outside[version] != "routed"]
+        return _Floating(translated or versions, [])
+    pinned = _pinned(given, versions, place, f"both uplink and {subnet.key}")
+    return _Floating([*map(version_of, pinned)], pinned)
+
+
+def _permitted(given: Any, place: str) -> Optional[list[str]]:
+    """Return the further addresses of a workload; `None` if it may use any."""
+    if str(given).lower() in BOOLEANS:
+        return [] if flag(given, place) else None
+    permitted = []
+    for value in listed(given):
+        cidr = subnet_of(value) if isinstance(value, str) else None
+        if cidr is None:
+            raise InvalidPolicy(
+                f"{place}: {excerpt(value)} must be false, or further IP addresses or subnets of the workload"
+            )
+        permitted.append(cidr.text if "/" in value else text_of(cidr.first))
+    return permitted
+
+
+def _protocol(given: Any, place: str) -> str:
+    return values.choice(str(given).lower(), _PROTOCOLS, place)
+
+
+def _forwarded_ports(given: Any, place: str) -> dict[str, dict[int, int]]:
+    """Return the inner port of each outside port, by protocol."""
+    expect(
+        isinstance(given, Mapping),
+        place,
+        f"must be a dictionary of outside and inside ports, such as {{2222: 22, 53/udp: 53}}, but is {excerpt(given)}",
+    )
+    pairs: dict[str, list[tuple[int, int]]] = {}
+    for outer, inner in given.items():
+        number, _slash, protocol = str(outer).partition("/")
+        inner_place = f"{place}.{outer}"
+        forwarded = values.port_pairs(values.ports(number, place), values.ports(inner, inner_place), inner_place)
+        pairs.setdefault(_protocol(protocol or "tcp", place), []).extend(forwarded)
+    return {protocol: values.port_map(pairs[protocol], place) for protocol in sorted(pairs)}
+
+
+class _Backends(NamedTuple):
+    """The key `to` of a load balancer."""
+
+    workloads: list[Workload]
+    ports: list[int]
+
+
+def read_balancer(
+    name: str, options: Any, workloads: Mapping[str, Optional[Workload]], surroundings: Surroundings
+) -> Balancer:
+    """Return a load balancer.
+
+    :param workloads: all of the network; `None` for one with a mistake.
+    """
+    place = f"load_balancers.{name}"
+    entry = OptionReader(options, _BALANCER, place, surroundings.findings)
+    backends = entry.require("to", partial(_backends, workloads, surroundings), "{group: web}")
+    outer_ports = entry.require("port", values.ports, "80")
+    protocol = entry.read("protocol", _protocol) or "tcp"
+    is_checked = entry.read("health_check", flag)
+    subnet = entry.read("subnet", surroundings.subnet)
+    was = entry.read("was", values.name)
+    address = entry.raw("address", "auto")
+    if entry.has_mistakes or backends is None or outer_ports is None:
+        raise AlreadyReported
+
+    ports = values.port_map(values.port_pairs(outer_ports, backends.ports, f"{place}.to.port"), f"{place}.port")
+    if is_checked is None:
+        is_checked = protocol != "sctp"
+    expect(
+        not is_checked or protocol != "sctp", f"{place}.health_check", "OVN has no health checks for SCTP; remove it"
+    )
+    homes = [*{backend.subnet.name: backend.subnet for backend in backends.workloads}.values()]
+    link: Optional[Link]
+    if entry.has("subnet"):
+        expect(
+            address != "router",
+            f"{place}.address",
+            "router is the address of the router in the uplink; remove it or subnet",
+        )
+        link = subnet
+        versions = _inside_versions(readable(subnet), homes, place)
+    else:
+        expect(
+            surroundings.has_uplink,
+            place,
+            "needs subnet for an address inside of the network, or an uplink for one outside",
+        )
+        link = None if address == "router" else surroundings.uplink
+        versions = surroundings.outside_versions(homes, place)
+    pinned = (
+        []
+        if address in ("auto", "router")
+        else _pinned(address, versions, f"{place}.address", f"{link and link.key} and all backends")
+    )
+    return Balancer(
+        name,
+        place,
+        protocol,
+        ports,
+        backends.workloads,
+        [*map(version_of, pinned)] or versions,
+        link,
+        tuple(pinned),
+        is_checked,
+        was=was,
+    )
+
+
+def _backends(
+    workloads: Mapping[str, Optional[Workload]], surroundings: Surroundings, given: Any, place: str
+) -> _Backends:
+    entry = OptionReader(given, ("group", "workloads", "port"), place, surroundings.findings)
+    groups = set(entry.read("group", surroundings.named_groups) or ())
+    names = set(entry.read("workloads", lambda named, key: values.references(named, workloads, key, "workloads")) or ())
+    ports = entry.read("port", values.ports)
+    if entry.has_mistakes:
+        raise AlreadyReported
+    expect(entry.has("group") or entry.has("workloads"), place, "needs group or workloads")
+    if groups:
+        names.update(
+            name for name, workload in workloads.items() if workload and not groups.isdisjoint(workload.groups)
+        )
+    return _Backends([readable(workloads[name]) for name in sorted(names)], ports or [])
+
+
+def _inside_versions(own: Subnet, homes: Iterable[Subnet], place: str) -> list[int]:
+    """Return the IP versions of a load balancer with addresses in a subnet."""
+    expect(
+        not own.segment,
+        f"{place}.subnet",
+        f"{own.key} is physical, so no router answers for an address there; use another subnet",
+    )
+    versions = [*own.cidrs]
+    for subnet in homes:
+        expect(
+            subnet is own or (subnet.at_router and own.at_router),
+            f"{place}.to",
+            f"{own.key} does not reach the backends in {subnet.key}",
+        )
+        versions = [version for version in versions if version in subnet.cidrs]
+        expect(bool(versions), f"{place}.to", f"{subnet.key} has no IP version in common with {own.key}")
+    return versions

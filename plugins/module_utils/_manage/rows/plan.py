@@ -1,0 +1,315 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plan the operations that turn the current row into the desired one. Pure: no I/O, no clock, no Ansible."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from typing import Any, Optional
+
+from ..._base.errors import InvalidValue, SchemaMismatch
+from ..._base.ovsdb.client import guard, guard_existence
+from ..._base.ovsdb.schema import Named, Schema
+from ..._ovn.tables.declare import Child, Entity, Parent
+from .compare import RowComparison
+from .current import Current, StoredRow
+from .desired import Desired, within
+from .operations import Operation, changed_values, delete, mutate, unchanged, update_references, writes
+from .other_owners import refuse_change, refuse_removal
+from .pairing import match
+from .parents import holding
+from .read import columns_of
+from .result import ResultFormatter
+from .validate import completed, refuse_incomplete, too_new
+
+NEW = Named("row")  # the symbolic uuid of the row that a plan creates
+
+
+@dataclass
+class Plan:
+    """The operations of a task, and the changes that they make.
+
+    :param operations: the changes; empty if the row is already as desired.
+    :param guards: `wait` operations to send first. They fail if the rows that were read have changed.
+    :param before: the current values of the managed options; empty if the row does not exist.
+    :param after: their new values.
+    :param row: the new values of all options; `None` if the row will not exist.
+    """
+
+    operations: list[Operation] = field(default_factory=list)
+    guards: list[Operation] = field(default_factory=list)
+    before: dict[str, Any] = field(default_factory=dict)
+    after: dict[str, Any] = field(default_factory=dict)
+    row: Optional[dict[str, Any]] = None
+
+    @property
+    def changed(self) -> bool:
+        """Whether the task changes the database."""
+        return bool(self.operations)
+
+
+def plan(desired: Desired, current: Current, schema: Schema, present: bool = True) -> Plan:
+    """Return the plan that turns `current` into `desired`.
+
+    :raises InvalidValue: the schema or the rules of the declaration reject a value.
+    :raises SchemaMismatch: the server's release ignores a value.
+    """
+    newer = too_new(desired, current.row, schema) if present else ""
+    if newer:
+        raise SchemaMismatch(newer, table=desired.entity.table)
+    return Planner(completed(desired, current.row, current.warnings) if present else desired, current, schema).plan(
+        present
+    )
+
+
+class Planner:
+    """The computation of one plan."""
+
+    def __init__(self, desired: Desired, current: Current, schema: Schema) -> None:
+        self.desired = desired
+        self.entity = desired.entity
+        self.current = current
+        self.schema = schema
+        self.view = ResultFormatter(self.desired, current)
+        self.compare = RowComparison(current, schema)
+        # by table and identity: uuid on the wire, and the new row
+        self._shared: dict[tuple[Any, ...], tuple[list[str], StoredRow]] = {}
+        self.result = Plan()
+
+    def plan(self, present: bool) -> Plan:
+        """Compute the plan for `state: present` or `absent`."""
+        row = self.current.row
+        if present and row:
+            self._update(row)
+        elif present:
+            self._create()
+        elif row:
+            self._delete(row)
+        return self.result
+
+    # -- create ------------------------------------------------------------------------
+
+    def _create(self) -> None:
+        entity, result = self.entity, self.result
+        parents = " or ".join(parent.option or "parent" for parent in entity.parents) if not self.current.holder else ""
+        refuse_incomplete(self.desired, self.desired.columns, self.schema, parents)
+        if self.current.found:
+            result.guards.append(guard(*self.current.found))
+        values = self.compare.new(self.entity, self.desired.columns)
+        wire = self._to_wire(entity, values)
+        row = self._new_row(entity, values)
+        for child in entity.children:
+            for desired, actual in self._pairs(child, self.current.shared.get(child.option, [])):
+                wire.setdefault(child.column, ["set", []])[1].append(self._put_child(child, desired, actual, row))
+        result.operations.append({"op": "insert", "table": entity.table, "row": wire, "uuid-name": str(NEW)})
+        if self.current.holder:
+            self._insert_into_parent(self.current.holder, self.current.parent)
+        attached = self._attach(["named-uuid", str(NEW)])
+        self._guard_references()
+        result.row = {**self.view.row(row), **attached}
+        result.after = self.view.managed(result.row)
+
+    def _new_row(self, entity: Entity, values: dict[str, Any]) -> StoredRow:
+        """Return a new row with these values, and the schema's defaults for other columns."""
+        return StoredRow(
+            "",
+            {
+                **{name: self.schema.column(entity.table, name).empty for name in columns_of(entity, self.schema)},
+                **values,
+            },
+        )
+
+    # -- inline rows -------------------------------------------------------------------
+
+    def _pairs(self, child: Child, rows: list[StoredRow]) -> list[tuple[Desired, Optional[StoredRow]]]:
+        """Return every desired inline row with its existing row, if there is one among `rows`."""
+        wanted = self.desired.children.get(child.option, [])
+        found = (
+            match(wanted, rows, self.compare.identifies)
+            if child.entity.identity
+            else match(wanted, rows, self.compare.holds, change=True)
+        )
+        return list(zip(wanted, found))
+
+    def _put_child(self, child: Child, desired: Desired, actual: Optional[StoredRow], parent: StoredRow) -> list[str]:
+        """Insert or update an inline row, add it to `parent`, which is the new state of the row, and return its uuid on
+        the wire.
+        """
+        key = (child.entity.table, *desired.identity.items())
+        with within(child.option):
+            if child.shared and key in self._shared:
+                uuid, row = self._shared[key]
+            elif actual is None:
+                uuid, row = self._insert_child(child, desired, parent)
+            else:
+                values = self._update_columns(child.entity, actual, desired)
+                if values or child.shared:
+                    self.result.guards.append(unchanged(self.schema, child.entity.table, actual, desired.columns))
+                uuid, row = ["uuid", actual.uuid], replace(actual, values={**actual.values, **values})
+        if child.shared:
+            self._shared[key] = uuid, row
+        parent.children.setdefault(child.option, []).append(row)
+        return uuid
+
+    def _insert_child(self, child: Child, desired: Desired, parent: StoredRow) -> tuple[list[str], StoredRow]:
+        if child.shared:
+            self.result.guards += [
+                guard(*found)
+                for found in self.current.looked_up
+                if found[0].table == child.entity.table and not found[1]
+            ]
+        values = self.compare.new(child.entity, desired.columns)
+        if child.derive:
+            values.update(child.derive({**parent.values, "_uuid": parent.uuid or NEW}, values))
+        refuse_incomplete(desired, values, self.schema)
+        name = f"{child.column}_{len(self.result.operations)}"
+        self.result.operations.append(
+            {"op": "insert", "table": child.entity.table, "row": self._to_wire(child.entity, values), "uuid-name": name}
+        )
+        return ["named-uuid", name], self._new_row(child.entity, values)
+
+    def _update_children(self, row: StoredRow, after: StoredRow) -> None:
+        """Insert, update and remove inline rows, and add their new state to `after`."""
+        for child in self.entity.children:
+            if child.option not in self.desired.children:
+                continue
+            members = row.children.get(child.option, [])
+            own = [["uuid", member.uuid] for member in members]
+            after.children[child.option] = []
+            others = [other for other in self.current.shared.get(child.option, []) if ["uuid", other.uuid] not in own]
+            wanted = [
+                self._put_child(child, desired, actual, after)
+                for desired, actual in self._pairs(child, [*members, *others])
+            ]
+            least = self.schema.least(self.entity.table, child.column)
+            if len(wanted) < least:
+                raise InvalidValue(
+                    f"{child.option}: must contain at least {least}", table=self.entity.table, object=str(self.desired)
+                )
+            added, gone = [uuid for uuid in wanted if uuid not in own], [uuid for uuid in own if uuid not in wanted]
+            self.result.operations += update_references(
+                self.entity.table, row.uuid, child.column, added, gone, child.single
+            )
+        changed = {shared.uuid: shared for dummy, shared in self._shared.values() if shared.uuid}
+        after.children.update(
+            {option: [changed.get(inline.uuid, inline) for inline in rows] for option, rows in after.children.items()}
+        )
+
+    # -- update ------------------------------------------------------------------------
+
+    def _update(self, row: StoredRow) -> None:
+        result = self.result
+        before = self.view.row(row)
+        self._restore_parent(row, before)
+        values = self._update_columns(self.entity, row, self.desired)
+        after = StoredRow(row.uuid, {**row.values, **values}, dict(row.children))
+        self._update_children(row, after)
+        attached = self._attach(["uuid", row.uuid])
+        if result.operations:
+            compared = [
+                *self.desired.columns,
+                *(c.column for c in self.entity.children if c.option in self.desired.children),
+            ]
+            result.guards.insert(0, unchanged(self.schema, self.entity.table, row, compared))
+            self._guard_references()
+        else:
+            result.guards.clear()
+        result.row = {**self.view.row(after), **attached}
+        result.before, result.after = self.view.managed(before), self.view.managed(result.row)
+
+    def _restore_parent(self, row: StoredRow, before: dict[str, Any]) -> None:
+        """Insert a row into its parent if it has none.
+
+        A reference from another row can keep such a row in the database.
+        """
+        if not self.entity.placed or not self.entity.parents or self.current.holders:
+            return
+        if not self.current.holder or not self.current.parent:
+            options = " or ".join(parent.option for parent in self.entity.parents)
+            raise InvalidValue(
+                f"{options}: needed, because {self.desired} no longer has a parent",
+                table=self.entity.table,
+                object=str(self.desired),
+            )
+        own = ["uuid", row.uuid]
+        before[self.current.holder.option] = None
+        self.result.guards += [
+            guard(holding(parent, row.uuid, self.schema), []) for parent in self.entity.parents if parent.at is None
+        ]
+        self._mutate_parent(self.current.holder, self.current.parent, "insert", own)
+
+    def _update_columns(self, entity: Entity, row: StoredRow, desired: Desired) -> dict[str, Any]:
+        """Add the operations for a row's own columns, and return the new values."""
+        update, keys = self.compare.differences(entity, row, desired)
+        refuse_change(desired, row.values, {*update, *(key for changes in keys.values() for key in changes)})
+        self.result.operations += writes(self.schema, entity.table, row, update, keys)
+        return changed_values(row, update, keys)
+
+    # -- delete ------------------------------------------------------------------------
+
+    def _delete(self, row: StoredRow) -> None:
+        refuse_removal(self.desired, row.values)
+        own = ["uuid", row.uuid]
+        self.result.before = self.view.row(row)
+        self.result.guards.append(guard_existence(self.entity.table, row.uuid))
+        for holder, parent in self.current.holders:
+            self._mutate_parent(holder, parent, "delete", own)
+        kept = self.schema.strong_references(self.entity.table) - {
+            (parent.table, parent.column) for parent in self.entity.parents
+        }
+        # Without an explicit delete, a row that others still refer to would stay, but without a parent. With it, the
+        # server rejects the transaction.
+        if not self.current.holders or (kept and not self.current.has_other_parents):
+            self.result.operations.append(delete(self.entity.table, row.uuid))
+        self.result.operations += [delete(table, uuid) for table, uuid in self.current.dependents]
+
+    # -- shared ------------------------------------------------------------------------
+
+    def _attach(self, own: list[str]) -> dict[str, list[str]]:
+        """Add the operations that add or remove references from other rows to this one; return these options."""
+        for attachment in self.entity.attachments:
+            if attachment.option not in self.desired.attachments:
+                continue
+            wanted = {
+                self.current.uuids[attachment.table, name] for name in self.desired.attachments[attachment.option]
+            }
+            actual = set(self.current.attached.get(attachment.option, []))
+            for uuid in sorted(wanted - actual):
+                self.result.operations += update_references(attachment.table, uuid, attachment.column, [own], [])
+            for uuid in sorted(actual - wanted):
+                self.result.operations += update_references(attachment.table, uuid, attachment.column, [], [own])
+        return dict(self.desired.attachments)
+
+    def _insert_into_parent(self, holder: Parent, uuid: Optional[str]) -> None:
+        """Insert the new row into its parent.
+
+        If the parent is the single row of its table and does not exist, create it.
+        """
+        own = ["named-uuid", str(NEW)]
+        if uuid:
+            self._mutate_parent(holder, uuid, "insert", own)
+        else:
+            self.result.operations.append(
+                {"op": "insert", "table": holder.table, "row": {holder.column: ["set", [own]]}}
+            )
+
+    def _mutate_parent(self, holder: Parent, uuid: str, mutator: str, own: list[str]) -> None:
+        """Insert the row into a parent, or remove it from there."""
+        members = ["set", [own]] if holder.at is None else ["map", [[holder.at, own]]]
+        self.result.operations.append(mutate(holder.table, uuid, [holder.column, mutator, members]))
+
+    def _guard_references(self) -> None:
+        """Add guards that fail if a row that was found by its name no longer exists, or if another row has taken the
+        name of this one.
+        """
+        for table, uuid in sorted({(table, uuid) for (table, _name), uuid in self.current.uuids.items()}):
+            self.result.guards.append(guard_existence(table, uuid))
+        self.result.guards += self.current.name_guards
+
+    def _to_wire(self, entity: Entity, values: dict[str, Any]) -> dict[str, Any]:
+        return {
+            name: self.schema.column(entity.table, name).to_wire(value)
+            for name, value in values.items()
+            if value is not None
+        }

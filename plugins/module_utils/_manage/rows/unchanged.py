@@ -1,0 +1,81 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find out what a refused task would change.
+
+Whether an existing value may stay is decided here for all checks, and not by each of them: the task is planned again
+with what would change.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, Optional
+
+from ..._base.errors import Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch
+from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.schema import Schema
+from ..._ovn.tables.declare import Entity
+from .current import Current
+from .desired import OTHERS, Desired, as_stored, desired, valid_or_stored
+from .plan import Plan, Planner
+from .read import find
+
+KNOWN = "the existing row already has this problem"
+REFUSALS = (InvalidValue, SchemaMismatch, NotFound, Conflict)  # the errors with which checks refuse a row
+
+
+def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optional[tuple[dict[str, Any], str]]:
+    """Return the options whose values the existing row does not have, with its uuid, and its name for messages; `None`
+    if there is no such row.
+    """
+    try:
+        whole = desired(entity, arguments, native=valid_or_stored)
+        current = find(client, whole)
+    except (OvsdbError, ValueError):  # no database can contain such options
+        return None
+    if current.row is None:
+        return None
+    left: dict[str, Any] = {
+        parent.option: arguments[parent.option] for parent in entity.parents if arguments.get(parent.option)
+    }
+    left["uuid"] = current.row.uuid
+    for option, part in _parts(entity, arguments):
+        parts = [
+            desired(entity, {option: part, "uuid": current.row.uuid}, native=native)
+            for native in (as_stored, valid_or_stored)
+        ]
+        if all(_changes(part, current, client.schema) for part in parts):
+            left[option] = {**left[option], **part} if option in left else part
+    return left, str(whole)
+
+
+def unchanged(client: Client, desired: Desired) -> Optional[tuple[Current, Plan]]:
+    """Return the row and the plan without operations, if the row is already as desired."""
+    if not client.schema.has_all(desired.entity.table, desired.columns):
+        return None
+    try:
+        current = find(client, desired)
+        plan = Planner(desired, current, client.schema).plan(True) if current.row else None
+    except OvsdbError:
+        return None
+    return (current, plan) if plan and not plan.changed else None
+
+
+def _parts(entity: Entity, arguments: dict[str, Any]) -> Iterator[tuple[str, Any]]:
+    """Return each given option with its value, and maps key by key."""
+    maps = {column.option for column in entity.columns if column.type == "dict" and not column.key}
+    for option in (one.option for some in (entity.columns, entity.children, entity.attachments) for one in some):
+        value = arguments.get(option)
+        if option in maps and value and OTHERS not in value:
+            yield from ((option, {key: item}) for key, item in value.items())
+        elif value is not None:
+            yield option, value
+
+
+def _changes(part: Desired, current: Current, schema: Schema) -> bool:
+    """Whether a part of the desired row differs from the existing one."""
+    try:
+        return not schema.has_all(part.entity.table, part.columns) or Planner(part, current, schema).plan(True).changed
+    except OvsdbError:
+        return True

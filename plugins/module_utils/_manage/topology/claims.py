@@ -1,0 +1,132 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tell an owner's values from those of others, in the places of its rows where others can write too. Pure.
+
+Such a value belongs to the owner if one of its documents has set it. The journal remembers this as a claim.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from ..._ovn.marks import KEYS
+from ..._ovn.tables.named import NAME_KEY
+from ..rows.desired import Desired
+from ..rows.parents import uuids_in
+from .document import Kinds, Node
+from .kinds import ATTACHED
+
+_OWN_KEYS = "northbound.ovn:"
+_BGP = frozenset({"dynamic-routing", "dynamic-routing-redistribute", "dynamic-routing-vrf-id", "requested-tnl-key"})
+_PLAYBOOK_MAPS = {"Logical_Switch": "other_config", "Logical_Router": "options"}
+
+
+class Claim(NamedTuple):
+    """A key of a map, a reference in a list, or a whole column of references.
+
+    :param row: the name of a row of a root table; empty for all rows of the owner in the table.
+    :param item: the key, or the name of the referenced row; empty for the whole column.
+    """
+
+    table: str
+    row: str
+    column: str
+    item: str = ""
+
+
+Claims = frozenset[Claim]
+
+
+def listed(claims: Claims) -> list[list[str]]:
+    """Return claims in the form in which they are stored."""
+    return [list(claim) for claim in sorted(claims)]
+
+
+def claims_from(stored: Any) -> Claims:
+    """Return the claims that `listed` has stored; raise ValueError for anything else."""
+    if not isinstance(stored, list) or not all(
+        isinstance(one, list) and list(map(type, one)) == [str] * 4 for one in stored
+    ):
+        raise ValueError("must be a list of claims")
+    return frozenset(Claim(*one) for one in stored)
+
+
+def _is_of_playbooks(table: str, column: str, key: str) -> bool:
+    """Whether the role ovn_bgp writes a key, for BGP or EVPN."""
+    return _PLAYBOOK_MAPS.get(table) == column and (
+        key in _BGP if table == "Logical_Router" else key.startswith("dynamic-routing-")
+    )
+
+
+def is_key_of_others(claims: Claims, table: str, row: str, column: str, key: str, keys: Mapping[str, Any]) -> bool:
+    """Whether a key of a map in one of the owner's rows belongs to another program or to a playbook.
+
+    :param keys: the whole map.
+    """
+    if column == "external_ids":
+        return key != NAME_KEY and key not in KEYS and (table, "", column, key) not in claims
+    if not _is_of_playbooks(table, column, key) or (table, row, column, key) in claims:
+        return False
+    return any(name.startswith("dynamic-routing") for name in keys)
+
+
+def column_claim(node: Node, column: str) -> Claim:
+    """Return the claim for a column of references.
+
+    Rows below others, such as ports, are too many for one claim each.
+    """
+    return Claim(node.kind.entity.table, "" if node.parent else node.label, column)
+
+
+def claims_of(kinds: Kinds, others: Container[tuple[str, str]]) -> Claims:
+    """Return the claims of a document.
+
+    :param others: table and name of the rows that the document refers to, and that may not be the owner's.
+    """
+    found: set[Claim] = set()
+    for kind, nodes in kinds.items():
+        table = kind.entity.table
+        concerned = {
+            "external_ids",
+            _PLAYBOOK_MAPS.get(table),
+            *(column.name for _option, column in kind.references if others),
+        }
+        for node in nodes:
+            written = node.written
+            if written and (written.attachments or not concerned.isdisjoint(written.columns)):
+                found.update(_keys(node, written), _references(node, written, others))
+    return frozenset(found)
+
+
+def _keys(node: Node, written: Desired) -> Iterator[Claim]:
+    table = written.entity.table
+    for key, value in written.columns.get("external_ids", {}).items():
+        if value is not None and not key.startswith(_OWN_KEYS):
+            yield Claim(table, "", "external_ids", key)
+    column = _PLAYBOOK_MAPS.get(table, "")
+    for key, value in written.columns.get(column, {}).items():
+        if value is not None and _is_of_playbooks(table, column, key):
+            yield Claim(table, node.label, column, key)
+
+
+def _references(node: Node, written: Desired, others: Container[tuple[str, str]]) -> Iterator[Claim]:
+    table = written.entity.table
+    for _option, column in node.kind.references:
+        names = [
+            name
+            for name in uuids_in(written.columns.get(column.name))
+            if column.ref and (column.ref.table, name) in others
+        ]
+        if (table, column.name) in ATTACHED:
+            yield from (Claim(table, node.label, column.name, name) for name in names)
+        elif names:
+            yield column_claim(node, column.name)
+    for option, holders in written.attachments.items():
+        attachment = node.kind.attachments[option]
+        yield from (
+            Claim(attachment.table, name, attachment.column, node.names[-1])
+            for name in holders
+            if (attachment.table, name) in others
+        )

@@ -1,0 +1,231 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Complete the rows of a document for `exact`: what the document does not name gets the value that a new row would
+have.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Any, Optional
+
+from ..._base.errors import InvalidValue
+from ..._base.ovsdb.client import Client
+from ..._ovn.tables.columns import OWNER_KEY
+from ..._ovn.tables.declare import Column, Ref
+from ..rows.compare import RowComparison
+from ..rows.current import Current, StoredRow
+from ..rows.desired import declared
+from ..rows.other_owners import is_marked
+from ..rows.pairing import match
+from ..rows.parents import uuids_in
+from ..rows.validate import refuse_incomplete
+from .claims import Claims, column_claim, is_key_of_others
+from .document import Node, Problems
+from .elsewhere import ColumnKey
+from .kinds import ATTACHED, DYNAMIC_ADDRESSES, Kind
+from .owners import OwnedRow, describe
+
+Values = dict[str, Any]
+_WITH_DEFAULTS = ("NAT", "Mirror")  # `prepare` adds values to their new rows, and `tag_request` to a port with `tag`
+
+
+@dataclass(frozen=True)
+class _Table:
+    """What is the same for all rows of a kind.
+
+    :param columns: each column with its declaration, its empty value, and the desired value that empties it.
+    :param blank: the values of a new row that has none in the document.
+    :param whole: the columns that are managed elsewhere.
+    :param keys: the keys that are managed elsewhere, by column.
+    """
+
+    columns: list[tuple[str, Column, Any, Any]]
+    blank: Values
+    whole: frozenset[str]
+    keys: dict[str, set[str]]
+
+
+class ExactState:
+    """Completes the desired state of the owner's existing rows.
+
+    :param claims: those of the owner before this change.
+    """
+
+    def __init__(
+        self,
+        client: Client,
+        current: Current,
+        owner: str,
+        claims: Claims,
+        elsewhere: frozenset[ColumnKey],
+        problems: Problems,
+    ) -> None:
+        self._client, self._current, self._owner = client, current, owner
+        self._claims, self._elsewhere, self._problems = claims, elsewhere, problems
+        self._tables: dict[Kind, _Table] = {}
+        self._known: dict[str, OwnedRow] = {}
+
+    def complete(self, nodes: Iterable[Node]) -> None:
+        """Complete those rows that are the owner's, with all rows below them."""
+        for node in nodes:
+            if node.own and node.row:
+                node.exact = True
+                self._complete(node, node.row)
+            for below in node.branches.values():
+                self.complete(below)
+
+    def _complete(self, node: Node, row: StoredRow) -> None:
+        table = self._tables.get(node.kind) or self._tables.setdefault(node.kind, self._table(node.kind))
+        created = _as_created(node)
+        if node.settled and {**table.blank, **created} == row.values:
+            return
+        columns = self._columns(node, row, table, created)
+        children = self._inline_rows(node, row, table)
+        node.settled = node.settled and columns == node.desired.columns
+        try:
+            refuse_incomplete(replace(node.desired, children=children), {*created, *table.whole}, self._client.schema)
+        except InvalidValue as e:
+            if not any(child.column in table.whole for child in node.kind.entity.children):
+                self._problems.add(node.path, f"{e.message}, and with exact, the document describes the whole row")
+        node.desired = replace(node.desired, columns=columns, cleared=frozenset(), children=children)
+
+    def _table(self, kind: Kind) -> _Table:
+        entity, schema = kind.entity, self._client.schema
+        names = [
+            name
+            for name in dict.fromkeys(column.name for column in entity.columns)
+            if schema.has(entity.table, name) and name != DYNAMIC_ADDRESSES
+        ]
+        columns = []
+        for name in names:
+            stored = schema.column(entity.table, name)
+            is_text = stored.is_optional and stored.atomic_type in ("string", "uuid")
+            columns.append((name, declared(entity, name), stored.empty, "" if is_text else stored.empty))
+        blank = {
+            name: {OWNER_KEY: self._owner} if name == "external_ids" else empty
+            for name, _column, empty, _clear in columns
+        }
+        blank.update(
+            {branch.column: [] for branch in kind.branches.values() if schema.has(entity.table, branch.column)}
+        )
+        own = [place for place in self._elsewhere if place.table == entity.table]
+        keys = {place.column: {one.key for one in own if one.column == place.column} for place in own if place.key}
+        return _Table(columns, blank, frozenset(place.column for place in own if not place.key), keys)
+
+    def _columns(self, node: Node, row: StoredRow, table: _Table, created: Values) -> Values:
+        """Return the desired columns: those of the document, and those to reset."""
+        given = node.desired.columns
+        columns = {name: value for name, value in given.items() if name not in table.whole}
+        derived = []
+        for name, column, empty, clear in table.columns:
+            actual = row.values[name]
+            if name in table.whole or (actual == empty and name not in created):
+                continue
+            if isinstance(actual, dict):
+                columns[name] = self._map(node, column, created.get(name, {}), actual, table.keys.get(name, set()))
+                if not columns[name]:
+                    del columns[name]
+            elif column.ref:
+                columns[name] = self._references(node, column.ref, name, actual)
+            elif name not in given and actual != created.get(name, empty):
+                columns[name] = created.get(name, clear)
+                derived += [column] if column.derived else []
+        for column in derived:  # a daemon's value stays as long as the row asks for it
+            if column.derived and column.derived(_afterwards(row.values, columns)):
+                del columns[column.name]
+        return columns
+
+    def _map(self, node: Node, column: Column, wanted: Values, actual: Values, elsewhere: set[str]) -> Values:
+        """Return the keys to set, and `None` for those to remove."""
+        table = node.kind.entity.table
+        kept = {*column.daemon_keys, *elsewhere, *map(column.canonical_key, elsewhere), *_keys_of_daemons(node)}
+        keys = {key: value for key, value in wanted.items() if key not in kept}
+        for key in actual:
+            canonical = column.canonical_key(key) if column.key_check else key
+            if key in wanted or key in kept or canonical in wanted or canonical in kept:
+                continue
+            if not is_key_of_others(self._claims, table, "" if node.parent else node.label, column.name, key, actual):
+                keys[key] = None
+        return keys
+
+    def _references(self, node: Node, ref: Ref, column: str, actual: Any) -> Any:
+        """Return the references of the document, and those that others have set to their own rows."""
+        table, named = node.kind.entity.table, node.desired.columns.get(column)
+        if (table, column) not in ATTACHED:
+            if named is not None:
+                return named
+            if column_claim(node, column) in self._claims:
+                return [] if isinstance(actual, list) else ""
+        wanted = {self._current.uuids.get((ref.table, name)) for name in named or ()}
+        held = [uuid for uuid in uuids_in(actual) if uuid not in wanted]
+        self._known.update(describe(self._client, ref.table, [uuid for uuid in held if uuid not in self._known]))
+        kept = []
+        for uuid, target in ((uuid, self._known.get(uuid, OwnedRow(uuid))) for uuid in held):
+            is_claimed = any((table, node.label, column, name) in self._claims for name in (target.label, uuid))
+            if target.is_marked and target.owner != self._owner and not is_claimed:
+                is_unique = self._current.uuids.setdefault((ref.table, target.label), uuid) == uuid
+                kept.append(target.label if is_unique else self._current.uuids.setdefault((ref.table, uuid), uuid))
+        return sorted([*(named or ()), *kept]) if isinstance(actual, list) else next(iter(kept), "")
+
+    def _inline_rows(self, node: Node, row: StoredRow, table: _Table) -> dict[str, Any]:
+        """Make the lists of inline rows complete, and return their desired rows. Pair those that have no identity."""
+        children = dict(node.desired.children)
+        for branch in node.kind.branches.values():
+            members = row.children.get(branch.option, [])
+            if branch.child and branch.column in table.whole:
+                node.branches = {other: below for other, below in node.branches.items() if other is not branch}
+                children.pop(branch.option, None)
+            elif branch.child and members and branch not in node.branches:
+                node.branches, children[branch.option] = {**node.branches, branch: []}, []
+            elif branch.child and members and not branch.kind.entity.identity:
+                for one, member in zip(
+                    node.branches[branch], match(node.branches[branch], members, self._is_same, change=True)
+                ):
+                    one.row = member
+        return children
+
+    def _is_same(self, node: Node, row: StoredRow) -> bool:
+        desired = replace(
+            node.desired,
+            columns=self._columns(node, row, self._table(node.kind), _as_created(node)),
+            cleared=frozenset(),
+        )
+        return RowComparison(self._current, self._client.schema).holds(desired, row)
+
+
+def _as_created(node: Node) -> Values:
+    """Return the columns with which the document would create a row."""
+    desired, child = node.desired, node.child
+    columns = {**desired.columns}
+    if desired.entity.prepare and (desired.entity.table in _WITH_DEFAULTS or "tag" in columns):
+        with suppress(ValueError, KeyError):  # the planner reports invalid and incomplete rows
+            desired.entity.prepare(
+                columns, None, {option: [one.columns for one in rows] for option, rows in desired.children.items()}
+            )
+    above = node.parent[0] if node.parent else None
+    if child and child.derive and above:
+        columns.update(child.derive({**(above.row.values if above.row else {}), **above.desired.columns}, columns))
+    return columns
+
+
+def _afterwards(values: Values, columns: Values) -> Values:
+    """Return the values of a row after the desired columns are written."""
+    maps = {name: {**values[name], **keys} for name, keys in columns.items() if isinstance(keys, dict)}
+    return {**values, **columns, **maps}
+
+
+def _keys_of_daemons(node: Node) -> set[str]:
+    """Return the keys that ovn-ic writes into a transit switch or router, and into its ports."""
+    rows: list[Optional[Node]] = [node, node.parent[0] if node.parent else None]
+    marks = [
+        foreign
+        for one in rows
+        if one and one.row
+        for foreign in one.kind.entity.foreign
+        if is_marked(foreign, one.row.values)
+    ]
+    return {key for foreign in marks for key in foreign.keys or ()}

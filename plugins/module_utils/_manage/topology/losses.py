@@ -1,0 +1,118 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Refuse removals that are probably a mistake, and warn about those that end or open connections."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, Optional
+
+from ..._base.errors import InvalidValue, few
+from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
+from ..rows.current import StoredRow
+from .diff import RowChange
+from .kinds import Kind
+
+Conditions = tuple[tuple[str, str, Any], ...]
+LISTED = 10  # maximum number of rows in a message
+# The rules whose removal lets traffic pass: their table, their actions, and their name in a warning.
+_PROTECTIONS = (
+    ("ACL", ("drop", "reject"), "ACLs that drop or reject"),
+    ("Logical_Router_Policy", ("drop",), "router policies that drop"),
+)
+
+
+@dataclass
+class PrunedRow:
+    kind: Kind
+    row: StoredRow  # with the columns that identify it
+    label: str
+
+
+def check_limit_text(limit: str | int | None) -> Optional[str]:
+    """Return `prune_limit` as text; raise InvalidValue if it is not valid."""
+    if limit is None:
+        return None
+    if not re.fullmatch(r"\d+%?", str(limit)):
+        raise InvalidValue(
+            f'prune_limit: "{limit}" is not valid; use a number of rows such as 20, or a percentage such as 5%'
+        )
+    return str(limit)
+
+
+def check_losses(
+    removed: Mapping[str, PrunedRow], owned: int, limit: Optional[str], exact: bool, valueless: Mapping[str, str]
+) -> list[str]:
+    """Raise InvalidValue if too many rows would be removed, or if the document seems to be cut off.
+
+    Otherwise, return warnings.
+
+    :param owned: the number of rows of the owner.
+    :param valueless: the path of a list that has no value in the document, by table.
+    """
+    rows = list(removed.values())
+    is_most = limit is None and 2 * len(rows) > owned
+    found = []
+    for table, path in valueless.items():
+        lost = [pruned for pruned in rows if pruned.kind.entity.table == table]
+        text = (
+            f"{path}: has no value, as in a file that was cut off, which removes {_named(lost)}; "
+            "restore the rest of the document, or write [] for no rows"
+        )
+        if lost and (exact or is_most):
+            raise InvalidValue(text)
+        found += [text] if lost else []
+    if exact and is_most:
+        remedy = f"if this is intended, set prune_limit to {len(rows)}"
+        raise InvalidValue(
+            f"prune_limit: needed to remove most rows of an owner, here {len(rows)} of {owned}: {_named(rows)}; "
+            f"{remedy}"
+        )
+    most = len(rows) if limit is None else owned * int(limit[:-1]) // 100 if limit.endswith("%") else int(limit)
+    if len(rows) > most:
+        raise InvalidValue(
+            f"prune_limit: {limit} of {owned} rows allows removing {most}, but {len(rows)} would be removed: "
+            f"{_named(rows)}"
+        )
+    return found
+
+
+def _named(rows: list[PrunedRow]) -> str:
+    more = f" and {len(rows) - LISTED} more" if len(rows) > LISTED else ""
+    return ", ".join(f"{pruned.kind.entity.table} {pruned.label}" for pruned in rows[:LISTED]) + more
+
+
+def running_ports(client: Client, removed: Mapping[str, PrunedRow], only_workloads: bool) -> list[str]:
+    """Return the names of the removed switch ports that are up."""
+    is_up: Conditions = (("up", "==", True), ("type", "==", "")) if only_workloads else (("up", "==", True),)
+    return sorted(removed[uuid].label for uuid in _matching(client, removed, "Logical_Switch_Port", is_up))
+
+
+def lost_protections(client: Client, removed: Mapping[str, PrunedRow], changes: list[RowChange]) -> Iterator[str]:
+    """Return warnings that name the removed rules that drop.
+
+    A rule that goes with its parent, and is created again in another one, is not lost: this is how a switch gets a new
+    name.
+    """
+    roots = {change.where for change in changes if change.after is None and len(change.where) == 2}
+    orphans = {change.uuid for change in changes if change.after is None and change.where[:2] in roots}
+    for table, actions, rules in _PROTECTIONS:
+        uuids = [uuid for action in actions for uuid in _matching(client, removed, table, (("action", "==", action),))]
+        created = (change for change in changes if uuids and change.before is None and change.entity.table == table)
+        again = {change.where[-1] for change in created if (change.after or {}).get("action") in actions}
+        names = sorted(removed[uuid].label for uuid in uuids if not (uuid in orphans and removed[uuid].label in again))
+        if names:
+            yield f"prune removes {rules}, so their traffic may pass: {few(names)}"
+
+
+def _matching(client: Client, removed: Mapping[str, PrunedRow], table: str, conditions: Conditions) -> list[str]:
+    """Return the uuids of the removed rows of a table that meet some conditions."""
+    uuids = [uuid for uuid, pruned in removed.items() if pruned.kind.entity.table == table]
+    if len(uuids) > MANY_UUIDS:
+        selects = [Select(table, conditions, ("_uuid",))]
+    else:
+        selects = [Select(table, (("_uuid", "==", ["uuid", uuid]), *conditions), ("_uuid",)) for uuid in uuids]
+    return [wire["_uuid"][1] for wires in client.select(*selects) for wire in wires if wire["_uuid"][1] in removed]

@@ -1,0 +1,342 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plan the operations that change the existing rows to those of a document. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Container
+from dataclasses import dataclass, field, replace
+from typing import Any, Optional
+
+from ..._base.errors import Conflict, InvalidValue, SchemaMismatch
+from ..._base.ovsdb.client import Select, guard
+from ..._base.ovsdb.schema import Named, Schema
+from ..._ovn.tables.columns import OWNER_KEY
+from ..rows.compare import KeyChanges, RowComparison, Update
+from ..rows.current import Current, StoredRow
+from ..rows.desired import Desired
+from ..rows.operations import Operation, Wire, changed_values, unchanged, update_references, writes
+from ..rows.other_owners import owner as foreign_owner
+from ..rows.other_owners import refuse_change
+from ..rows.pairing import match
+from ..rows.read import conditions
+from ..rows.validate import check_choices, completed, refuse_incomplete, second_row, too_new
+from .claims import Claims
+from .diff import RowChange, label
+from .document import TWICE, Kinds, Node, Problems
+from .journal import Journal
+from .kinds import Branch
+from .noncanonical import changed
+from .options import Ownership
+from .shared import is_shared
+from .snapshot import RowIndex
+
+
+@dataclass
+class TreePlan:
+    """The operations of a transaction, and the changes that they make.
+
+    :param current: the rows that were read, with the names of others.
+    :param effects: the warnings about what the operations cause.
+    :param journal: NB_Global before the rows were read.
+    :param document: the rows of the root tables. `nodes` also has those whose references change.
+    :param notes: the operations on the owner's keys in NB_Global.
+    :param claims: those of the owner after the change.
+    :param unowned: with exact, the rows without an owner in those of the owner.
+    :param stopped_ports: the names of the switch ports that are removed while they are up.
+    :param crosses_border: it changes what the rows of another owner do.
+    """
+
+    current: Current
+    journal: Journal
+    ownership: Ownership
+    document: list[Node]
+    nodes: list[Node] = field(default_factory=list)
+    notes: list[Operation] = field(default_factory=list)
+    claims: Claims = frozenset()
+    moved: dict[str, str] = field(default_factory=dict)  # the name of the old parent of each port that moves, by uuid
+    # the uuids of the shared switches with ports of the owner, and of their shared ports
+    shared: set[str] = field(default_factory=set)
+    unowned: list[str] = field(default_factory=list)
+    stopped_ports: list[str] = field(default_factory=list)
+    crosses_border: bool = False
+    effects: list[str] = field(default_factory=list)
+    guards: list[Operation] = field(default_factory=list)
+    operations: list[Operation] = field(default_factory=list)
+    acl_guards: list[Operation] = field(default_factory=list)  # follow the operations
+    changes: list[RowChange] = field(default_factory=list)
+    # removed inline rows: uuid of the parent, column, uuid of the row
+    dropped: set[tuple[str, str, str]] = field(default_factory=set)
+    taken: set[str] = field(default_factory=set)  # inline rows that a parent holds
+    owned: int = 0  # with prune, the number of rows that the owner had before the task
+
+    @property
+    def empties_owner(self) -> bool:
+        """Whether the owner has no rows afterwards."""
+        return self.ownership.prune and not self.document
+
+
+class TreePlanner:
+    """Plans the rows of one document.
+
+    :param removed: the uuids of rows that the same transaction removes.
+    """
+
+    def __init__(
+        self,
+        schema: Schema,
+        plan: TreePlan,
+        owner: Optional[str],
+        adopt: bool,
+        problems: Problems,
+        removed: Container[str] = (),
+    ) -> None:
+        self.schema = schema
+        self.plan = plan
+        self.current = plan.current
+        self.owner = owner
+        self.adopt = adopt
+        self.problems = problems
+        self.removed = removed
+        self.compare = RowComparison(plan.current, schema)
+        self._literally = RowComparison(plan.current, schema, literal=True)
+        self._symbols: dict[int, Named] = {}  # the symbolic uuids of new rows, by node
+        self._shared: dict[tuple[Any, ...], Wire] = {}
+
+    def rows(self, kinds: Kinds) -> None:
+        """Plan every row of the document."""
+        for kind, nodes in kinds.items():
+            for node in nodes:
+                if node.row is None:
+                    symbol = self._symbols[id(node)] = Named(f"r{len(self._symbols)}")
+                    for name in node.names:
+                        self.current.uuids.setdefault((kind.entity.table, name), symbol)
+        for node in self.plan.nodes:
+            self._put(node, None)
+
+    def _put(self, node: Node, parent: Optional[dict[str, Any]]) -> Optional[Wire]:
+        """Plan one row and all rows below it; return its uuid in wire format.
+
+        :param parent: the columns of the row above it.
+        """
+        child = node.child
+        key = (node.kind.entity.table, *node.desired.identity.items()) if child and child.shared else None
+        if key is not None and key in self._shared:
+            return self._shared[key]
+        if node.duplicate_of:
+            self.problems.refuse(node, TWICE.format(node.label, node.duplicate_of.path), node.duplicate_of)
+        try:
+            if node.row is None:
+                uuid: Wire = ["named-uuid", self._create(node, parent)]
+            else:
+                self._update(node, node.row)
+                uuid = ["uuid", node.row.uuid]
+        except (InvalidValue, Conflict) as e:
+            self.problems.refuse(node, e.message)
+            return ["uuid", node.row.uuid] if node.row else None
+        if key is not None:
+            self._shared[key] = uuid
+            self.plan.taken.add(uuid[1])
+        return uuid
+
+    def is_unchanged(self, node: Node) -> bool:
+        """Whether the database already contains a row of the document, with all of its inline rows."""
+        row = node.row
+        if row is None or not self.compare.holds(
+            replace(node.desired, columns=changed(node.desired, node.suspects, row.values)), row
+        ):
+            return False
+        for branch, below in node.branches.items():
+            members = row.children.get(branch.option, [])
+            if branch.child and (
+                len(below) != len(members)
+                or None in match(below, members, lambda one, member: self.compare.holds(one.desired, member))
+            ):
+                return False
+        return True
+
+    # -- new rows ----------------------------------------------------------------------
+
+    def _create(self, node: Node, parent: Optional[dict[str, Any]]) -> str:
+        entity, child, symbol = node.kind.entity, node.child, self._symbols[id(node)]
+        self._refuse_newer(node, node.desired, None)
+        desired = completed(node.desired, None, self.current.warnings)
+        columns = desired.columns
+        if self.owner and node.kind.has_owner and not is_shared(node):
+            columns = {
+                **columns,
+                "external_ids": {**_without_marks(columns.get("external_ids", {})), OWNER_KEY: self.owner},
+            }
+        values = self.compare.new(entity, columns)
+        if child and child.derive:
+            values.update(child.derive({**(parent or {})}, values))
+        refuse_incomplete(desired, values, self.schema)
+        wire = {
+            name: self.schema.column(entity.table, name).to_wire(value)
+            for name, value in values.items()
+            if value is not None
+        }
+        self.plan.changes.append(RowChange(entity, node.where, None, desired.columns))
+        if not entity.unique and not node.parent and not entity.singleton:
+            self.plan.guards.append(
+                guard(Select(entity.table, tuple(conditions(desired, self.schema)), ("_uuid",)), [])
+            )
+        own = {**values, "_uuid": symbol}
+        for branch, below in node.branches.items():
+            self._refuse_rivals(branch, below, [])
+            wire[branch.column] = ["set", [uuid for one in below if (uuid := self._put(one, own))]]
+        chosen = {"uuid": desired.uuid} if desired.uuid else {}
+        self.plan.operations.append(
+            {"op": "insert", "table": entity.table, "row": wire, "uuid-name": str(symbol), **chosen}
+        )
+        return symbol
+
+    # -- existing rows -----------------------------------------------------------------
+
+    def _update(self, node: Node, row: StoredRow) -> None:
+        entity, desired = node.kind.entity, node.desired
+        update: Update = {}
+        keys: KeyChanges = {}
+        columns = changed(desired, node.suspects, row.values)
+        if columns or desired.children:
+            desired = replace(desired, columns=columns)
+            self._refuse_newer(node, desired, row)
+            desired = completed(desired, row, self.current.warnings)
+            update, keys = (self._literally if node.exact else self.compare).differences(entity, row, desired)
+        else:
+            self._warn_of_problems(node, row)
+        self._mark(node, row, keys)
+        if update or keys or row.uuid in self.plan.moved:
+            if not node.exact:
+                refuse_change(desired, row.values, {*update, *(key for changes in keys.values() for key in changes)})
+            self.plan.operations += writes(self.schema, entity.table, row, update, keys)
+            after = changed_values(row, update, keys)
+            before = {name: row.values[name] for name in after}
+            after.update(
+                {
+                    column.name: desired.columns[column.name]
+                    for _option, column in node.kind.references
+                    if column.name in update
+                }
+            )
+            if node.parent and row.uuid in self.plan.moved:
+                before[entity.parents[0].option], after[entity.parents[0].option] = (
+                    self.plan.moved[row.uuid],
+                    node.parent[0].label,
+                )
+            self.plan.changes.append(RowChange(entity, node.where, before, after, row.uuid))
+            self.plan.guards.append(
+                unchanged(self.schema, entity.table, row, [*node.desired.columns, *desired.columns, *keys])
+            )
+        for branch, below in node.branches.items():
+            self._members(node, row, branch, below)
+
+    def _refuse_newer(self, node: Node, desired: Desired, row: Optional[StoredRow]) -> None:
+        try:
+            check_choices(desired, self.schema)
+            problem = too_new(desired, row, self.schema)
+        except SchemaMismatch as e:
+            problem = e.message
+        if problem and not self.problems.is_unchanged(node):
+            raise InvalidValue(problem)  # the schema would report the same value again
+        if problem:
+            self.problems.refuse(node, problem)
+
+    def _warn_of_problems(self, node: Node, row: StoredRow) -> None:
+        """Warn about an existing row that the rules would refuse if it were new."""
+        try:
+            completed(node.desired, row, self.current.warnings)
+        except InvalidValue as e:
+            self.current.warnings.append(f"{node.path}: {e.message}; the existing row already has this problem")
+
+    def _mark(self, node: Node, row: StoredRow, keys: dict[str, dict[str, Any]]) -> None:
+        """Mark adopted rows with the owner. Marks in the document itself, as in exports, are ignored."""
+        if not self.owner or not node.kind.has_owner or not node.written:
+            return
+        marks = row.values["external_ids"].get(OWNER_KEY)
+        if not keys and (marks is not None or not self.adopt):
+            return
+        changes = _without_marks(keys.get("external_ids", {}))
+        if marks is None and self.adopt and not foreign_owner(node.desired, row.values):
+            changes[OWNER_KEY] = self.owner
+        if changes:
+            keys["external_ids"] = changes
+        else:
+            keys.pop("external_ids", None)
+
+    def _members(self, node: Node, row: StoredRow, branch: Branch, below: list[Node]) -> None:
+        """Plan the rows below an existing row, and the column that holds them.
+
+        Inline rows that the document does not contain are removed.
+        """
+        members = row.children.get(branch.option, [])
+        if not branch.kind.entity.identity and not node.exact:
+            found = match(below, members, lambda one, member: self.compare.holds(one.desired, member), change=True)
+            for one, member in zip(below, found):
+                one.row = member
+        self._refuse_rivals(branch, below, members)
+        own = {**row.values, "_uuid": row.uuid}
+        skipped = branch.parent and not self.adopt  # settled rows, which are already below their parent
+        wanted = [uuid for one in below if not (skipped and one.settled) and (uuid := self._put(one, own))]
+        held, kept = {member.uuid for member in members}, {uuid for _kind, uuid in wanted}
+        added = [wire for wire in wanted if wire[1] not in held]
+        removed = [member for member in members if member.uuid not in kept] if branch.child else []
+        if not added and not removed:
+            return
+        table = node.kind.entity.table
+        least = self.schema.least(table, branch.column)
+        if branch.child and len(wanted) < least:
+            raise InvalidValue(f"{branch.option}: must have at least {least} rows")
+        self.plan.guards.append(unchanged(self.schema, table, row, [branch.column]))
+        single = branch.child is not None and branch.child.single
+        self.plan.operations += update_references(
+            table, row.uuid, branch.column, added, [["uuid", member.uuid] for member in removed], single
+        )
+        for member in removed:
+            self.plan.dropped.add((row.uuid, branch.column, member.uuid))
+            where = (*node.where, branch.option, label(branch.kind.entity, member))
+            self.plan.changes.append(RowChange(branch.kind.entity, where, member.values, None))
+
+    def _refuse_rivals(self, branch: Branch, below: list[Node], members: list[StoredRow]) -> None:
+        """Refuse new rows that OVN cannot distinguish from another row of the same parent, or that this release
+        supports only once.
+        """
+        new = [node for node in below if node.row is None]
+        problem = second_row(branch.kind.entity, len(members) + len(new), self.schema) if new else ""
+        if problem:
+            self.problems.add(new[-1].path, problem)
+        rivals = branch.kind.entity.rivals
+        if rivals is None:
+            return
+        rows, beside = RowIndex(members, self.current), RowIndex([self._as_row(node) for node in below], self.current)
+        earlier: dict[str, Node] = {}
+        for node in below:
+            earlier[node.path] = node
+            rival = replace(node.desired, uuid=None, identity=rivals(node.desired.columns))
+            if not rival.identity:
+                continue
+            others = [earlier[row.uuid] for row in beside.find(rival) if row.uuid != node.path and row.uuid in earlier]
+            names = [other.path for other in others]
+            existing = [row for row in rows.find(rival) if row.uuid not in self.removed] if node.row is None else []
+            names += [f"the existing row {label(branch.kind.entity, row)}" for row in existing]
+            if names:
+                words = " ".join(str(value) for value in rival.identity.values() if value)
+                self.problems.refuse(
+                    node, f"{names[0]} already has {words}; OVN cannot distinguish the two rows", *others
+                )
+
+    def _as_row(self, node: Node) -> StoredRow:
+        """Return a row of the document as if it existed, with its path as uuid."""
+        entity = node.kind.entity
+        return StoredRow(
+            node.path,
+            {
+                column.name: self.compare.native(entity, column.name, node.desired.columns.get(column.name))
+                for column in entity.columns
+            },
+        )
+
+
+def _without_marks(external_ids: dict[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in external_ids.items() if not key.startswith(OWNER_KEY)}

@@ -1,0 +1,260 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check a change against its site and its review, back up what it changes, and record it in the journal."""
+
+from __future__ import annotations
+
+import os
+import re
+import socket
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from datetime import datetime, timezone
+from pathlib import Path
+from typing import Optional
+
+from ..._base.errors import Conflict, InvalidValue, NotFound, OvsdbError, few
+from ..._base.ovsdb.client import Client, invoking_user
+from ..._base.ovsdb.schema import check_text
+from ..._ovn.marks import CLUSTER_OWNER
+from ..rows.operations import Operation
+from .backup import backup, deserves_backup
+from .backup_files import BackupFailed, Backups, discard
+from .diff import count, digest
+from .footprint import later_changes
+from .journal import Entry, Journal, SiteId, time_of
+from .plan import TreePlan
+
+_LONGEST = {"user": 200, "comment": 1000, "repository": 200}
+
+
+def _new_id() -> str:
+    return f"{datetime.now(timezone.utc):%Y%m%dT%H%M%S.%fZ}-{os.urandom(4).hex()}"
+
+
+@dataclass
+class Record:
+    """One change, by one task.
+
+    :param task: names the module and the owner in the log of the database.
+    :param reviewed: the digest that the change must have.
+    :param backups: where a backup goes if the change deserves one.
+    :param requires_backup: back up every change, and fail if that is impossible.
+    :param repository: where the owner's document is kept; empty to forget it, and `None` to leave it as it is.
+    :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
+    :param digest: that of the change, once it is planned.
+    :param warnings: those about the last plan.
+    :param is_written: the database has confirmed the change.
+    """
+
+    task: str = ""
+    user: str = ""
+    comment: str = ""
+    reviewed: Optional[str] = None
+    backups: Optional[Backups] = None
+    requires_backup: bool = False
+    repository: Optional[str] = None
+    undone: Optional[str] = None
+    id: str = field(default_factory=_new_id)
+    digest: str = ""
+    warnings: list[str] = field(default_factory=list)
+    is_written: bool = False
+    _backup: Optional[Path] = None
+    _entry: Entry = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self.user = self.user or invoking_user()
+        if self.reviewed is not None and not re.fullmatch("[0-9a-f]{32}", self.reviewed):
+            raise InvalidValue(
+                f'digest: "{self.reviewed}" is not valid; use the result digest of a run in check mode, or omit it'
+            )
+        for option, most in _LONGEST.items():
+            text = getattr(self, option) or ""
+            check_text(text)
+            if len(text) > most:
+                raise InvalidValue(f"{option}: has {len(text)} characters; shorten it to {most}")
+
+    def review(self, client: Client, plan: TreePlan, check: bool) -> None:
+        """Refuse another change than the intended one, and write the backup.
+
+        Nothing happens once a part of the change is written.
+        """
+        if plan.journal.has(self.id):
+            return
+        owner, counts = plan.ownership.owner, count(plan.changes)
+        if owner and self.undone and plan.journal.latest(owner) != self.undone:
+            raise Conflict(
+                f"undo: another run has changed the rows of {owner} in the meantime; nothing was rolled back",
+                object=owner,
+            )
+        self.digest = digest(owner, plan.changes)
+        if plan.changes and self.reviewed not in (None, self.digest):
+            rows = ", ".join(f"{sum(tables.values())} {action}" for action, tables in counts.items())
+            problem = (
+                f"the document or the Northbound has changed since the review of {self.reviewed}, "
+                f"and the rows would now be {rows}"
+            )
+            raise Conflict(f"digest: {problem}; nothing was written; review the change again with --check --diff")
+        self.warnings = [*self._rollback_warnings(plan), *self._check_repository(plan)]
+        self._discard_backup()  # of an earlier attempt
+        if plan.changes and not check:
+            self._write_backup(client, plan)
+        self._entry = {
+            "owner": owner,
+            "user": self.user,
+            "comment": self.comment,
+            "digest": self.digest,
+            "counts": counts,
+            "host": socket.gethostname(),
+            "backup_file": self.backup_file,
+            "emptied": plan.empties_owner,
+        }
+        if plan.stopped_ports and owner != CLUSTER_OWNER:  # no other owner takes the names of its ports
+            self._entry["stopped_ports"] = plan.stopped_ports
+
+    def _check_repository(self, plan: TreePlan) -> list[str]:
+        """Warn if a task takes an owner from another repository, since two teams may have chosen the same name.
+
+        With `only_own`, it must change nothing.
+        """
+        owner = str(plan.ownership.owner)
+        earlier = plan.journal.repository(owner)
+        if not self.repository or earlier in (None, self.repository):
+            return []
+        problem = f'repository: the owner {owner} belongs to the repository "{earlier}", not to "{self.repository}"'
+        if plan.ownership.only and plan.changes:
+            raise Conflict(
+                f"{problem}; choose another name, or to move it, apply it once without a change", object=owner
+            )
+        return [f"{problem}, and this task takes it over; if both have it, rename one of them"]
+
+    def _rollback_warnings(self, plan: TreePlan) -> Iterator[str]:
+        restored = plan.ownership.restored
+        if restored is None:
+            return
+        if self.undone:
+            later = [*later_changes(restored.footprint, plan.changes)] if restored.footprint else []
+            if later:
+                yield (
+                    f"undo: the rollback also reverts what was changed afterwards: {few(later)}; "
+                    "repeat these changes if they are still needed"
+                )
+        elif restored.site and _is_another_site(restored.site, plan.journal.site):
+            yield (
+                f"the backup is of {_described(restored.site)}, "
+                f"but this Northbound is {_described(plan.journal.site)}; check the file and the inventory"
+            )
+
+    def _write_backup(self, client: Client, plan: TreePlan) -> None:
+        if self.backups is None:
+            return
+        if not self.requires_backup and not deserves_backup(plan):
+            return
+        try:
+            self._backup = self.backups.write(self.id, plan.journal.site, backup(client, plan))
+        except BackupFailed as e:
+            if self.requires_backup:
+                e.message += "; nothing was changed"
+                raise
+            self.warnings.append(f"{e.message}; the change has no backup, and cannot be undone")
+
+    def _discard_backup(self) -> None:
+        if self._backup:
+            discard(self._backup)
+        self._backup = None
+
+    def operations(self, plan: TreePlan) -> list[Operation]:
+        """Return the operations that record a plan, for the end of its transaction."""
+        ownership, owner, journal = plan.ownership, plan.ownership.owner, plan.journal
+        found = list(plan.notes)
+        if owner and (plan.changes or ownership.exact):
+            found += journal.set_claims(owner, plan.claims)
+        if owner and plan.changes:
+            found += journal.set_latest(owner, self.id, alone=ownership.prune or self._backup is not None)
+            found += [] if journal.has(self.id) else journal.add(self.id, self._entry)
+        if owner:
+            found += journal.set_repository(owner, self._repository_after(plan, journal.repository(owner)))
+        return found and [*journal.create(plan.operations), *found]
+
+    def _repository_after(self, plan: TreePlan, earlier: Optional[str]) -> Optional[str]:
+        if plan.empties_owner:
+            return None
+        if self.repository is not None:
+            return self.repository or None
+        restored = plan.ownership.restored
+        return restored.repository if restored and earlier is None else earlier
+
+    @contextmanager
+    def writing(self, client: Client) -> Iterator[None]:
+        """After an error, find out from the journal whether a part of the change was written."""
+        try:
+            yield
+        except BaseException:  # also the end of the task's time limit; it is raised again
+            with suppress(OvsdbError):  # without an answer, the change may have been made, so its backup stays
+                if self._backup:
+                    self.finish(Journal(client).has(self.id))
+            raise
+
+    def finish(self, is_written: bool) -> None:
+        """Remove the oldest backups if the change was written, and otherwise its own."""
+        self.is_written = is_written
+        if not is_written:
+            self._discard_backup()
+        elif self.backups and self._backup:
+            self.backups.remove_old(self._backup)
+
+    @property
+    def backup_file(self) -> Optional[str]:
+        """The file with the rows before the change, if there is one."""
+        return str(self._backup) if self._backup else None
+
+    @property
+    def text(self) -> str:
+        """The comment of its transactions, without the user."""
+        return f"{self.task}: {self.comment}" if self.comment else self.task
+
+
+def _is_another_site(one: SiteId, other: SiteId) -> bool:
+    """Whether two Northbounds differ. A name decides, since it survives the loss of a database."""
+    if one.name and other.name:
+        return one.name != other.name
+    return bool(one.uuid) and one.uuid != other.uuid
+
+
+def _described(site: SiteId) -> str:
+    return f'the site "{site.name}"' if site.name else f"a site without a name (NB_Global {site.uuid})"
+
+
+def check_site(journal: Journal, site: str) -> None:
+    """Fail unless the Northbound is that of this site."""
+    name, uuid = journal.site
+    if site not in (name, uuid):
+        found = f'is that of "{name}"' if name else "has no name"
+        remedy = "check the inventory and remotes" + (
+            "" if name else "; if they are right, name the site with the option name of northbound.ovn.nb_global"
+        )
+        raise Conflict(
+            f'site: the document is for "{site}", but this Northbound {found}; {remedy}', table="NB_Global", object=site
+        )
+
+
+def last_change(journal: Journal, owner: str, backups: Backups) -> tuple[str, Path]:
+    """Return the id of the owner's last change, and its backup; fail unless this host has it."""
+    change = journal.latest(owner)
+    if change is None:
+        raise NotFound(f'undo: no change of "{owner}" is recorded; check the spelling of owner', object=owner)
+    file = backups.find(change)
+    if file is None:
+        entry = journal.entries().get(change, {})
+        what = f"undo: the last change of {owner}, at {time_of(change)}" + (f" by {entry.get('user')}" if entry else "")
+        if entry and not entry.get("backup_file"):
+            remedy = "apply the earlier document with exact instead, and set `backup: true` for future changes"
+            raise NotFound(f"{what}, was made without backup; {remedy}", object=owner)
+        where = f"; it was written to {entry['backup_file']} on {entry.get('host')}" if entry else ""
+        raise NotFound(
+            f"{what}, has no backup in {backups.directory} on this host{where}; run the task there, or set backup_dir",
+            object=owner,
+        )
+    return change, file

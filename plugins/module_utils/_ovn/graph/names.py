@@ -1,0 +1,124 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The names that the module `network` records in the Northbound: of workloads, security groups, subnets and load
+balancers.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+from functools import cached_property
+from typing import NamedTuple, Optional
+
+from ..._base.errors import Ambiguous, InvalidValue, NotFound, few
+from ..._base.ovsdb.client import Client, Select
+from .. import marks
+from ..southbound.read import native_rows
+from ..tables.columns import OWNER_KEY
+from ..tables.nearest import hint
+from .ports import Row
+
+
+class NameKind(NamedTuple):
+    """A kind of thing with a name, and the key of `external_ids` that has this name."""
+
+    noun: str
+    mark: str
+    table: str
+    columns: tuple[str, ...] = ()
+
+
+WORKLOAD = NameKind("workload", marks.WORKLOAD, "Logical_Switch_Port")
+GROUP = NameKind("security group", marks.SECURITY_GROUP, "Port_Group", ("ports",))
+SUBNET = NameKind("subnet", marks.SUBNET, "Logical_Switch", ("ports",))
+LOAD_BALANCER = NameKind("load balancer", marks.LOAD_BALANCER, "Load_Balancer", ("vips", "protocol"))
+INTERNET = "internet"
+
+
+class Names:
+    """Finds rows by the user's names. Each table is read once, when it is first needed.
+
+    :param preferred: the network that a name means if several have it.
+    """
+
+    def __init__(self, northbound: Optional[Client], preferred: Optional[str] = None) -> None:
+        self._northbound, self._preferred = northbound, preferred
+        self._rows: dict[NameKind, list[Row]] = {}
+        self._named: dict[NameKind, dict[str, list[Row]]] = {}
+
+    def find(self, kind: NameKind, name: str, where: str) -> list[Row]:
+        """Return the rows that `NAME` or `NETWORK/NAME` means. They belong to one network.
+
+        :param where: the option that has the name, for messages.
+        """
+        if self._northbound is None:
+            raise InvalidValue(f"{where}: the names of {kind.noun}s are in the Northbound; set nb_remotes")
+        named = self.named(kind)
+        network, dummy, own = name.rpartition("/")
+        rows = self._meant(named.get(name, ())) or [row for row in named.get(own, ()) if network_of(row) == network]
+        if not rows:
+            known = [f"{network_of(row)}/{one}" for one, some in named.items() for row in some] if network else named
+            remedy = hint(name, known) if known else "; the module network creates them"
+            raise NotFound(f'{where}: no {kind.noun} named "{name}"{remedy}', table=kind.table, object=name)
+        networks = sorted({*map(network_of, rows)})
+        if networks[1:]:
+            text = (
+                f'several networks have a {kind.noun} named "{name}"; write NETWORK/NAME: '
+                f"{few(f'{one}/{name}' for one in networks)}"
+            )
+            raise Ambiguous(f"{where}: {text}", table=kind.table, object=name)
+        return rows
+
+    def label(self, kind: NameKind, row: Row) -> str:
+        """Return the shortest name that means a row. One without a mark has its own name."""
+        name = row["external_ids"].get(kind.mark)
+        if name is None:
+            return str(row["name"])
+        return (
+            str(name)
+            if {*map(network_of, self._meant(self.named(kind)[name]))} == {network_of(row)}
+            else f"{network_of(row)}/{name}"
+        )
+
+    def members(self, rows: Iterable[Row]) -> list[Row]:
+        """Return the switch ports of groups or subnets."""
+        return sorted(
+            (self._ports[uuid] for row in rows for uuid in row["ports"] if uuid in self._ports),
+            key=lambda port: str(port["name"]),
+        )
+
+    def named(self, kind: NameKind) -> dict[str, list[Row]]:
+        """Return the rows that have each name."""
+        if kind not in self._named:
+            found = defaultdict[str, list[Row]](list)
+            for row in self.rows(kind):
+                if kind.mark in row["external_ids"]:
+                    found[row["external_ids"][kind.mark]].append(row)
+            self._named[kind] = dict(found)
+        return self._named[kind]
+
+    @cached_property
+    def of_ports(self) -> dict[str, str]:
+        """The name of each workload, by its port."""
+        return {row["name"]: self.label(WORKLOAD, row) for rows in self.named(WORKLOAD).values() for row in rows}
+
+    @cached_property
+    def _ports(self) -> dict[str, Row]:
+        return {row["_uuid"]: row for row in self.rows(WORKLOAD)}
+
+    def rows(self, kind: NameKind) -> list[Row]:
+        """Return all rows of a table, also those without a mark."""
+        if kind not in self._rows:
+            select = Select(kind.table, (), ("_uuid", "name", "external_ids", *kind.columns))
+            self._rows[kind] = native_rows(self._northbound, select)[0] if self._northbound else []
+        return self._rows[kind]
+
+    def _meant(self, rows: Iterable[Row]) -> list[Row]:
+        return [row for row in rows if self._preferred and network_of(row) == self._preferred] or [*rows]
+
+
+def network_of(row: Row) -> str:
+    """Return the network of a row, which is its owner."""
+    return str(row["external_ids"].get(OWNER_KEY, ""))

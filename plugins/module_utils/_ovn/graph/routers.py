@@ -1,0 +1,319 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The routers of a network: their uplinks, NAT rules, load balancers and routes, and the switches behind them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, Optional
+
+from ..._base.addresses import host, ips_of
+from ..._base.ovsdb.client import Select
+from ..southbound.read import native_rows
+from .ports import Address, Network, Row
+from .walk import walk
+
+RouterPort = tuple[Row, list[Address]]  # as `Network.routers` returns them
+
+_ROWS = (
+    Select(
+        "Logical_Router",
+        (),
+        ("_uuid", "ports", "nat", "static_routes", "policies", "load_balancer", "load_balancer_group", "external_ids"),
+    ),
+    Select("Load_Balancer_Group", (), ("_uuid", "load_balancer")),
+    Select("Load_Balancer", (), ("_uuid", "name", "vips", "protocol")),
+    Select("Logical_Router_Port", (), ("_uuid", "name", "options")),
+    Select(
+        "NAT",
+        (),
+        (
+            "_uuid",
+            "type",
+            "external_ip",
+            "logical_ip",
+            "external_mac",
+            "logical_port",
+            "gateway_port",
+            "allowed_ext_ips",
+        ),
+    ),
+    Select(
+        "Logical_Router_Static_Route", (), ("_uuid", "ip_prefix", "nexthop", "output_port", "policy", "route_table")
+    ),
+    Select("Logical_Router_Policy", (), ("_uuid", "priority", "match", "action", "nexthop", "nexthops")),
+)
+_PHYSICAL = ("localnet", "l2gateway")
+_WORKLOADS = ("", "virtual", "external")
+
+
+def reachable(
+    network: Network, datapaths: Iterable[str], *, stop_at: Collection[str] = (), through_physical: bool = False
+) -> list[str]:
+    """Return some datapaths and all that are connected to them, the nearest ones first.
+
+    :param stop_at: datapaths that the walk enters, but does not leave, such as `physical_switches`.
+    :param through_physical: a switch in a physical network also leads to all other such switches, since routers outside
+        OVN can connect them.
+    """
+    physical = dict.fromkeys(physical_switches(network) if through_physical else ())
+
+    def neighbors(datapath: str) -> list[str]:
+        if datapath in stop_at:
+            return []
+        return [*(peer["datapath"] for peer in network.peers(datapath)), *(physical if datapath in physical else ())]
+
+    return [*walk(datapaths, neighbors)]
+
+
+def physical_switches(network: Network) -> list[str]:
+    """Return the switches that have a port in a physical network."""
+    return [*dict.fromkeys(row["datapath"] for row in network.load() if row["type"] in _PHYSICAL)]
+
+
+def localnet(network: Network, switch: str) -> Optional[Row]:
+    """Return the first port of type localnet of a switch, or `None`."""
+    return min(
+        (row for row in network.members(switch) if row["type"] == "localnet"),
+        key=lambda row: str(row["logical_port"]),
+        default=None,
+    )
+
+
+def is_gateway(gateway: Optional[str], port: Row, addresses: Iterable[Address]) -> bool:
+    """Return whether the option `gateway` means a router port: by its name, the name of its peer, or one of its
+    addresses.
+    """
+    if not gateway:
+        return False
+    return gateway in (port["logical_port"], port["options"].get("peer")) or any(
+        address.ip in ips_of([gateway]) for address in addresses
+    )
+
+
+def balancers_of(router: Row, groups: Mapping[str, Iterable[str]]) -> list[str]:
+    """Return the uuids of the load balancers of a router, including those of its groups.
+
+    :param groups: the load balancers of each group, by uuid.
+    """
+    return [
+        *dict.fromkeys(
+            [
+                *router["load_balancer"],
+                *(uuid for group in router["load_balancer_group"] for uuid in groups.get(group, ())),
+            ]
+        )
+    ]
+
+
+def is_distributed(nat: Row) -> bool:
+    """Return whether the chassis of a workload applies a NAT rule, instead of the gateway."""
+    return bool(nat["type"] == "dnat_and_snat" and nat["external_mac"] and nat["logical_port"])
+
+
+@dataclass(frozen=True)
+class UplinkPort:
+    """A router port on a switch that has a port of type localnet.
+
+    :param router: the datapath of the router, and `switch` that of the switch.
+    :param localnet: the name of that port, and `physical` the name of its physical network.
+    """
+
+    router: str
+    port: str
+    switch: str
+    localnet: str
+    physical: str
+    addresses: tuple[Address, ...]
+
+    @property
+    def versions(self) -> set[Optional[int]]:
+        """The IP versions of the router port."""
+        return {address.version for address in self.addresses if not address.is_link_local}
+
+    def leads_to(self, ip: str) -> bool:
+        """Return whether an address is in a network of the router port."""
+        return any(address.is_neighbor(ip) for address in self.addresses)
+
+
+class Router:
+    """A router. Its rows are those of the Northbound, and are missing without it.
+
+    :param physical: its ports in physical networks.
+    :param row: its own row, and `rows` those that it refers to, by uuid.
+    """
+
+    def __init__(
+        self, network: Network, datapath: str, physical: Sequence[UplinkPort], row: Row, rows: Mapping[str, Row]
+    ) -> None:
+        self._network, self.datapath, self.physical = network, datapath, physical
+        self.name = network.datapath(datapath)[0]
+        self.external_ids: dict[str, str] = row.get("external_ids", {})
+        # An older ovsdb-server can keep a weak reference to a load balancer that was deleted.
+        self.nat, self.routes, self.policies, self.balancers, ports = (
+            [rows[uuid] for uuid in row.get(column, ()) if uuid in rows]
+            for column in ("nat", "static_routes", "policies", "load_balancer", "ports")
+        )
+        self._port_names = {port["_uuid"]: port["name"] for port in ports}
+        self.route_tables: dict[str, str] = {port["name"]: port["options"].get("route_table", "") for port in ports}
+
+    @cached_property
+    def ports(self) -> dict[str, list[Address]]:
+        """The addresses of each port."""
+        return {
+            row["logical_port"]: self._network.addresses(row)
+            for row in self._network.members(self.datapath)
+            if row["type"] != "chassisredirect"
+        }
+
+    @cached_property
+    def gateways(self) -> dict[str, str]:
+        """The ports that only work on one chassis, each with the name of the port binding that this chassis claims."""
+        rows = self._network.members(self.datapath)
+        found = {row["logical_port"]: row["logical_port"] for row in rows if row["type"] == "l3gateway"}
+        return found | {
+            row["options"]["distributed-port"]: row["logical_port"] for row in rows if row["type"] == "chassisredirect"
+        }
+
+    @cached_property
+    def uplinks(self) -> list[UplinkPort]:
+        """The ports in physical networks that lead to the outside, the main one first.
+
+        The others lead to VLANs with workloads behind the router.
+        """
+        by_default = {
+            self.port_to(route["nexthop"], route["output_port"]) for route in self.routes if is_default(route)
+        }
+        translating = {self.port_of_nat(nat) for nat in self.nat}
+        evidence = {port: (port in by_default or port in translating, port in self.gateways) for port in self.ports}
+        best = max(evidence.values(), default=None)
+        found = [
+            uplink
+            for uplink in self.physical
+            if evidence[uplink.port] == best or self._is_further_uplink(uplink, *evidence[uplink.port])
+        ]
+        return sorted(
+            found, key=lambda uplink: (uplink.port not in by_default, uplink.port not in translating, uplink.port)
+        )
+
+    def _is_further_uplink(self, uplink: UplinkPort, is_used: bool, has_gateway: bool) -> bool:
+        return is_used or (
+            has_gateway and not any(row["type"] in _WORKLOADS for row in self._network.members(uplink.switch))
+        )
+
+    def port_to(self, hop: str, output_port: Optional[str] = None) -> Optional[str]:
+        """Return the port through which the router reaches a next hop, or `None`."""
+        return output_port or next(
+            (port for port, own in self.ports.items() if any(address.is_neighbor(hop) for address in own)), None
+        )
+
+    def port_of_nat(self, nat: Row) -> Optional[str]:
+        """Return the port at which a NAT rule applies, if the rule or its external address tells it."""
+        return self.port_to(nat["external_ip"], self._port_names.get(nat.get("gateway_port")))
+
+    def serves(self, address: str) -> bool:
+        """Return whether a NAT rule or a load balancer of the router has an address."""
+        return any(nat["external_ip"] == address for nat in self.nat) or any(
+            address in map(host, row["vips"]) for row in self.balancers
+        )
+
+
+def is_default(route: Row) -> bool:
+    """Return whether a static route applies to all destinations."""
+    return bool(route["ip_prefix"].endswith("/0") or route["policy"] == "src-ip")
+
+
+class Routers:
+    """All routers of a network, read once."""
+
+    def __init__(self, network: Network) -> None:
+        self._network = network
+        rows = _read(network)
+        physical: dict[str, list[UplinkPort]] = {}
+        for uplink in _in_physical_networks(network):
+            physical.setdefault(uplink.router, []).append(uplink)
+        datapaths = {
+            row["datapath"]: network.datapath(row["datapath"]) for row in network.load() if row["options"].get("peer")
+        }
+        self._routers = {
+            datapath: Router(network, datapath, physical.get(datapath, []), rows.get(uuid or "", {}), rows)
+            for datapath, (_name, kind, uuid) in sorted(datapaths.items(), key=lambda entry: entry[1][0])
+            if kind == "router"
+        }
+
+    def __iter__(self) -> Iterator[Router]:
+        return iter(self._routers.values())
+
+    def __getitem__(self, datapath: str) -> Router:
+        return self._routers[datapath]
+
+    @cached_property
+    def subnets(self) -> set[Any]:
+        """The networks of all router ports."""
+        return {
+            address.network.cidr
+            for router in self
+            for own in router.ports.values()
+            for address in own
+            if address.network is not None
+        }
+
+    @cached_property
+    def outside(self) -> set[str]:
+        """The switches in physical networks, except the VLANs that are only behind routers."""
+        uplinked = {uplink.switch for router in self for uplink in router.uplinks}
+        inside = {port.switch for router in self for port in router.physical} - uplinked
+        return set(physical_switches(self._network)) - inside
+
+    def behind(self, router: Router) -> list[str]:
+        """Return the datapaths whose packets reach a router without passing the outside, the nearest ones first."""
+        inside = {port.switch for port in router.physical} - {uplink.switch for uplink in router.uplinks}
+        outside = self.outside - inside
+        return [
+            datapath
+            for datapath in reachable(self._network, [router.datapath], stop_at=outside)
+            if datapath not in outside
+        ]
+
+    def in_front_of(self, switch: str) -> list[Router]:
+        """Return the routers between a switch and the outside, the nearest ones first."""
+        return [
+            self[datapath]
+            for datapath in reachable(self._network, [switch], stop_at=self.outside)
+            if datapath in self._routers
+        ]
+
+
+def read_router(network: Network, datapath: str) -> Router:
+    """Return one router without its ports in physical networks.
+
+    Unlike `Routers`, this does not read the ports of all switches.
+    """
+    rows = _read(network)
+    return Router(network, datapath, [], rows.get(network.datapath(datapath)[2] or "", {}), rows)
+
+
+def _read(network: Network) -> dict[str, Row]:
+    """Return the routers of the Northbound, and the rows that they can refer to, by uuid."""
+    routers, groups, *others = native_rows(network.northbound, *_ROWS) if network.northbound else ([], [])
+    members = {group["_uuid"]: group["load_balancer"] for group in groups}
+    rows = {row["_uuid"]: row for some in others for row in some}
+    return rows | {row["_uuid"]: {**row, "load_balancer": balancers_of(row, members)} for row in routers}
+
+
+def _in_physical_networks(network: Network) -> Iterator[UplinkPort]:
+    for switch in physical_switches(network):
+        outside = localnet(network, switch)
+        for port, own in network.routers(switch):
+            if outside and own:
+                yield UplinkPort(
+                    port["datapath"],
+                    port["logical_port"],
+                    switch,
+                    outside["logical_port"],
+                    outside["options"].get("network_name", ""),
+                    tuple(own),
+                )

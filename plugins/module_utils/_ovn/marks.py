@@ -1,0 +1,59 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The keys of `external_ids` in which the module `network` records the user's names and its own choices.
+
+Spaces separate the entries of a list.
+
+ovn-northd copies those of a switch port to its port binding, so a chassis can read them.
+"""
+
+from __future__ import annotations
+
+WORKLOAD = "northbound.ovn:workload"  # of a switch port
+LOAD_BALANCER = "northbound.ovn:load_balancer"  # of a load balancer
+SUBNET = "northbound.ovn:subnet"  # of a switch, of a workload's port, and of a load balancer with an address there
+UPLINK = "northbound.ovn:uplink"  # of a router: the switch of the physical network
+# Of a workload's port: its MAC address, then its IP addresses with prefix lengths. Of a switch: the sources of health
+# checks. Of a router: those in the uplink.
+ADDRESSES = "northbound.ovn:addresses"
+CIDR = "northbound.ovn:cidr"  # of a switch
+CHASSIS = "northbound.ovn:chassis"  # of a router: its gateways, the preferred one first
+
+# Of a workload's port.
+FLOATING_IPS = "northbound.ovn:floating_ips"
+GATEWAYS = "northbound.ovn:gateways"  # missing if it has no default route
+MTU = "northbound.ovn:mtu"
+DNS = "northbound.ovn:dns"
+DOMAIN = "northbound.ovn:domain"
+ON_DEMAND = "northbound.ovn:on_demand"  # no chassis needs to have the port
+
+SHARED = "northbound.ovn:shared"  # of the switch of a physical network and its localnet port, which have no owner
+# In the rows of an owner, `exact` removes these keys if the document does not have them.
+KEYS = frozenset(
+    {
+        WORKLOAD,
+        LOAD_BALANCER,
+        SUBNET,
+        UPLINK,
+        ADDRESSES,
+        CIDR,
+        CHASSIS,
+        FLOATING_IPS,
+        GATEWAYS,
+        MTU,
+        DNS,
+        DOMAIN,
+        ON_DEMAND,
+        SHARED,
+    }
+)
+
+SECURITY_GROUP = "security_group"  # of a port group; the filter security_groups sets it too
+CLUSTER_OWNER = "ovn-kubernetes"  # the owner of the rows of a Kubernetes cluster
+
+# The marks of the rows that the controller of a Kubernetes cluster adds by itself.
+NO_SERVICE = "no Service"
+NO_POD = "no pod"
+CLOSED_UPLINK = "closed to the outside"
+CLOSED_NODE = "closed node"

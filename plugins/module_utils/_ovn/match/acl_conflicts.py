@@ -1,0 +1,156 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compare ACLs that OVN evaluates together: contradictions, and allowed packets that no other ACL would drop."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Container, Hashable, Iterable, Iterator
+from functools import cached_property
+from itertools import chain, combinations
+from typing import Any, Optional
+
+from .check import check
+from .satisfiable import MANY, UNKNOWN, Contents, Way, together, ways
+
+STOPS = ("drop", "reject")
+_THROUGH = ("allow", "allow-related", "allow-stateless")
+Pair = tuple["AclRule", "AclRule"]
+
+
+class AclRule:
+    """One ACL.
+
+    :param holder: the uuid of the switch or port group that holds it.
+    :param row: its columns.
+    :param contents: the members of the sets and groups that its match names.
+    :raises ValueError: its match is invalid, or contains template variables, which only ovn-controller can expand.
+    """
+
+    def __init__(self, holder: str, uuid: str, row: dict[str, Any], contents: Contents = UNKNOWN) -> None:
+        self.holder = holder
+        self.uuid = uuid
+        self.direction: str = row["direction"]
+        self.priority: int = row["priority"]
+        self.tier: int = row.get("tier", 0)
+        self.action: str = row["action"]
+        self.match: str = row["match"]
+        self.name: Optional[str] = row["name"]
+        # OVN applies any one of equal rank
+        self.rank = (self.direction, row["options"].get("apply-after-lb") == "true", self.tier, self.priority)
+        expression = check(self.match)
+        if expression is None:
+            raise ValueError(self.match)
+        self.expression = expression
+        self._contents = contents
+
+    @property
+    def effect(self) -> str:
+        """The verdict; allow actions that differ only in connection tracking are equal."""
+        return "allow" if self.action in _THROUGH else self.action
+
+    @cached_property
+    def ways(self) -> list[Way]:
+        """The ways to match it."""
+        return ways(self.expression, self._contents)
+
+    @cached_property
+    def others(self) -> list[Way]:
+        """The ways not to match it."""
+        return ways(self.expression, self._contents, opposite=True)
+
+
+def contradictions(rules: Iterable[AclRule]) -> Iterator[Pair]:
+    """Pairs of rules with equal rank and different effects that can match the same packets.
+
+    OVN applies either of them.
+    """
+    ranks: dict[Any, dict[str, list[AclRule]]] = {}
+    for rule in rules:
+        ranks.setdefault(rule.rank, {}).setdefault(rule.effect, []).append(rule)
+    for effects in ranks.values():
+        for some, others in combinations(effects.values(), 2):
+            yield from _meeting(some, others)
+
+
+def unprotected(rules: Iterable[AclRule], holders: Container[str]) -> Iterator[AclRule]:
+    """Rules that allow packets which no other rule drops.
+
+    Such a rule has no effect: OVN allows packets that match no ACL.
+
+    :param holders: the uuids of the switches and port groups whose rules are checked.
+    """
+    stops: dict[tuple[str, str], list[AclRule]] = {}
+    through = []
+    # default drop rules have a low priority; comparing with them first is fastest
+    for rule in sorted(rules, key=lambda rule: rule.priority):
+        if rule.action in STOPS:
+            stops.setdefault((rule.direction, rule.holder), []).append(rule)
+        elif rule.holder in holders:
+            through.append(rule)
+    for rule in through:
+        own = stops.get((rule.direction, rule.holder), [])
+        others = (
+            some for (direction, holder), some in stops.items() if direction == rule.direction and holder != rule.holder
+        )
+        if not _covered(rule, chain(own, *others)):
+            yield rule
+
+
+def _covered(rule: AclRule, stops: Iterable[AclRule]) -> bool:
+    """Whether the others together match every packet that the rule matches."""
+    left = rule.ways
+    for stop in stops:
+        if rule.action == "pass" and stop.tier <= rule.tier:
+            continue  # the packets have already passed to the next tier
+        rest = [both for way in left for other in stop.others if (both := together(way, other)) is not None]
+        if not rest:
+            return True
+        if len(rest) <= MANY:
+            left = rest
+    return not left
+
+
+def _meeting(some: list[AclRule], others: list[AclRule]) -> Iterator[Pair]:
+    """Pairs of one rule from each list that can match the same packet.
+
+    Most rules name a port or an address. An index by the most frequent such field avoids comparing every pair.
+    """
+    named = {
+        (key, value)
+        for rule in chain(some, others)
+        for way in rule.ways
+        for key, fact in way.items()
+        for value in _values(key, fact)
+    }
+    counts = Counter(key for key, _value in named)
+    key = max(counts, key=lambda key: counts[key], default=None)
+    index: dict[Any, list[tuple[Way, AclRule]]] = {}
+    for rule in others:
+        for way in rule.ways:
+            for value in _values(key, way.get(key)) or (None,):
+                index.setdefault(value, []).append((way, rule))
+    everywhere = list(chain(*index.values()))
+    for rule in some:
+        found: set[str] = set()
+        for way in rule.ways:
+            values = _values(key, way.get(key))
+            for other_way, other in (
+                chain(*(index.get(value, ()) for value in (*values, None))) if values else everywhere
+            ):
+                if other.uuid not in found and together(way, other_way) is not None:
+                    found.add(other.uuid)
+                    yield rule, other
+
+
+def _values(key: Any, fact: Any) -> Collection[Hashable]:
+    """The possible values of a field, if they are few."""
+    if fact is None or isinstance(key, str):
+        return ()
+    some, single = (
+        fact
+        if len(key) == 2
+        else ([lowest for lowest, _highest in fact], all(lowest == highest for lowest, highest in fact))
+    )
+    return some if single and len(some) <= MANY else ()

@@ -1,0 +1,50 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warn about address sets whose addresses have another type than the field that a match compares them with."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ..._base.ovsdb.client import Client, Select
+from ..tables.syntax import kind
+from .lexer import SET
+from .tree import Expression, Name
+
+_KINDS = {48: "MAC addresses", 32: "IPv4 addresses", 128: "IPv6 addresses"}  # by the width of a field
+
+
+class SetTypes:
+    """The types of the addresses that a task's matches need, with the first match for each set and type."""
+
+    def __init__(self) -> None:
+        self._needed: dict[str, dict[str, str]] = {}
+
+    def add(self, expression: Expression, label: str) -> None:
+        """Add the address sets of a match."""
+        for comparison in expression.comparisons:
+            for constant in comparison.constants:
+                if isinstance(constant, Name) and constant.kind == SET and comparison.field.width in _KINDS:
+                    self._needed.setdefault(constant.name, {}).setdefault(_KINDS[comparison.field.width], label)
+
+    def warnings(self, client: Client, own: Mapping[str, Sequence[str]]) -> Iterator[str]:
+        """Return a warning for each address set that does not fit a match.
+
+        :param own: the addresses of the sets that the task itself writes.
+        """
+        others = [name for name in self._needed if name not in own]
+        results = client.select(*(Select("Address_Set", (("name", "==", name),), ("addresses",)) for name in others))
+        addresses = client.schema.column("Address_Set", "addresses")
+        known = {
+            **own,
+            **{name: addresses.to_native(row["addresses"]) for name, rows in zip(others, results) for row in rows},
+        }
+        for name, needed in self._needed.items():
+            for actual in {kind(known[name][0])} if known.get(name) else ():
+                for wanted, label in needed.items():
+                    if wanted != actual:
+                        yield (
+                            f"{label}: the address set {name} contains {actual}, but the match needs {wanted}; "
+                            "OVN skips the rule"
+                        )

@@ -1,0 +1,95 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warn about valid matches that probably do not do what the user expects."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Optional
+
+from .check import check
+from .fields import OMITTED
+from .lexer import GROUP
+from .parser import Parser
+from .satisfiable import Contents, together, ways
+from .tree import Expression, Name, Truth
+
+_EXEMPT = "icmp6.type == {130, 131, 132, 133, 134, 135, 136, 143}"
+_EXEMPT_NAMES = re.compile(r"icmp6|\bnd|\bmld")
+_ACTIONS_ONLY = ("icmp4.frag_mtu", "icmp6.frag_mtu")
+
+
+def warnings(expression: Expression, direction: Optional[str] = None, in_router: bool = False) -> Iterator[str]:
+    """Return the warnings about a match.
+
+    :param direction: `from-lport` or `to-lport`, for an ACL or a QoS rule.
+    :param in_router: the match is that of a rule of a router.
+    """
+    if never(expression) and not isinstance(expression.tree, Truth):
+        yield "no packet can match, because its terms contradict each other"
+    has_outport = False
+    for cmp in expression.comparisons:
+        name = cmp.field.name
+        has_outport = has_outport or name == "outport"
+        if name in _ACTIONS_ONLY:
+            yield f"a match with {name} crashes ovn-controller; remove it"
+        if name in OMITTED:
+            yield (
+                f"OVN does not compare {name}, so the rule applies to packets with any value; remove it, "
+                "and select the packets by address, protocol or port"
+            )
+        if cmp.relation not in ("==", "!=") and isinstance(cmp.constants[0], Name):
+            yield (
+                f"{cmp.relation} with an address set crashes OVN's parser if the set contains a network; "
+                f"compare {name} with a single address"
+            )
+    for group in {name.name for name in mentioned(expression) if in_router and name.kind == GROUP}:
+        yield (
+            "routers do not know port groups, so OVN skips the whole rule; "
+            f"compare addresses with ${group}_ip4 or ${group}_ip6 instead of @{group}"
+        )
+    if has_outport and direction == "from-lport":
+        yield (
+            "outport is not known yet in the direction from-lport, so it cannot match; use inport, "
+            "or the direction to-lport"
+        )
+
+
+def mentioned(expression: Expression) -> Iterator[Name]:
+    """Return the address sets and port groups that a match names."""
+    for cmp in expression.comparisons:
+        for constant in cmp.constants:
+            if isinstance(constant, Name):
+                yield constant
+
+
+def needing_ports(expression: Expression) -> Iterator[str]:
+    """Return the port groups whose ports are not necessary for a packet to match.
+
+    Without ports, OVN skips the match nevertheless.
+    """
+    for group in {name.name for name in mentioned(expression) if name.kind == GROUP}:
+        if ways(expression, Contents({group: frozenset()})):
+            yield group
+
+
+def only_exempt(text: str) -> bool:
+    """Return whether a match selects only packets that OVN allows before it evaluates ACLs: neighbor discovery and MLD
+    of IPv6.
+    """
+    if not _EXEMPT_NAMES.search(text):
+        return False
+    try:
+        expression = check(text)
+    except ValueError:
+        return False
+    found = ways(expression) if expression else []
+    others = ways(Parser(_EXEMPT).parse(), opposite=True)
+    return bool(found) and not any(together(one, other) is not None for one in found for other in others)
+
+
+def never(expression: Expression) -> bool:
+    """Whether it is certain that no packet can match."""
+    return not ways(expression)

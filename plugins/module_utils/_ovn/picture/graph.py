@@ -1,0 +1,176 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a picture of a network shows: its parts, and the lines between them. Pure: from a topology document."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Optional
+
+from ..._base.addresses import ips_of
+
+Row = Mapping[str, Any]
+NAMED = 20  # ports of a switch that are shown by name; more become one part with their number
+DETAILS = 4  # NAT rules, routes and addresses that a router shows; more become their number
+
+
+@dataclass(frozen=True)
+class Part:
+    """A part of the picture.
+
+    :param kind: `router`, `switch`, `network` for a physical one, `port`, or `missing` for what only the database has.
+    :param lines: the lines of its label.
+    """
+
+    name: str
+    kind: str
+    lines: tuple[str, ...]
+
+
+@dataclass
+class Graph:
+    """All parts, and the lines between two of them with a label.
+
+    :param datapaths: the parts of routers and switches, by name.
+    :param ports: the parts of ports that are shown by name, and of physical networks, by the name of the port.
+    :param path: the parts on the path of a packet, in this order.
+    :param refusing: the part that refuses the packet.
+    :param refused: two parts between which packets are refused, and which packets.
+    :param keys: the key of external_ids that has the label of a `switch`, `router` or `port`. A row without the key
+        shows its name.
+    """
+
+    parts: list[Part] = field(default_factory=list)
+    lines: list[tuple[str, str, str]] = field(default_factory=list)
+    datapaths: dict[str, str] = field(default_factory=dict)
+    ports: dict[str, str] = field(default_factory=dict)
+    path: list[str] = field(default_factory=list)
+    refusing: Optional[str] = None
+    refused: list[tuple[str, str, str]] = field(default_factory=list)
+    keys: Mapping[str, str] = field(default_factory=dict)
+
+    def add(self, kind: str, *lines: str) -> str:
+        """Add a part, and return its name."""
+        name = f"{kind}{len(self.parts)}"
+        self.parts.append(Part(name, kind, lines))
+        return name
+
+    def add_row(self, kind: str, row: Row, *lines: str) -> str:
+        """Add the part of a row, and return its name."""
+        label = (row.get("external_ids") or {}).get(self.keys.get(kind)) or row.get("name", "")
+        return self.add(kind, str(label), *lines)
+
+    def on_path(self, one: str, other: str) -> bool:
+        """Return whether the packet crosses the line between two parts."""
+        return {one, other} in [{*pair} for pair in zip(self.path, self.path[1:])]
+
+
+def graph(document: Row, ports: Optional[bool] = None, keys: Optional[Mapping[str, str]] = None) -> Graph:
+    """Return the picture of a document.
+
+    :param ports: whether to show ports by name. By default, those of small switches.
+    :param keys: see `Graph`.
+    """
+    found = Graph(keys=keys or {})
+    groups = {str(group.get("name")): group for group in _rows(document, "ha_chassis_groups")}
+    router_ports: dict[str, tuple[str, str]] = {}
+    peers = []
+    for router in _rows(document, "logical_routers"):
+        name = found.datapaths[str(router.get("name"))] = found.add_row("router", router, *_details(document, router))
+        for port in _rows(router, "ports"):
+            router_ports[str(port["name"])] = name, _networks(port, groups)
+            if port.get("peer"):
+                peers.append((name, port))
+    networks: dict[str, str] = {}
+    for switch in _rows(document, "logical_switches"):
+        subnet = (switch.get("other_config") or {}).get("subnet")
+        name = found.datapaths[str(switch.get("name"))] = found.add_row(
+            "switch", switch, *([str(subnet)] if subnet else [])
+        )
+        _ports(found, name, _rows(switch, "ports"), router_ports, networks, ports)
+    for name, port in peers:
+        other = router_ports.get(str(port["peer"]))
+        if other and str(port["name"]) < str(port["peer"]):
+            found.lines.append((name, other[0], router_ports[str(port["name"])][1]))
+    return found
+
+
+def _rows(parent: Row, option: str) -> list[Row]:
+    return list(parent.get(option) or [])
+
+
+def _ports(
+    found: Graph,
+    switch: str,
+    rows: list[Row],
+    router_ports: Mapping[str, tuple[str, str]],
+    networks: dict[str, str],
+    named: Optional[bool],
+) -> None:
+    """Add the ports of a switch, and the lines to what they connect."""
+    workloads = []
+    for port in rows:
+        options = port.get("options") or {}
+        if port.get("type") == "router":
+            target = str(options.get("router-port", ""))
+            router, label = router_ports.get(target) or (found.add("missing", f"router port {target}"), "")
+            found.lines.append((router, switch, label))
+        elif port.get("type") == "localnet":
+            network = str(options.get("network_name", ""))
+            if network not in networks:
+                networks[network] = found.add("network", "physical network", network)
+            found.lines.append((switch, networks[network], f"VLAN {port['tag']}" if port.get("tag") else ""))
+            found.ports[str(port.get("name"))] = networks[network]
+        else:
+            workloads.append(port)
+    if not (len(workloads) <= NAMED if named is None else named):
+        found.lines.append((switch, found.add("port", f"{len(workloads)} ports"), ""))
+        return
+    for port in workloads:
+        everywhere = ["on every chassis"] if port.get("type") == "localport" else []
+        name = found.ports[str(port.get("name"))] = found.add_row("port", port, *_addresses(port), *everywhere)
+        found.lines.append((switch, name, ""))
+
+
+def _addresses(port: Row) -> list[str]:
+    """Return the IP addresses of a port."""
+    return _few(ips_of(map(str, port.get("addresses") or [])), "addresses")
+
+
+def _networks(port: Row, groups: Mapping[str, Row]) -> str:
+    """Return the label of a line to a router port: its addresses, and the chassis of a gateway."""
+    group = str(port.get("ha_chassis_group") or "")
+    chassis = _rows(port, "gateway_chassis") or _rows(groups.get(group, {}), "ha_chassis")
+    gateway = (
+        " or ".join(
+            str(entry["chassis_name"]) for entry in sorted(chassis, key=lambda entry: -int(entry.get("priority") or 0))
+        )
+        or group
+    )
+    return ", ".join([*map(str, port.get("networks") or []), *([f"gateway {gateway}"] if gateway else [])])
+
+
+def _details(document: Row, router: Row) -> list[str]:
+    """Return the routes, NAT rules and load balancers of a router."""
+    routes = [
+        f"{row['ip_prefix']} via {row.get('nexthop') or row.get('output_port')}"
+        for row in _rows(router, "static_routes")
+    ]
+    nat = [f"{row['type']} {row['logical_ip']} as {row['external_ip']}" for row in _rows(router, "nat")]
+    balancers = {str(row.get("name")): row for row in _rows(document, "load_balancers")}
+    vips = [
+        str(vip)
+        for name in router.get("load_balancer") or []
+        for vip in balancers.get(str(name), {}).get("vips") or [name]
+    ]
+    return [
+        *_few(routes, "routes"),
+        *_few(nat, "NAT rules"),
+        *_few([f"balances {vip}" for vip in vips], "load-balanced addresses"),
+    ]
+
+
+def _few(texts: list[str], what: str) -> list[str]:
+    return texts if len(texts) <= DETAILS else [f"{len(texts)} {what}"]

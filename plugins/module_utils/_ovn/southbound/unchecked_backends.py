@@ -1,0 +1,54 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Backends that no health check has reached yet.
+
+Since OVN 26.09 they are offline. Before, they had no status, and load balancers used them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import closing
+
+from ..._base.ovsdb.client import Client, Select
+from ..tables.releases import parse_version
+from .read import native_rows
+from .wait import synchronise
+
+OFFLINE = ("status", "==", "offline")
+_SCHEMA_OF_26_09 = (21, 13, 0)
+_NEVER_BOUND = Select("Service_Monitor", (OFFLINE, ("chassis_name", "==", ""), ("remote", "==", False)), ("ip", "port"))
+_FORGET = {"op": "update", "table": "Service_Monitor", "where": [list(OFFLINE)], "row": {"status": ["set", []]}}
+
+
+def backends_start_offline(southbound: Client) -> bool:
+    """Return whether ovn-northd gives a new backend the status offline."""
+    return parse_version(southbound.schema.version) >= _SCHEMA_OF_26_09
+
+
+def never_started_backends(southbound: Client) -> set[tuple[str, int]]:
+    """Return the address and port of each backend that is offline only because no chassis has had its port."""
+    if not backends_start_offline(southbound):
+        return set()
+    (monitors,) = native_rows(southbound, _NEVER_BOUND)
+    return {(monitor["ip"], monitor["port"]) for monitor in monitors}
+
+
+def use_unchecked_backends(connect: Callable[[str], Client]) -> None:
+    """Let the load balancers of a newly compiled copy use their backends, which no chassis has checked.
+
+    :param connect: returns a client of a database of the copy.
+    """
+    with closing(connect("OVN_Southbound")) as southbound:
+        (forgotten,) = southbound.transact([_FORGET])
+    if forgotten["count"]:
+        with closing(connect("OVN_Northbound")) as northbound:
+            wait_for_statuses(northbound, "sb", lambda: connect("OVN_Southbound"))
+
+
+def wait_for_statuses(northbound: Client, level: str, southbound: Callable[[], Client]) -> None:
+    """Wait until the flows follow the statuses that the Southbound has now."""
+    # ovn-northd can read this request before the statuses, but not the next one
+    synchronise(northbound, "sb", southbound)
+    synchronise(northbound, level, southbound)

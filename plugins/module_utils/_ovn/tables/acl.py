@@ -1,0 +1,63 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""ACL."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from . import syntax
+from .columns import EXTERNAL_IDS, OPTIONS
+from .declare import Child, Children, Column, Entity, Parent, Ref
+from .keys import TEMPLATES
+from .sample_collector import SAMPLE
+from .service_keys import RULE
+
+ACTIONS = ("allow", "allow-related", "allow-stateless", "drop", "reject", "pass")
+SEVERITIES = ("alert", "warning", "notice", "info", "debug")
+
+
+def _check_acl(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
+    def value(column: str) -> Any:
+        return desired.get(column, (current or {}).get(column))
+
+    if len(desired.get("name") or "") > 63:
+        raise ValueError("name: must have at most 63 characters")
+    if value("label") and value("action") not in ("allow", "allow-related"):
+        raise ValueError("label: only for the actions allow and allow-related; set it to 0")
+    if value("network_function_group") and value("action") not in ("allow", "allow-related"):
+        # ovn-northd would ignore such an ACL
+        raise ValueError('network_function_group: only for the actions allow and allow-related; set it to ""')
+    if (value("options") or {}).get("apply-after-lb") == "true" and value("direction") != "from-lport":
+        raise ValueError("apply_after_lb: only for the direction from-lport; set it to false")
+
+
+ACL = Entity(
+    table="ACL",
+    identity=("direction", "priority", "match", "tier", "apply_after_lb"),
+    parents=(Parent("switch", "Logical_Switch", "acls"), Parent("port_group", "Port_Group", "acls")),
+    columns=(
+        Column("direction", choices=("from-lport", "to-lport"), required=True),
+        Column("priority", "int", required=True),
+        Column("match", check=syntax.expression, match=True, required=True, additions=TEMPLATES),
+        Column("tier", "int", since="23.06", empty=0),
+        Column("action", choices=ACTIONS, later={"pass": "23.06"}, required=True),
+        Column("name", check=syntax.quoted),
+        Column("log", "bool"),
+        Column("severity", choices=SEVERITIES, empty="info"),
+        Column("meter", check=syntax.quoted),
+        Column("label", "int"),
+        Column("options", "bool", key="apply-after-lb", option="apply_after_lb", empty=False),
+        Column("network_function_group", ref=Ref("Network_Function_Group"), since="26.03"),
+        replace(OPTIONS, keys=RULE),
+        EXTERNAL_IDS,
+    ),
+    children=(
+        Child("sample_new", SAMPLE, since="24.09", single=True, shared=True),
+        Child("sample_est", SAMPLE, since="24.09", single=True, shared=True),
+    ),
+    prepare=_check_acl,
+    consults=frozenset({"action", "direction", "label", "options"}),
+)

@@ -1,0 +1,25 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Logical_Router."""
+
+from __future__ import annotations
+
+from . import syntax
+from .columns import EXTERNAL_IDS
+from .declare import Column, Entity, Foreign, Ref
+from .router_keys import ROUTER
+
+LOGICAL_ROUTER = Entity(
+    table="Logical_Router",
+    identity=("name",),
+    columns=(
+        Column("name", check=syntax.non_empty),
+        Column("enabled", "bool", empty=True),
+        Column("options", "dict", daemon_keys=frozenset({"interconn-tr"}), keys=ROUTER),
+        Column("load_balancer_group", "list", ref=Ref("Load_Balancer_Group")),
+        Column("copp", ref=Ref("Copp")),
+        EXTERNAL_IDS,
+    ),
+    foreign=(Foreign("options", "interconn-tr", keys=frozenset({"requested-tnl-key"})),),
+)

@@ -1,0 +1,90 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Logical_Router_Policy: policy-based routing."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from . import syntax
+from .bfd import BFD_SESSION, check_sessions
+from .columns import EXTERNAL_IDS
+from .declare import Children, Column, Entity, Parent, Ref
+from .keys import TEMPLATES
+from .router_keys import POLICY
+
+_CHECKED = ("action", "chain", "jump_chain", "nexthops", "output_port", "bfd_sessions")
+
+
+def _check_policy(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
+    old = current or {}
+    row = {**old, **desired}
+    if current and all((row.get(column) or None) == (old.get(column) or None) for column in _CHECKED):
+        return  # keep values that others wrote, even if they are wrong
+    action = row.get("action")
+    if action is None:
+        return
+    for option, needed in (
+        ("nexthops", "reroute"),
+        ("output_port", "reroute"),
+        ("bfd_sessions", "reroute"),
+        ("jump_chain", "jump"),
+    ):
+        if desired.get(option) and action != needed:
+            raise ValueError(f"{option}: only for the action {needed}, not {action}; remove it")
+    if action == "reroute":
+        _check_reroute(row, row.get("nexthops") or [], desired.get("bfd_sessions") or [])
+    if action == "jump":
+        _check_jump(row)
+
+
+def _check_reroute(row: dict[str, Any], nexthops: list[str], sessions: list[str]) -> None:
+    if not nexthops:
+        raise ValueError("nexthops: required for the action reroute; set the address of one router or more")
+    kinds = {syntax.kind(nexthop) for nexthop in nexthops}
+    if len(kinds) > 1:
+        raise ValueError(
+            f"nexthops: cannot contain both {' and '.join(sorted(kinds))}, because OVN would ignore the policy; "
+            "create one policy for each"
+        )
+    if row.get("output_port") and len(nexthops) > 1:
+        raise ValueError(
+            f"output_port: only for a policy with a single next hop, not {len(nexthops)} ({', '.join(nexthops)})"
+        )
+    if row.get("chain") and len(nexthops) > 1:
+        # In this case, ovn-northd omits the chain from the match of the flow.
+        raise ValueError(
+            f"nexthops: a policy in a chain can have only one, not {len(nexthops)}: "
+            "OVN would also apply it to packets outside the chain"
+        )
+    check_sessions("bfd_sessions", sessions, nexthops)
+
+
+def _check_jump(row: dict[str, Any]) -> None:
+    if not row.get("jump_chain"):
+        raise ValueError("jump_chain: required for the action jump")
+    if row["jump_chain"] == row.get("chain"):
+        raise ValueError(
+            f"jump_chain: {row['jump_chain']} is the policy's own chain, which would create a loop; use another chain"
+        )
+
+
+LOGICAL_ROUTER_POLICY = Entity(
+    table="Logical_Router_Policy",
+    identity=("priority", "match", "chain"),
+    parents=(Parent("router", "Logical_Router", "policies"),),
+    columns=(
+        Column("priority", "int", required=True),
+        Column("match", check=syntax.expression, match=True, required=True, additions=TEMPLATES),
+        Column("chain", empty="", since="25.03"),
+        Column("action", choices=("allow", "drop", "reroute", "jump"), later={"jump": "25.03"}, required=True),
+        Column("jump_chain", since="25.03"),
+        Column("nexthops", "list", check=syntax.ip),
+        Column("output_port", ref=Ref("Logical_Router_Port"), since="26.03"),
+        Column("bfd_sessions", "list", ref=BFD_SESSION, since="24.03"),
+        Column("options", "dict", keys=POLICY),
+        EXTERNAL_IDS,
+    ),
+    prepare=_check_policy,
+)

@@ -1,0 +1,162 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Logical_Switch_Port, and its health checks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import Any, Optional
+
+from ..._base.addresses import parse_entry
+from . import syntax
+from .columns import EXTERNAL_IDS, OPTIONS
+from .declare import Child, Children, Column, Entity, Foreign, Parent, Ref
+from .keys import Addition
+from .named import NAMED_DHCP_OPTIONS
+from .service_keys import HEALTH_CHECK
+from .switch_keys import SWITCH_PORT
+
+LOGICAL_SWITCH_PORT_HEALTH_CHECK = Entity(
+    table="Logical_Switch_Port_Health_Check",
+    identity=("protocol", "src_ip", "port", "address"),
+    since="26.03",
+    columns=(
+        Column("protocol", choices=("tcp", "udp", "icmp")),
+        Column("src_ip", check=syntax.ip),
+        Column("port", "int", empty=0),
+        Column("address", check=syntax.ip),
+        replace(OPTIONS, keys=HEALTH_CHECK),
+    ),
+)
+
+PORT_TYPES = ("", "router", "switch", "localnet", "localport", "l2gateway", "vtep", "external", "virtual", "remote")
+
+
+def _check_port(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
+    type_ = desired.get("type", (current or {}).get("type", ""))
+    if type_ == "router" and current and current.get("type") == "external" and current.get("ha_chassis_group"):
+        raise ValueError(
+            "type: ovn-northd can no longer apply changes if an external port with a chassis group becomes a router "
+            "port; first remove the port in a task with wait: sb"
+        )
+    addresses = desired.get("addresses") or []
+    if "router" in addresses and type_ != "router":
+        raise ValueError('addresses: "router" is only for ports of the type router')
+    if len(addresses) > 1 and sum("dynamic" in address.split() for address in addresses) > 1:
+        raise ValueError('addresses: only one element can be "dynamic"')
+    _set_vlan(desired, current or {})
+    _check_health_checks(desired, current or {}, children.get("health_checks"))
+
+
+def _set_vlan(desired: dict[str, Any], current: dict[str, Any]) -> None:
+    """Set the VLAN with `tag_request`. From it, ovn-northd derives `tag`, which other programs write directly."""
+    if "tag" not in desired and "tag_request" not in desired:
+        return
+    is_nested = desired.get("parent_name", current.get("parent_name"))
+    if desired.get("tag_request") == 0 and is_nested:
+        return  # ovn-northd chooses a tag, unless the port has one
+    if desired.get("tag") is not None:
+        tag = desired.pop("tag")
+        if desired.get("tag_request") not in (None, tag):
+            raise ValueError(f"tag and tag_request: {tag} and {desired['tag_request']} differ; set only tag_request")
+        if tag != (current.get("tag_request") or current.get("tag")):
+            desired["tag_request"] = tag
+    if desired.get("tag_request") == 0:
+        del desired["tag_request"]
+        if current.get("tag_request") or current.get("tag"):
+            desired.update(tag_request=None, tag=None)  # before 26.03.2, ovn-northd keeps a tag whose request is gone
+
+
+def _check_health_checks(
+    desired: dict[str, Any], current: dict[str, Any], checks: Optional[list[dict[str, Any]]]
+) -> None:
+    if not checks and not current.get("health_checks"):
+        return
+    type_ = desired.get("type", current.get("type", ""))
+    existing = (
+        []
+        if checks is not None or current.get("type")
+        else [check for check in current.get("health_checks", []) if isinstance(check, dict)]
+    )
+    if not checks and not existing:
+        return
+    known = _fixed_addresses(desired.get("addresses", current.get("addresses", [])))
+    if checks is None:  # do not disable existing health checks by removing their address
+        probed = {_canonical(check["address"]) for check in existing} & _fixed_addresses(current.get("addresses", []))
+        lost = sorted(probed if type_ else probed - known)
+        if lost:
+            raise ValueError(
+                f"health_checks: OVN would no longer check {', '.join(lost)}; set the health checks to keep, "
+                "or [] for none"
+            )
+        return
+    if type_:
+        raise ValueError(f'health_checks: only for ports of workloads, whose type is empty, not "{type_}"')
+    for check in checks:
+        _check_health_check(check, known)
+
+
+def _fixed_addresses(elements: Iterable[str]) -> set[str]:
+    """Return the IP addresses of a port, except dynamic ones, which OVN does not check."""
+    return {ip.address for entry in map(parse_entry, elements) if not entry.dynamic for ip in entry.ips}
+
+
+def _canonical(address: str) -> str:
+    try:
+        return syntax.ip(address)
+    except ValueError:
+        return address
+
+
+def _check_health_check(check: Mapping[str, Any], known: set[str]) -> None:
+    protocol, port, address, source = check["protocol"], check.get("port", 0), check["address"], check["src_ip"]
+    if protocol == "icmp" and port:
+        raise ValueError(f"health_checks: port {port}: not supported for icmp; remove it")
+    if protocol != "icmp" and not port:
+        raise ValueError(
+            f"health_checks: port: required to check {address} with {protocol}; must be between 1 and 65535"
+        )
+    if (":" in address) is not (":" in source):
+        raise ValueError(f"health_checks: src_ip {source} and address {address} must both be IPv4, or both IPv6")
+    if address not in known:
+        raise ValueError(
+            f"health_checks: {address} must be one of the port's fixed addresses "
+            f"({', '.join(sorted(known)) or 'it has none'})"
+        )
+
+
+LOGICAL_SWITCH_PORT = Entity(
+    table="Logical_Switch_Port",
+    identity=("name",),
+    unique=True,
+    parents=(Parent("switch", "Logical_Switch", "ports"),),
+    columns=(
+        Column("name", check=syntax.non_empty),
+        Column("type", choices=PORT_TYPES, later={"switch": "25.03"}),
+        Column("addresses", "list", check=syntax.port_addresses),
+        Column(
+            "port_security",
+            "list",
+            check=syntax.port_security,
+            additions=(Addition("^VRRPv3 ", "without a backport, VRRPv3", "26.03"),),
+        ),
+        Column("options", "dict", daemon_keys=frozenset({"interconn-tsp"}), keys=SWITCH_PORT),
+        Column("enabled", "bool", empty=True),
+        Column("parent_name"),
+        Column("tag_request", "int"),
+        Column("tag", "int", derived=lambda row: row["tag_request"] is not None),
+        Column("peer", since="25.03"),
+        Column("dhcpv4_options", ref=NAMED_DHCP_OPTIONS),
+        Column("dhcpv6_options", ref=NAMED_DHCP_OPTIONS),
+        Column("ha_chassis_group", ref=Ref("HA_Chassis_Group")),
+        Column("mirror_rules", "list", ref=Ref("Mirror"), since="22.12"),
+        EXTERNAL_IDS,
+    ),
+    children=(Child("health_checks", LOGICAL_SWITCH_PORT_HEALTH_CHECK, since="26.03"),),
+    prepare=_check_port,
+    consults=frozenset({"type", "parent_name", "tag_request", "tag", "addresses", "health_checks", "ha_chassis_group"}),
+    # A user can have remote ports too. Tasks for these set the type.
+    foreign=(Foreign("type", "remote"), Foreign("options", "interconn-tsp")),
+)

@@ -1,0 +1,89 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""NAT of a logical router."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from . import syntax
+from .columns import EXTERNAL_IDS
+from .declare import Children, Column, Entity, Parent, Ref
+from .forms import Form
+from .router_keys import NAT_RULE
+
+
+def _check_nat(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
+    options = desired.get("options") or {}
+    cleared = "options" in desired and (not options or options.get("stateless", "") is None)
+    if current is None or cleared:
+        # ovn-nbctl lr-nat-add crashes on a dnat_and_snat row that lacks the key
+        desired["options"] = {**options, "stateless": options.get("stateless") or "false"}
+    row = {**(current or {}), **desired}
+    if row.get("external_mac") and not row.get("logical_port"):
+        raise ValueError(
+            "external_mac: has no effect without logical_port; set both, for a distributed floating address"
+        )
+    if row.get("logical_port") and row["type"] != "dnat_and_snat":
+        raise ValueError(f"logical_port: only for the type dnat_and_snat, not {row['type']}")
+    if row["type"] != "snat" and "/" in row["logical_ip"]:
+        raise ValueError(
+            f"logical_ip: {row['logical_ip']!r} is a network; must be a single address for the type {row['type']}"
+        )
+    if row.get("allowed_ext_ips") and row.get("exempted_ext_ips"):
+        raise ValueError("allowed_ext_ips and exempted_ext_ips: mutually exclusive; set only one of them")
+    if (":" in row["external_ip"]) != (":" in row["logical_ip"]):
+        raise ValueError("external_ip and logical_ip: must both be IPv4, or both IPv6")
+    if row.get("priority") and not row.get("match"):
+        raise ValueError("priority: only for a rule with match; set match too, or remove priority")
+    options = {**(current or {}).get("options", {}), **desired.get("options", {})}
+    if options.get("stateless") == "true" and row["type"] != "dnat_and_snat":
+        raise ValueError("options: stateless: only for the type dnat_and_snat")
+    if options.get("add_route") == "true" and row["type"] == "snat":
+        raise ValueError("options: add_route: only for the types dnat and dnat_and_snat")
+
+
+def _nat_rivals(desired: dict[str, Any]) -> dict[str, Any]:
+    """Return the values with which another rule would apply to the same packets at equal priority.
+
+    ovn-nbctl refuses such a rule too.
+    """
+    if desired.get("allowed_ext_ips") or desired.get("exempted_ext_ips"):
+        return {}  # these rules apply to different external addresses
+    conditions = {
+        "external_port_range": "",
+        "gateway_port": "",
+        "match": "",
+        "allowed_ext_ips": "",
+        "exempted_ext_ips": "",
+    }
+    address = "logical_ip" if desired["type"] == "snat" else "external_ip"
+    return {
+        **conditions,
+        **{column: desired[column] for column in ("type", address, *conditions) if desired.get(column)},
+    }
+
+
+NAT = Entity(
+    table="NAT",
+    identity=("type", "external_ip", "logical_ip", "external_port_range", "gateway_port", "match"),
+    parents=(Parent("router", "Logical_Router", "nat"),),
+    columns=(
+        Column("type", choices=("snat", "dnat", "dnat_and_snat"), required=True),
+        Column("external_ip", check=syntax.ip, spellings=True, required=True),
+        Column("logical_ip", check=syntax.nat_prefix, spellings=True, required=True),
+        Column("external_port_range", check=syntax.port_range, empty=""),
+        Column("gateway_port", ref=Ref("Logical_Router_Port"), since="22.06"),
+        Column("match", check=Form(str.strip), match=True, since="24.09", empty=""),
+        Column("priority", "int", since="24.09", empty=0),
+        Column("logical_port", check=syntax.quoted),
+        Column("external_mac", check=syntax.mac),
+        Column("allowed_ext_ips", ref=Ref("Address_Set")),
+        Column("exempted_ext_ips", ref=Ref("Address_Set")),
+        Column("options", "dict", keys=NAT_RULE),
+        EXTERNAL_IDS,
+    ),
+    prepare=_check_nat,
+    rivals=_nat_rivals,
+)

@@ -1,0 +1,198 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a row needs to have an effect, although its columns do not require it.
+
+OVN accepts such a row and ignores it, or a part of it. Another task may add the missing values later, so this is not an
+error.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, Callable
+
+from .dhcp_options import missing_options
+from .switch_keys import outside_subnet
+
+Row = Mapping[str, Any]  # the options of a row after a task. Those that the task does not know are missing.
+
+# The options of a switch port by its type, with their meaning.
+_PORT_OPTIONS = {
+    "router": {"router-port": "the name of the router port"},
+    "localnet": {"network_name": "the name of the physical network, as in ovn-bridge-mappings"},
+    "l2gateway": {
+        "network_name": "the name of the physical network, as in ovn-bridge-mappings",
+        "l2gateway-chassis": "the name of the chassis",
+    },
+    "vtep": {
+        "vtep-physical-switch": "the name of the VTEP gateway",
+        "vtep-logical-switch": "the name of its logical switch",
+    },
+    "virtual": {"virtual-ip": "the shared address", "virtual-parents": "the names of the ports that can have it"},
+}
+
+
+def _switch_port(row: Row) -> Iterator[str]:
+    type_ = row.get("type")
+    if not type_:
+        return
+    for key, meaning in _PORT_OPTIONS.get(type_, {}).items():
+        if not row.get("options", {key: True}).get(key):
+            yield f"options: {key} is missing, so a port of the type {type_} has no effect; set it to {meaning}"
+    if type_ == "router" and row.get("addresses") == []:
+        yield 'addresses: empty, so the switch sends no packets to the router; set them to ["router"]'
+    if type_ == "switch" and row.get("peer", True) in (None, ""):
+        yield (
+            "peer: missing, so a port of the type switch has no effect; "
+            "set it to the name of the port of the other switch"
+        )
+    if type_ == "external" and row.get("ha_chassis_group", True) in (None, ""):
+        yield (
+            "ha_chassis_group: missing, so no chassis serves a port of the type external; set it to the name of a group"
+        )
+
+
+def _switch(row: Row) -> Iterator[str]:
+    config = row.get("other_config", {})
+    if config.get("mcast_snoop") == "true" and config.get("mcast_querier", "true") == "true":
+        source = config.get("mcast_ip4_src") or config.get("mcast_ip6_src")
+        if not (source and config.get("mcast_eth_src")):
+            yield (
+                "other_config: mcast_querier is enabled by default, but sends no queries without mcast_eth_src and "
+                "mcast_ip4_src or mcast_ip6_src; set them, or set mcast_querier to false"
+            )
+    if "exclude_ips" in config and "subnet" not in config:
+        yield "other_config: exclude_ips has no effect without subnet; set both"
+    elif "exclude_ips" in config:
+        outside = outside_subnet(config["subnet"], config["exclude_ips"])
+        if outside:
+            yield (
+                f"other_config: exclude_ips: {outside} is outside of subnet {config['subnet']}, so OVN ignores it; "
+                "remove it"
+            )
+    devices = [f"dynamic-routing-{name}-ifname" for name in ("bridge", "vxlan", "advertise")]
+    missing = [key for key in devices if key not in config]
+    if "dynamic-routing-vni" in config and missing:
+        yield (
+            f"other_config: since OVN 26.03, dynamic-routing-vni has no effect without {', '.join(missing)}; "
+            "set all of them"
+        )
+
+
+def _router(row: Row) -> Iterator[str]:
+    options = row.get("options", {})
+    dependent = [key for key in options if key.startswith("dynamic-routing-")]
+    if dependent and options.get("dynamic-routing") != "true":
+        yield f"options: {', '.join(sorted(dependent))}: no effect without dynamic-routing; set it to true"
+    if options.get("lb_force_snat_ip") == "router_ip" and not options.get("chassis"):
+        yield "options: lb_force_snat_ip: router_ip is only for gateway routers; set chassis, too"
+
+
+def _router_port(row: Row) -> Iterator[str]:
+    advertisement = row.get("ipv6_ra_configs", {})
+    if advertisement and not advertisement.get("address_mode"):
+        yield (
+            "ipv6_ra_configs: address_mode is missing, so the router sends no advertisements; set it to slaac, "
+            "dhcpv6_stateful or dhcpv6_stateless"
+        )
+    if advertisement and not any(":" in network for network in row.get("networks") or [":"]):
+        yield (
+            "networks: an IPv6 address is missing, so the router sends no advertisements; add one, "
+            "or clear ipv6_ra_configs"
+        )
+    options = row.get("options", {})
+    pairs = (
+        ("routing-protocols", "routing-protocol-redirect"),
+        ("routing-protocol-redirect", "routing-protocols"),
+        ("gateway_mtu_bypass", "gateway_mtu"),
+    )
+    for one, other in pairs:
+        if one in options and other not in options:
+            yield f"options: {one} has no effect without {other}; set both"
+
+
+def _load_balancer(row: Row) -> Iterator[str]:
+    yield from _templates(row)
+    checked = row.get("health_checks")
+    if checked and not row.get("ip_port_mappings", True):
+        yield (
+            "health_checks: no effect without ip_port_mappings; "
+            "set the switch port and a source address for each backend"
+        )
+    for reason, key, value in (("SCTP", "protocol", "sctp"), ("templates", "template", "true")):
+        if checked and value in (row.get(key), row.get("options", {}).get(key)):
+            yield f"health_checks: OVN does not support them for {reason}; remove them"
+
+
+def _templates(row: Row) -> Iterator[str]:
+    options = row.get("options", {})
+    vips, template = row.get("vips") or {}, options.get("template") == "true"
+    for key, value in (("add_route", "true"), ("neighbor_responder", "reachable")):
+        if template and options.get(key) == value:
+            yield f"options: {key}: OVN does not support {value} for templates, and ignores it; remove it"
+    wrong = [vip for vip in vips if vip.startswith("^") is not template]
+    if wrong and template:
+        yield (
+            f"vips: {wrong[0]} is not a template variable, so OVN ignores it; write ^NAME:PORT, "
+            "or remove template from options"
+        )
+    elif wrong:
+        yield f"vips: {wrong[0]} is a template variable, so OVN ignores it; set template to true in options"
+
+
+def _acl(row: Row) -> Iterator[str]:
+    if row.get("options", {}).get("log-related") == "true" and not (row.get("log", True) and row.get("label", True)):
+        yield "options: log-related has no effect without log and label; set them, too"
+    if (
+        row.get("options", {}).get("persist-established") == "true"
+        and row.get("action", "allow-related") != "allow-related"
+    ):
+        yield (
+            f"options: persist-established has no effect with the action {row['action']}; it is only for allow-related"
+        )
+    if row.get("network_function_group") and row.get("action") == "allow":
+        yield (
+            "network_function_group: OVN ignores a rule with the action allow, "
+            "unless the switch has one with allow-related; set action to allow-related"
+        )
+
+
+def _dhcp_options(row: Row) -> Iterator[str]:
+    cidr = row.get("cidr") or ""
+    missing = missing_options(cidr, row["options"] or {}) if "options" in row else []
+    if missing:
+        yield (
+            f"options: {', '.join(missing)} missing, so OVN answers no {'DHCPv6' if ':' in cidr else 'DHCPv4'} "
+            "requests; set them, too"
+        )
+
+
+def _nat(row: Row) -> Iterator[str]:
+    if not row.get("external_port_range"):
+        return
+    if row.get("options", {}).get("stateless") == "true":
+        yield "external_port_range: has no effect with stateless in options, and all ports are translated; remove it"
+    elif row.get("type") in ("dnat", "dnat_and_snat"):
+        yield (
+            f"external_port_range: with the type {row['type']}, OVN sends connections to all ports of external_ip to "
+            "a port in this range; to forward one port, use a load balancer instead"
+        )
+
+
+def _network_function_group(row: Row) -> Iterator[str]:
+    if row.get("network_function") == []:
+        yield "network_function: missing, so the group has no effect; set the names of its network functions"
+
+
+NEEDS: Mapping[str, Callable[[Row], Iterator[str]]] = {
+    "ACL": _acl,
+    "DHCP_Options": _dhcp_options,
+    "Load_Balancer": _load_balancer,
+    "Logical_Router": _router,
+    "Logical_Router_Port": _router_port,
+    "Logical_Switch": _switch,
+    "Logical_Switch_Port": _switch_port,
+    "NAT": _nat,
+    "Network_Function_Group": _network_function_group,
+}

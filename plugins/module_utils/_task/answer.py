@@ -1,0 +1,169 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Answer a question about a network by real packets if possible, and otherwise by a simulation.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, closing, contextmanager
+from typing import Any, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.errors import InvalidValue, OvsdbError, printable
+from .._base.ovsdb.client import Select
+from .._verify.reachability.expect import Check
+from .._verify.reachability.outcomes import Observe, Tools
+from .._verify.reachability.rule import PACKETS, SIMULATION, Observation, is_unavailable
+from .._verify.trace.program import Program, TracedServer
+from .._verify.trace.reader import Reader
+from .module import COPY_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, has_change, has_no_site, tls, traced_northbound
+
+AUTO = "auto"
+ANSWER_SPEC: dict[str, Any] = {
+    **SB_SPEC,
+    **TRACE_SPEC,
+    **COPY_SPEC,
+    "answer_by": {"type": "str", "choices": [AUTO, PACKETS, SIMULATION], "default": AUTO},
+    "without": {"type": "list", "elements": "str", "default": []},
+}
+_MANY = 2000  # ports; the copy of a larger network needs minutes and gigabytes
+_SHARE = 0.8  # of the time limit; the rest is for ovn-trace, if the copy is too slow
+_PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
+
+
+class _Copy:
+    """A copy of the network.
+
+    With `answer_by: auto`, the `reason` why there can be none is only noted. A copy that breaks is an error.
+    """
+
+    def __init__(self, module: AnsibleModule, stack: ExitStack) -> None:
+        self._module, self._stack = module, stack
+        self.is_needed = module.params["answer_by"] == PACKETS or bool(module.params["without"])
+        self._deadline = time.monotonic() + module.params["timeout"] * (1 if self.is_needed else _SHARE)
+        self._send: Optional[Observe] = None
+        self.remote, self.reason = "", ""
+        self.network: Optional[str] = None  # the name of a short form in the options
+        self.was_asked = False
+
+    def run(self) -> Optional[str]:
+        """Run the copy, and return the remote of its databases; `None` if no packets can answer."""
+        from .copied_network import run_copy  # other tasks start faster without this code
+
+        with self._noted():
+            self._check_size()
+            self.remote, self._send, self.network = run_copy(
+                self._module, self._stack, self._deadline, not self.is_needed
+            )
+            return self.remote
+        return None
+
+    def observe(self, checks: Sequence[Check]) -> list[list[Observation]]:
+        """Send packets."""
+        self.was_asked = True
+        if not self._send and not self.reason:
+            self.run()
+        with self._noted():
+            if self._send:
+                return self._send(checks)
+        return [[Observation(doubt=self.reason)] for dummy in checks]
+
+    @contextmanager
+    def _noted(self) -> Iterator[None]:
+        try:
+            yield
+        except OvsdbError as e:
+            if self.is_needed or not is_unavailable(e, self._deadline):
+                raise
+            self.reason = e.message
+
+    def _check_size(self) -> None:
+        """Refuse a network whose copy needs a long time."""
+        northbound = (
+            None if has_no_site(self._module.params) or self.is_needed else traced_northbound(self._module.params)
+        )
+        if northbound:
+            with closing(northbound):
+                ports = len(northbound.select(_PORTS)[0])
+            if ports > _MANY:
+                raise InvalidValue(
+                    f"a copy of a network with {ports} ports needs much time and memory; set answer_by to packets, "
+                    "and raise timeout"
+                )
+
+
+def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tools:
+    """Return the databases and ovn-trace: for the site, or for the remote of a copy."""
+    params: dict[str, Any] = (
+        {**module.params, "remotes": [copy], "nb_remotes": [copy], "private_key": None} if copy else module.params
+    )
+    server = TracedServer(tuple(params["remotes"]), tls(params), params["leader_only"])
+    southbound = stack.enter_context(
+        closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"]))
+    )
+    northbound = traced_northbound(params)
+    if northbound is not None:
+        stack.enter_context(closing(northbound))
+    return Tools(southbound, northbound, Program(module.run_command, params["executable"], server, southbound))
+
+
+def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: str = "") -> dict[str, Any]:
+    """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
+
+    :param question: can return `answered_by` and `simulated_because` itself, if a copy could not answer each packet.
+    :param obstacle: why the options describe a packet that only a simulation has; empty if they do not.
+    """
+    params = module.params
+    if params["without"] and params["answer_by"] == SIMULATION:
+        raise InvalidValue("without: a simulation has no chassis that can fail; set answer_by to packets")
+    if obstacle and (params["without"] or params["answer_by"] == PACKETS):
+        raise InvalidValue(obstacle)
+    is_copy, knows_learned = (
+        bool(has_change(params) or has_no_site(params) or params["without"]),
+        bool(params["placement"] or not has_no_site(params)),
+    )
+    with ExitStack() as stack:
+        if params["archive"] is not None:
+            from .copied_network import serve_archive
+
+            serve_archive(module, stack)
+        copy = _Copy(module, stack) if params["answer_by"] != SIMULATION and not obstacle else None
+        running = remote = copy.run() if copy and is_copy else None
+        network = copy.network if copy else None
+        if is_copy and not running:
+            from .copied_network import compile_copy
+
+            remote, network = compile_copy(module, stack)
+        tools = _tools(module, stack, remote)._replace(knows_learned=knows_learned, network=network)
+        if copy:
+            tools = tools._replace(
+                observe=copy.observe,
+                is_copy=bool(running),
+                of_copy=None if is_copy else lambda: _tools(module, stack, copy.remote),
+            )
+        result = question(tools)
+    if not copy or not copy.was_asked:
+        return {
+            **result,
+            "answered_by": SIMULATION,
+            "simulated_because": obstacle if obstacle and params["answer_by"] == AUTO else None,
+        }
+    result = {
+        "answered_by": PACKETS,
+        **result,
+        **({"answered_by": SIMULATION, "simulated_because": copy.reason} if copy.reason else {}),
+    }
+    if result.setdefault("simulated_because", None):
+        module.warn(
+            printable(
+                "ovn-trace has answered instead of real packets, so lost replies are not detected: "
+                f"{result['simulated_because']}"
+            )
+        )
+    return result

@@ -1,0 +1,97 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compile two copies of a network, one with a change, and compare their connections.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Mapping
+from contextlib import ExitStack, closing
+from functools import partial
+from typing import Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.errors import OvsdbError
+from .._base.program.daemons import Daemons
+from .._ovn.southbound.unchecked_backends import use_unchecked_backends
+from .._verify.copy.chassis import PROGRAMS as CHASSIS
+from .._verify.copy.fewer_chassis import use_one_chassis
+from .._verify.copy.learned_routes import add_learned_routes
+from .._verify.copy.liveness import assume_alive
+from .._verify.copy.site import PROGRAMS, CompiledSite
+from .._verify.preview.confirm import Witness
+from .._verify.preview.findings import CompiledNetwork, ConnectionChanges, compiled
+from .._verify.preview.packets import Packets
+from .._verify.proof.bdd import TooLarge
+from .copied_network import copy_northbound, find_programs, read_learned_routes, read_northbound, schema
+from .copy_change import CopyChange, without_site
+from .manage_network import chassis_of_site
+from .module import NORTHBOUND
+
+
+def compare_copies(
+    module: AnsibleModule, change: CopyChange, deadline: float
+) -> tuple[ConnectionChanges, list[CompiledNetwork]]:
+    """Return the connections that a change opens and closes, and the networks before and after it."""
+    params = module.params
+    base = "base" if params["base"] else "base_document" if params["base_document"] is not None else None
+    paths = find_programs(module, (*PROGRAMS, "ovsdb-client"), params["northd"])
+    params["schema"] = params["schema"] or schema(paths, "ovn-northd", "ovn-sb")
+    with ExitStack() as stack:
+        daemons = stack.enter_context(Daemons(module.run_command, deadline))
+        copied = _copy_base(module, daemons, paths, base)
+        packets = _real_packets(module, daemons, paths)
+        sites = [_start_site(daemons, paths, params["schema"], copied, name) for name in ("before", "after")]
+        with closing(sites[1].client(NORTHBOUND)) as client:
+            change.apply(client, without_site if base else partial(chassis_of_site, params))
+            learned = read_learned_routes(module, client, not base)
+        networks = []
+        for site in sites:
+            with closing(site.client(NORTHBOUND)) as client:
+                add_learned_routes(client, learned)
+                assume_alive(client, ())
+                if packets:
+                    use_one_chassis(client)
+            site.compile()
+            use_unchecked_backends(site.client)
+            networks.append(
+                compiled(site, Witness(stack, site, module.run_command, params["executable"], lambda: daemons.left))
+            )
+        try:
+            return ConnectionChanges(networks[0], networks[1], params["limit"], deadline, packets), networks
+        except TooLarge as e:
+            raise OvsdbError(f"the networks are too large to compare: {e}") from e
+
+
+def _copy_base(module: AnsibleModule, daemons: Daemons, paths: dict[str, str], base: Optional[str]) -> str:
+    """Return a file with the Northbound before the change: from the option `base`, or else from the site."""
+    os.mkdir(f"{daemons.folder}/base")
+    copied = f"{daemons.folder}/base/northbound.db"
+    if base:
+        read_northbound(module, daemons, paths, module.params["schema"], base, copied)
+    else:
+        copy_northbound(module, paths, module.params["remotes"], copied)
+    return copied
+
+
+def _real_packets(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Optional[Packets]:
+    """Return the sender of real packets; `None` if this host lacks the programs of a chassis."""
+    chassis = {name: module.get_bin_path(name, opt_dirs=[os.path.dirname(paths["ovn-northd"])]) for name in CHASSIS}
+    if all(chassis.values()) and os.path.exists(schema(chassis, "ovs-vswitchd", "vswitch")):
+        return Packets({**paths, **chassis}, schema(chassis, "ovs-vswitchd", "vswitch"), daemons)
+    return None
+
+
+def _start_site(
+    daemons: Daemons, paths: dict[str, str], southbound_schema: str, northbound: str, name: str
+) -> CompiledSite:
+    directory = f"{daemons.folder}/{name}"
+    os.mkdir(directory)
+    shutil.copyfile(northbound, f"{directory}/northbound.db")
+    return CompiledSite(daemons, paths, directory, southbound_schema, f"{directory}/northbound.db")

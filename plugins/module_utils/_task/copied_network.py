@@ -1,0 +1,337 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Copy the Northbound of a site or of a file for a module that compiles it with its own daemons.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import time
+from collections.abc import Iterable, Mapping
+from contextlib import ExitStack, closing
+from typing import Any, NamedTuple, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.errors import InvalidValue, OvsdbError, few, printable
+from .._base.ovsdb.client import Client, Select
+from .._base.program.daemons import Daemons
+from .._base.untrusted_files import open_file
+from .._deploy.cluster.backup import read_backup, unpack
+from .._deploy.cluster.member import run_tool
+from .._diagnose.collect.served import serve
+from .._manage.network.chassis import read_chassis
+from .._manage.network.options import is_network
+from .._manage.topology.apply import apply_topology
+from .._manage.topology.document import Problems, names_owners, nodes
+from .._manage.topology.options import Ownership
+from .._ovn.southbound.read import native_rows
+from .._ovn.southbound.unchecked_backends import never_started_backends, use_unchecked_backends
+from .._verify.copy import chassis as _chassis
+from .._verify.copy import site as _site
+from .._verify.copy.learned_routes import LearnedRoute, add_learned_routes, can_learn, learned_routes
+from .._verify.copy.liveness import assume_alive
+from .._verify.copy.placement import SiteBindings, check_chassis, keep_active_gateways
+from .._verify.copy.site import CompiledSite, CopyServer
+from .._verify.reachability.in_copy import Tester
+from .._verify.reachability.outcomes import Observe
+from .._verify.trace.program import OtherRelease, ProgramMissing
+from .copy_change import CopyChange, ReadChassis, changes, without_site
+from .document_file import read
+from .module import NORTHBOUND, SOUTHBOUND, has_change, has_no_site, only_leader, southbound_queries, tls, warn
+from .module import southbound as southbound_of
+
+_PACKAGES = {
+    "ovn-controller": "ovn-host",
+    "ovs-vswitchd": "openvswitch-switch (Debian, Ubuntu) or openvswitch (Fedora, RHEL)",
+}
+_BY_DEPLOY = ", or deploy with ovn_northd_test_programs: true"
+_ROUTERS = Select("Logical_Router", (), ("name", "options"))
+_RELEASE = Select("NB_Global", (), ("options",))
+_DATA = {"ovn-northd": ("ovn", "OVN_PKGDATADIR"), "ovs-vswitchd": ("openvswitch", "OVS_PKGDATADIR")}
+
+
+class Copied(NamedTuple):
+    """A site with a copied Northbound, before its ovn-northd has started.
+
+    :param bindings: where the ports are.
+    :param network: the name of the last short form in the options, if there is one.
+    """
+
+    site: CompiledSite
+    bindings: Optional[SiteBindings]
+    network: Optional[str]
+
+
+def schema(paths: Mapping[str, str], program: str, name: str) -> str:
+    """Return the path of a schema file of a program: `ovn-nb`, `ovn-sb` or `vswitch`."""
+    package, variable = _DATA[program]
+    own = f"{os.path.dirname(os.path.realpath(os.path.dirname(paths[program])))}/share/{package}"
+    return f"{own if os.path.isdir(own) else os.environ.get(variable, own)}/{name}.ovsschema"
+
+
+def find_programs(module: AnsibleModule, names: Iterable[str], northd: Optional[str] = None) -> dict[str, str]:
+    """Return the paths of programs.
+
+    :param northd: the path of ovn-northd, if it is not in E(PATH).
+    """
+    found = {name: module.get_bin_path(name) for name in names}
+    found["ovn-northd"] = northd or found["ovn-northd"]
+    for name, path in found.items():
+        if path and not os.access(path, os.X_OK):
+            raise ProgramMissing(f"northd: {path} is not a program", object=path)
+        if not path:
+            remedy = f"install the package {_PACKAGES.get(name, 'ovn-central')} there" + (
+                _BY_DEPLOY if name in _PACKAGES else ""
+            )
+            raise ProgramMissing(f"{name} is not installed on the host that runs this task; {remedy}", object=name)
+    return found
+
+
+def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
+    """Serve the databases of the option `archive`, and replace the module's connections by those to this server."""
+    params, server = module.params, module.get_bin_path("ovsdb-server")
+    for option in ("src", "document", "placement"):
+        if params[option] is not None:
+            raise InvalidValue(
+                f"archive: replaces {option}; remove one of them, "
+                "or use with for a change of the network in the archive"
+            )
+    if not server:
+        remedy = f"install the package {_PACKAGES['ovs-vswitchd']} there"
+        raise ProgramMissing(
+            f"archive: ovsdb-server is not installed on the host that runs this task; {remedy}", object="ovsdb-server"
+        )
+    daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + params["timeout"]))
+    remote, warnings = serve(daemons, server, params["archive"])
+    warn(module, warnings)
+    params.update(remotes=[remote], nb_remotes=[remote], private_key=None)
+
+
+def compile_copy(module: AnsibleModule, stack: ExitStack) -> tuple[str, Optional[str]]:
+    """Compile a copy of the network for ovn-trace. Return the remote of its databases, and `Copied.network`.
+
+    :param module: has the options `ANSWER_SPEC`.
+    """
+    paths = find_programs(module, [*_site.PROGRAMS, "ovsdb-client"])
+    daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + module.params["timeout"]))
+    site, bindings, network = copy_site(module, daemons, paths)
+    with closing(site.client(NORTHBOUND)) as northbound:
+        assume_alive(northbound, bindings.closed if bindings else ())
+    site.compile()
+    use_unchecked_backends(site.client)
+    return site.remote, network
+
+
+def run_copy(
+    module: AnsibleModule, stack: ExitStack, deadline: float, is_limited: bool
+) -> tuple[str, Observe, Optional[str]]:
+    """Run a copy of the network.
+
+    Return the remote of its databases, what sends packets through it, and `Copied.network`.
+
+    :param module: has the options `ANSWER_SPEC`.
+    :param deadline: `time.monotonic()` until which both must be done.
+    :param is_limited: whether to refuse packets that need many chassis.
+    """
+    failed = module.params["without"]
+    paths = find_programs(module, [*_site.PROGRAMS, *_chassis.PROGRAMS, "ovsdb-client"])
+    vswitch = schema(paths, "ovs-vswitchd", "vswitch")
+    if not os.path.exists(vswitch):
+        raise ProgramMissing(
+            (
+                f"{vswitch} does not exist on the host that runs this task; "
+                f"install the package {_PACKAGES['ovs-vswitchd']} there"
+            ),
+            object=vswitch,
+        )
+    daemons = stack.enter_context(Daemons(module.run_command, deadline))
+    with daemons.explained():
+        site, bindings, network = copy_site(module, daemons, paths)
+        with closing(site.client(NORTHBOUND)) as northbound:
+            if not has_no_site(module.params):
+                _check_release(module, paths["ovn-northd"], northbound)
+            check_chassis(failed, northbound, bindings)
+            keep_active_gateways(northbound, bindings, failed)
+        site.start()
+        use_unchecked_backends(site.client)
+    tester = Tester(daemons, paths, vswitch, site, bindings, failed, is_limited)
+    return site.remote, daemons.explained()(tester.observe), network
+
+
+def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> None:
+    """Refuse programs of another OVN release than that of the site, which can treat packets differently."""
+    own = run_tool(module.run_command, [northd, "--version"]).split()[1]
+    its = northbound.select(_RELEASE)[0][0]["options"][1]
+    deployed = next((value for key, value in its if key == "northd_internal_version"), own)
+    if own.split(".")[:2] != deployed.split(".")[:2]:
+        text = (
+            f"the site has OVN {deployed.partition('-')[0]}, and the host that runs this task OVN {own}; "
+            "run the task on a host with the release of the site"
+        )
+        raise OtherRelease(text, object=northd)
+
+
+def copy_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Copied:
+    """Copy the Northbound that the options name, and apply their changes."""
+    params, southbound = module.params, schema(paths, "ovn-northd", "ovn-sb")
+    source, target = f"{daemons.folder}/source", f"{daemons.folder}/northbound.db"
+    later, bindings, network = changes(params) if has_change(params) else [], None, None
+    chassis: ReadChassis = without_site
+    os.mkdir(source)
+    if has_no_site(params):
+        if params["placement"]:
+            bindings, chassis = _read_placement(daemons, paths, params["placement"], source)
+        network = read_northbound(
+            module,
+            daemons,
+            paths,
+            southbound,
+            "src" if params["src"] else "document",
+            f"{source}/northbound.db",
+            chassis,
+        )
+    elif not params["nb_remotes"]:
+        raise InvalidValue(
+            "nb_remotes: missing; a copy of the network needs the Northbound: set nb_remotes, "
+            "or src or document to test without a site"
+        )
+    else:
+        copy_northbound(module, paths, params["nb_remotes"], f"{source}/northbound.db")
+        with closing(southbound_queries(params)) as running:
+            bindings, chassis = _where(running)
+    shutil.copyfile(f"{source}/northbound.db", target)
+    site = CompiledSite(daemons, paths, daemons.folder, southbound, target)
+    with closing(site.client(NORTHBOUND)) as client:
+        for change in later:
+            change.apply(client, chassis)
+            network = change.network or network
+        if bindings:
+            add_learned_routes(client, bindings.learned)
+    return Copied(site, bindings, network)
+
+
+def _where(southbound: Client) -> tuple[SiteBindings, ReadChassis]:
+    """Return where the ports of a site are, and its chassis."""
+    chassis = read_chassis(southbound)
+    bindings = SiteBindings(southbound)
+    # their hosts answer in the copy, as those of all unbound ports do
+    bindings.closed -= never_started_backends(southbound)
+    return bindings, lambda dummy: chassis
+
+
+def read_learned_routes(module: AnsibleModule, northbound: Client, has_site: bool) -> list[LearnedRoute]:
+    """Return the routes that the Southbound of `sb_remotes` has learned.
+
+    Warn if routers can have such routes, and they are unknown.
+    """
+    routers = [row["name"] for row in native_rows(northbound, _ROUTERS)[0] if can_learn(row)]
+    why = "a file does not have them"
+    if routers and has_site:
+        try:
+            with closing(southbound_of(module.params)) as client:
+                return learned_routes(client)
+        except OvsdbError as e:
+            why = f"check sb_remotes: {e.message}"
+    if routers:
+        module.warn(printable(f"connections that use learned routes of {few(routers)} are not compared; {why}"))
+    return []
+
+
+def _read_placement(
+    daemons: Daemons, paths: Mapping[str, str], backup: str, folder: str
+) -> tuple[SiteBindings, ReadChassis]:
+    """Return where the ports are in the Southbound of a backup, and its chassis."""
+    read_backup(backup, SOUTHBOUND)
+    unpack(backup, f"{folder}/southbound.db")
+    os.mkdir(f"{folder}/placement")
+    server = CopyServer(
+        daemons, paths, f"{folder}/placement", schema(paths, "ovn-northd", "ovn-nb"), f"{folder}/southbound.db"
+    )
+    with closing(server.client(SOUTHBOUND)) as client:
+        return _where(client)
+
+
+def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: list[str], target: str) -> None:
+    """Write the Northbound of a site to a file."""
+    params = {**module.params, "remotes": remotes}
+    files = tls(params)
+    keys = (
+        [f"--private-key={files.private_key}", f"--certificate={files.certificate}", f"--ca-cert={files.ca_cert}"]
+        if files
+        else []
+    )
+    options = ["-t", str(params["timeout"]), *keys, *([] if only_leader(params) else ["--no-leader-only"])]
+    # The data does not pass through Python, because it may be large.
+    run_tool(
+        module.run_command,
+        [
+            "sh",
+            "-c",
+            'exec "$@" >"$0"',
+            target,
+            paths["ovsdb-client"],
+            *options,
+            "backup",
+            ",".join(remotes),
+            NORTHBOUND,
+        ],
+    )
+
+
+def read_northbound(
+    module: AnsibleModule,
+    daemons: Daemons,
+    paths: Mapping[str, str],
+    southbound: str,
+    option: str,
+    target: str,
+    chassis: ReadChassis = without_site,
+) -> Optional[str]:
+    """Write the Northbound of the backup or document that an option has or names to a file in an empty directory.
+
+    Return the name of a short form.
+
+    :param southbound: the schema file of the Southbound. That of the Northbound is in the same directory.
+    """
+    given = module.params[option]
+    if isinstance(given, str) and _is_database(given, option):
+        read_backup(given, NORTHBOUND)
+        unpack(given, target)
+        return None
+    document, problems = read(module, given, option) if isinstance(given, str) else given, Problems()
+    short = CopyChange(option, document, {"owner": None, "managed_elsewhere": None}) if is_network(document) else None
+    first: Any = {} if short else document
+    # ovn-northd needs this row
+    rows = nodes({"nb_global": {}, **first} if isinstance(first, dict) else first, problems)
+    problems.raise_if_any()
+    folder = os.path.dirname(target)
+    run_tool(
+        module.run_command, [paths["ovsdb-tool"], "create", target, f"{os.path.dirname(southbound)}/ovn-nb.ovsschema"]
+    )
+    # An export of the whole network has the marks of its owners, and only a task without an owner writes them.
+    owner = None if short or names_owners(document) else module.params.get("owner")
+    with closing(CompiledSite(daemons, paths, folder, southbound, target).client(NORTHBOUND)) as client:
+        apply_topology(client, rows, Ownership(owner))
+        if short:
+            short.apply(client, chassis)
+    return short.network if short else None
+
+
+def _is_database(path: str, option: str) -> bool:
+    """Return whether a file is a database or a compressed one, and not a document."""
+    try:
+        with open_file(path) as file:
+            start = file.read(6)
+    except OSError as e:
+        raise InvalidValue(f"{option}: cannot read {path}: {e.strerror}") from e
+    if start.startswith(b"PK\x03\x04"):
+        raise InvalidValue(
+            f"{option}: {path} is an archive; use the option archive of reachability, path_info or trace_info, "
+            "or unpack its Northbound"
+        )
+    return start.startswith((b"OVSDB ", b"\x1f\x8b"))

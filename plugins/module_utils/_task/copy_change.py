@@ -1,0 +1,104 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Apply a document, or the short form of a network, to a copy of the Northbound.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any, Optional
+
+from .._base.errors import InvalidValue, OvsdbError
+from .._base.ovsdb.client import Client
+from .._manage.network.apply import Guards, apply_network
+from .._manage.network.chassis import ChassisNetworks
+from .._manage.network.in_file import network_in
+from .._manage.network.model import DesiredNetwork
+from .._manage.network.options import is_network
+from .._manage.topology.apply import apply_topology
+from .._manage.topology.document import Problems, nodes
+from .._manage.topology.options import ownership_of
+from .._ovn.match.task import Matches
+
+EARLIER_SPEC: dict[str, Any] = {
+    "with_earlier": {
+        "type": "list",
+        "elements": "dict",
+        "options": {"owner": {"type": "str"}, "document": {"type": "dict", "required": True}},
+    }
+}
+ReadChassis = Callable[[DesiredNetwork], Optional[list[ChassisNetworks]]]
+
+
+def without_site(dummy: DesiredNetwork) -> Optional[list[ChassisNetworks]]:
+    """Return no chassis, so a network keeps its gateways or invents some."""
+    return None
+
+
+class CopyChange:
+    """A document of either form. It is checked at once, before any daemon starts.
+
+    :param option: the option that has it.
+    :param options: those of `OWNER_SPEC`. A short form is always applied as the module `network` does it.
+    """
+
+    def __init__(
+        self, option: str, document: Any, options: Mapping[str, Any], matches: Optional[Matches] = None
+    ) -> None:
+        self._option, self._network = option, None
+        if is_network(document):
+            with self._named():
+                self._network = network_in(document)
+            self._elsewhere = document.get("managed_elsewhere") or options["managed_elsewhere"] or ()
+            if options["owner"] not in (None, self._network.name):
+                raise InvalidValue(
+                    f'owner: the network in {option} is its own owner, "{self._network.name}"; remove owner'
+                )
+        else:
+            problems = Problems(matches)
+            self._rows = nodes(document, problems)
+            problems.raise_if_any()
+            self._ownership = ownership_of(options, document, problems)
+
+    @property
+    def network(self) -> Optional[str]:
+        """The name of the network, if it is a short form."""
+        return self._network.name if self._network else None
+
+    def apply(self, client: Client, chassis: ReadChassis) -> None:
+        """Write the rows.
+
+        :param chassis: returns those of the site, from which a short form takes its gateways and its MTU; `None` if
+            there is no site.
+        """
+        if self._network:
+            found = chassis(self._network)
+            with self._named():
+                apply_network(client, self._network, found, Guards(limit="100%", elsewhere=self._elsewhere))
+        else:
+            apply_topology(client, self._rows, self._ownership)
+
+    @contextmanager
+    def _named(self) -> Iterator[None]:
+        try:
+            yield
+        except OvsdbError as e:
+            e.message = f"{self._option}: {e.message}"
+            raise
+
+
+def changes(params: Mapping[str, Any]) -> list[CopyChange]:
+    """Return the documents of `with_earlier`, if the module has this option, and then that of `with`.
+
+    One can need the rows of another.
+    """
+    found = []
+    for number, entry in enumerate(params.get("with_earlier") or ()):
+        if entry["owner"] is None and not is_network(entry["document"]):
+            raise InvalidValue(f"with_earlier[{number}].owner: missing; only the short form of a network needs none")
+        found.append(CopyChange(f"with_earlier[{number}]", entry["document"], {**params, "owner": entry["owner"]}))
+    return [*found, CopyChange("with", params["with"], params)]

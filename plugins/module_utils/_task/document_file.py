@@ -1,0 +1,53 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read a document from a file on the host that runs a module.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule, missing_required_lib
+from ansible.module_utils.common.yaml import HAS_YAML
+
+from .._base.errors import InvalidValue
+from .._base.untrusted_files import read_file
+from .._manage.topology.file_text import decoded, parsed_yaml
+from .._manage.topology.repeated_keys import RepeatedKey, json_load
+
+_LIMIT = 1 << 28  # bytes; 100,000 ports need about 12 MB
+
+
+def read(module: AnsibleModule, path: str, option: str = "src") -> Any:
+    """Return the document in the file that an option names.
+
+    JSON has its own parser because it is many times faster than YAML.
+    """
+    try:
+        text = decoded(read_file(path, _LIMIT), f"{option}: {path}")
+    except FileNotFoundError as e:
+        remedy = "the host that runs this task reads the file; copy it there, or run the task on the host that has it"
+        raise InvalidValue(f"{option}: {path} does not exist on this host: {remedy}") from e
+    except OSError as e:
+        raise InvalidValue(f"{option}: cannot read {path}: {e}") from e
+    if not text.strip():
+        raise InvalidValue(f"{option}: {path} is empty")
+    if text.lstrip().startswith("{"):
+        try:
+            return json_load(text)
+        except RepeatedKey as e:
+            raise InvalidValue(f"{option}: {path}: {e}") from e
+        except json.JSONDecodeError as e:  # YAML in flow style, or an error that the YAML parser describes better
+            if e.msg == "Extra data" and text.startswith("{", e.pos):
+                raise InvalidValue(
+                    f"{option}: {path} has a second document in line {e.lineno}; merge the documents into one"
+                ) from e
+        except (ValueError, RecursionError):
+            pass
+    if not HAS_YAML:
+        module.fail_json(msg=missing_required_lib("PyYAML"))
+    return parsed_yaml(text, f"{option}: {path}")

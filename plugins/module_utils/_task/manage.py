@@ -1,0 +1,164 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Modules that manage rows: their options, and how they apply a desired row.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+from contextlib import closing
+from dataclasses import replace
+from typing import Any, Callable, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.ovsdb.client import Client
+from .._manage.rows.advice import spaces, summary
+from .._manage.rows.apply import apply
+from .._manage.rows.desired import Desired, desired
+from .._manage.rows.expected import ExpectedRows
+from .._manage.rows.unchanged import KNOWN, REFUSALS, changing
+from .._ovn.match.acl_safety import CHECKS
+from .._ovn.match.task import Matches, has_matches
+from .._ovn.tables.declare import Entity
+from .module import (
+    ANY_SPEC,
+    IC_WAIT_SPEC,
+    NORTHBOUND,
+    STATE_SPEC,
+    UUID_SPEC,
+    WAIT_SPEC,
+    any_database,
+    database_spec,
+    northbound,
+    southbound,
+    start,
+    warn,
+)
+from .outcome import guarded
+
+MATCH_SPEC: dict[str, Any] = {"check_match": {"type": "bool", "default": True}}
+# for modules of ACLs
+REFUSE_SPEC: dict[str, Any] = {"refuse": {"type": "list", "elements": "str", "choices": list(CHECKS), "default": []}}
+
+
+def run(entity: Entity) -> None:
+    """Run a module that manages the rows of one table."""
+    spec = {
+        **database_spec(entity.database),
+        **(WAIT_SPEC if entity.database == NORTHBOUND else IC_WAIT_SPEC),
+        **_row_spec(entity),
+    }
+    module = start(spec)
+    guarded(module, lambda: _manage_options(module, northbound(module.params, entity.database), entity))
+
+
+def run_one_of(entities: dict[str, Entity]) -> None:
+    """Run a module for a table that several databases have.
+
+    :param entities: the declarations, by the value of the option `database`. The first one is the default.
+    """
+    default = next(iter(entities))
+    database = {"database": {"type": "str", "choices": list(entities), "default": default}}
+    module = start({**ANY_SPEC, **WAIT_SPEC, **_row_spec(entities[default]), **database})
+
+    def work() -> dict[str, Any]:
+        entity = entities[module.params["database"]]
+        return _manage_options(module, any_database(module.params, entity.database), entity)
+
+    guarded(module, work)
+
+
+def _row_spec(entity: Entity) -> dict[str, Any]:
+    """Return the options that describe and identify a row."""
+    match = MATCH_SPEC if has_matches(entity) else {}
+    refuse = REFUSE_SPEC if entity.table == "ACL" else {}
+    return {
+        **entity.argument_spec(),
+        **match,
+        **refuse,
+        **({} if entity.permanent else STATE_SPEC),
+        **({} if entity.singleton else UUID_SPEC),
+    }
+
+
+def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> dict[str, Any]:
+    """Apply the row that the module's options describe.
+
+    What a check refuses may remain if the existing row already has it.
+    """
+
+    def attempt(options: dict[str, Any], label: str = "") -> dict[str, Any]:
+        def describe(client: Client, _expected: Optional[ExpectedRows]) -> Desired:
+            matches = checked_matches(module.params)
+            wanted = replace(desired(entity, options, matches=matches), label=label)
+            if matches:
+                for error in matches.unsupported(client.schema):
+                    raise error
+                warn(module, matches.warnings(client))
+            return wanted
+
+        return manage(module, client, describe)
+
+    try:
+        return attempt(module.params)
+    except REFUSALS as refusal:
+        if refusal.written:
+            raise
+        with closing(client):
+            found = None if module.params.get("state") == "absent" else changing(client, entity, module.params)
+        if found is None:
+            raise
+        result = attempt(*found)
+        warn(module, [f"{refusal.message}; {KNOWN}"])
+        return result
+
+
+def checked_matches(params: dict[str, Any]) -> Matches | None:
+    """Return the checks for a task's match expressions; `None` if it disables them or removes the row."""
+    return Matches() if params.get("check_match") and params.get("state") != "absent" else None
+
+
+def manage(
+    module: AnsibleModule, client: Client, describe: Callable[[Client, Optional[ExpectedRows]], Optional[Desired]]
+) -> dict[str, Any]:
+    """Apply the desired row that `describe` returns, and return the module's result.
+
+    If it returns `None`, change nothing.
+    """
+    params = module.params
+    expected = ExpectedRows() if module.check_mode and params.get("state") != "absent" else None
+    with closing(client):
+        wanted = describe(client, expected)
+        if wanted is None:
+            return {
+                "changed": False,
+                "row": {},
+                "uuid": None,
+                **({"diff": {"before": {}, "after": {}}} if module._diff else {}),
+            }
+        outcome = apply(
+            client,
+            wanted,
+            present=params.get("state") != "absent",
+            check=module.check_mode,
+            expected=expected,
+            wait=params.get("wait", "none"),
+            southbound=lambda: southbound(params),
+            comment=f"ansible {module._name}: {wanted}",
+            refuse=params.get("refuse", ()),
+        )
+        ignored = summary([(wanted, wanted, outcome.row)], client.schema) if outcome.row else []
+        ignored += spaces(wanted) if outcome.row and not outcome.before else []
+    warn(module, [*(expected.warnings if expected else ()), *outcome.warnings, *ignored])
+    result = {"changed": outcome.changed, "row": outcome.row or {}, "uuid": outcome.uuid}
+    if module._diff:
+        result["diff"] = {
+            "before_header": str(wanted),
+            "after_header": str(wanted),
+            "before": outcome.before,
+            "after": outcome.after,
+        }
+    return result

@@ -1,0 +1,174 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Apply the document that the options of a module name, and return its result.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+import os
+import shlex
+import socket
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from typing import Any, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.errors import ConnectFailed, InvalidValue, OvsdbError
+from .._base.ovsdb.client import Client
+from .._manage.rows.expected import ExpectedRows
+from .._manage.topology.advice import document_advice, match_warnings
+from .._manage.topology.apply import TopologyOutcome, apply_topology
+from .._manage.topology.backup_files import Backups
+from .._manage.topology.diff import count
+from .._manage.topology.document import Problems, nodes
+from .._manage.topology.journal import Journal
+from .._manage.topology.options import ownership_of
+from .._manage.topology.record import Record, check_site, last_change
+from .._manage.topology.spoofing import spoofing_warnings
+from .document_file import read
+from .manage import checked_matches
+from .module import BACKUP_DIR, northbound, southbound, warn
+
+_GUARDS = ("digest", "site", "prune_limit", "only_own")  # an empty variable must not turn these options off
+
+
+def manage_document(module: AnsibleModule) -> dict[str, Any]:
+    """Run the module `topology`."""
+    params, owner = module.params, module.params["owner"]
+    _check_options(params)
+    with recorded(module, owner) as record:
+        if record.backups and params["undo"]:
+            with closing(northbound(params)) as client:
+                record.undone, file = last_change(journal_of_site(client, params), owner, record.backups)
+            params.update(src=str(file), exact=True, prune_limit=params["prune_limit"] or "100%")
+        return _apply(module, record)
+
+
+@contextmanager
+def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
+    """Return the record of a task's change. An error then says whether the change was written, and names its backup."""
+    params = module.params
+    _refuse_empty_guards(module)
+    record = Record(
+        task=f"ansible {module._name} of {owner}" if owner else f"ansible {module._name}",
+        user=params["user"] or "",
+        comment=params["comment"] or "",
+        reviewed=params["digest"],
+        backups=_backups(module, owner) if owner else None,
+        requires_backup=bool(params["backup"]) and not params.get("undo"),
+        repository=params["repository"],
+    )
+    try:
+        yield record
+    except OvsdbError as e:
+        if record.backup_file:
+            e.results["backup_file"] = record.backup_file
+        if record.is_written:
+            e.results["changed"] = True
+        if record.is_written and isinstance(e, ConnectFailed):
+            e.message = f"the change was written, but then the task failed: {e.message}"
+        raise
+
+
+def _refuse_empty_guards(module: AnsibleModule) -> None:
+    for option in _GUARDS:
+        if option in module.written and module.params[option] in (None, ""):
+            raise InvalidValue(
+                f"{option}: has no value, as after an empty variable, so it would guard nothing; set it, or omit it"
+            )
+
+
+def _backups(module: AnsibleModule, owner: str) -> Optional[Backups]:
+    """Return the backups of an owner; `None` if the task wants none."""
+    params = module.params
+    is_undo = params.get("undo")
+    if "backup" in module.written and not params["backup"] and not is_undo:
+        return None
+    backups = Backups(params["backup_dir"], owner, params["backup_keep"])
+    if params["backup"] or is_undo:
+        backups.check()
+    return backups
+
+
+def how_to_undo(record: Record) -> str:
+    """Return the command that rolls back a change, if it has a backup."""
+    backups = record.backups
+    if backups is None or not record.backup_file:
+        return ""
+    variables = {"ovn_owner": backups.owner}
+    if str(backups.top) != os.path.realpath(os.path.expanduser(BACKUP_DIR)):
+        variables["ovn_documents_backup_dir"] = str(backups.top)
+    options = " ".join(f"-e {shlex.quote(f'{name}={shlex.quote(value)}')}" for name, value in variables.items())
+    return (
+        f"To undo it, run: ansible-playbook -i INVENTORY northbound.ovn.undo {options} (the backup is "
+        f"{record.backup_file} on {socket.gethostname()})"
+    )
+
+
+def _check_options(params: dict[str, Any]) -> None:
+    has_document = params["document"] is not None or bool(params["src"])
+    if has_document and params["undo"]:
+        raise InvalidValue("undo: takes the document from the backup of the last change; remove document and src")
+    if not has_document and not params["undo"]:
+        raise InvalidValue("one of the following is required: document, src, undo")
+    if params["batch"] is not None and params["batch"] < 1:
+        raise InvalidValue(
+            f"batch: {params['batch']} must be at least 1; omit it to write everything in one transaction"
+        )
+
+
+def journal_of_site(client: Client, params: dict[str, Any]) -> Journal:
+    """Read the journal, and fail if the Northbound is that of another site."""
+    journal = Journal(client)
+    if params["site"] is not None:
+        check_site(journal, params["site"])
+    return journal
+
+
+def _apply(module: AnsibleModule, record: Record) -> dict[str, Any]:
+    params = module.params
+    problems = Problems(checked_matches(params))
+    document = read(module, params["src"]) if params["src"] else params["document"]
+    rows = nodes(document, problems)
+    problems.raise_if_any()
+    ownership = ownership_of(params, document, problems)
+    options = apply_options(module, record)
+    with closing(northbound(params)) as client:
+        if params["site"] is not None:
+            journal_of_site(client, params)
+        if problems.matches:
+            warn(module, match_warnings(client, rows, problems.matches))
+        outcome = apply_topology(client, rows, ownership, batch=params["batch"], **options)
+        ignored = [*document_advice(rows, client.schema), *spoofing_warnings(rows)]
+    warn(module, [*(options["expected"].warnings if module.check_mode else ()), *outcome.warnings, *ignored])
+    return result_of(module, outcome, record, f"topology of {ownership.owner}" if ownership.owner else "topology")
+
+
+def apply_options(module: AnsibleModule, record: Record) -> dict[str, Any]:
+    """Return the options of `apply_source` for a task."""
+    params = module.params
+    return {
+        "check": module.check_mode,
+        "expected": ExpectedRows() if module.check_mode else None,
+        "wait": params["wait"],
+        "southbound": lambda: southbound(params),
+        "record": record,
+        "refuse": params["refuse"],
+    }
+
+
+def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, header: str) -> dict[str, Any]:
+    """Return the result of a task, with a diff below this header."""
+    result = {"changed": bool(outcome.changes), "counts": count(outcome.changes), "digest": record.digest}
+    if record.backup_file:
+        result.update(backup_file=record.backup_file, msg=how_to_undo(record))
+    if outcome.plans[-1].ownership.exact:
+        result["unowned"] = outcome.plans[-1].unowned
+    if module._diff:
+        before, after = outcome.diff()
+        result["diff"] = {"before_header": header, "after_header": header, "before": before, "after": after}
+    return result

@@ -1,0 +1,63 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Apply the network that the options of a module describe, and return its result.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+from contextlib import closing
+from typing import Any, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.errors import ConnectFailed
+from .._manage.network.apply import Guards, apply_network
+from .._manage.network.chassis import ChassisNetworks, read_chassis
+from .._manage.network.losses import loss_warning
+from .._manage.network.model import DesiredNetwork
+from .._manage.network.options import KEYS, read_network
+from .manage_document import apply_options, how_to_undo, journal_of_site, recorded, result_of
+from .module import northbound, southbound, warn
+
+
+def manage_network(module: AnsibleModule) -> dict[str, Any]:
+    """Run the module `network`."""
+    params, is_absent = module.params, module.params["state"] == "absent"
+    network = read_network(
+        {key: params[key] for key in KEYS if key == "name" or (key in module.written and not is_absent)}
+    )
+    guards = Guards(params["prune_limit"], params["managed_elsewhere"] or (), params["only_own"], is_absent)
+    with recorded(module, network.name) as record, closing(northbound(params)) as client:
+        journal_of_site(client, params)  # before the Southbound: on a wrong host, this error has the remedy
+        applied = apply_network(
+            client, network, chassis_of_site(params, network), guards, **apply_options(module, record)
+        )
+    warn(module, applied.warnings)
+    if applied.losses and applied.outcome.changes:
+        warn(module, [f"{loss_warning(network.name, applied.losses)} {how_to_undo(record)}".strip()])
+    return {**result_of(module, applied.outcome, record, f"network {network.name}"), **applied.results}
+
+
+def chassis_of_site(params: dict[str, Any], network: DesiredNetwork) -> Optional[list[ChassisNetworks]]:
+    """Return the chassis of the site.
+
+    The Southbound may be out of reach if the options have all that depends on them.
+    """
+    if not network.uplink and not network.subnets:
+        return None
+    try:
+        with closing(southbound(params)) as client:
+            return read_chassis(client)
+    except ConnectFailed as e:
+        if all(subnet.mtu or subnet.segment for subnet in network.subnets.values()) and (
+            not network.uplink or network.uplink.chassis
+        ):
+            return None
+        remedy = "set sb_remotes, or set mtu of each subnet and uplink.chassis"
+        raise ConnectFailed(
+            f"sb_remotes: the Southbound has the gateways and tunnels of the site; {remedy}: {e.message}",
+            remote=e.remote,
+        ) from e

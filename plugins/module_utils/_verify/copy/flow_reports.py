@@ -1,0 +1,205 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""See where OVN stops real packets: the flows that end a packet report it, and their cookies lead to the logical
+flows.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import ExitStack, closing
+from enum import Enum
+from functools import cache
+from ipaddress import ip_address
+from typing import Any, NamedTuple, Optional
+
+from ..._base.ovsdb.client import Client, Select
+from ..._base.packets.openflow import PacketIn
+from ..._ovn.southbound.read import native_rows
+from ..proof.actions import REFUSES, actions_of, is_rule, name_of
+from .bridge import Bridge
+from .chassis import CopyChassis
+
+Row = dict[str, Any]
+Group = tuple[str, int]  # a chassis, and its OpenFlow group that chooses a backend or a route
+_FLOWS = Select("Logical_Flow", (), ("_uuid", "pipeline", "table_id", "priority", "match", "actions", "external_ids"))
+_DATAPATHS = Select("Datapath_Binding", (), ("_uuid", "tunnel_key"))
+_PORTS = Select("Port_Binding", (), ("logical_port", "datapath", "tunnel_key"))
+# Actions after which the packet itself does not continue. `None` stands for assignments.
+_FINAL = {
+    None,
+    "drop",
+    "log",
+    "sample",
+    "ct_commit",
+    "trigger_event",
+    "reject",
+    "icmp4",
+    "icmp6",
+    "icmp4_error",
+    "icmp6_error",
+    "tcp_reset",
+    "sctp_abort",
+}
+_INPORT, _OUTPORT = 14, 15  # registers
+
+
+class Event(Enum):
+    """What a flow does with a packet."""
+
+    DROPS = "drops it"
+    REFUSES = "stores that an ACL drops or rejects it"
+    WAITS = "keeps it, and requests the MAC address of the next hop"
+    FLOODS = "finds no port with its destination MAC address, and sends it to the ports that accept any"
+    CHOOSES = "chooses a backend or a route"
+
+
+class FlowReport(NamedTuple):
+    """A frame at a logical flow.
+
+    :param datapath: the uuid of its Datapath_Binding.
+    :param next_hop: the address for whose MAC address the frame waits.
+    :param choice: the group that chooses, and the number of its options.
+    :param is_flooded: whether it is only one of the copies that a switch sends to several ports.
+    """
+
+    event: Event
+    frame: bytes
+    flow: Row
+    datapath: str
+    inport: str
+    outport: str
+    next_hop: str = ""
+    choice: Optional[tuple[Group, int]] = None
+    is_flooded: bool = False
+
+    @property
+    def stage(self) -> str:
+        """The name of the table."""
+        return str(self.flow["external_ids"].get("stage-name", ""))
+
+    @property
+    def is_decisive(self) -> bool:
+        """Whether a rule stops the packet itself here, and not only one of its copies."""
+        return is_rule(self.stage) and not self.is_flooded
+
+
+@cache
+def _event(stage: str, actions: str) -> Optional[Event]:
+    """Return what a logical flow does, if that can be the end of a packet."""
+    if "_acl" in stage and REFUSES.search(actions):
+        return Event.REFUSES
+    if stage == "ls_in_l2_unknown" and "_MC_unknown" in actions:
+        return Event.FLOODS
+    names = {name_of(f"{action.text};") for action in actions_of(actions)}
+    if stage == "lr_in_arp_request" and names & {"arp", "nd_ns"}:
+        return Event.WAITS
+    return Event.DROPS if names <= _FINAL else None
+
+
+def _options(actions: str) -> int:
+    """Return the most backends or routes among which a logical flow can choose.
+
+    Commas separate them, and also the fields of the hash, which follow.
+    """
+    return actions.partition("hash_fields")[0].count(",") + 1
+
+
+class Evidence:
+    """Watches the flows of all running chassis."""
+
+    def __init__(self, chassis: Iterable[CopyChassis]) -> None:
+        self._stack = ExitStack()
+        self._bridges = {one.name: self._stack.enter_context(closing(Bridge(one))) for one in chassis}
+
+    def watch(self, southbound: Client) -> None:
+        """Begin to watch, or continue with the flows that ovn-controller has changed since the last call."""
+        flows, datapaths, ports = native_rows(southbound, _FLOWS, _DATAPATHS, _PORTS)
+        self._flows = {int(row["_uuid"][:8], 16): row for row in flows}
+        self._events = {
+            cookie: event
+            for cookie, row in self._flows.items()
+            if (event := _event(row["external_ids"].get("stage-name", ""), row["actions"]))
+        }
+        self._datapaths = {row["tunnel_key"]: row["_uuid"] for row in datapaths}
+        self._ports = {(row["datapath"], row["tunnel_key"]): row["logical_port"] for row in ports}
+        options = {cookie: count for cookie, row in self._flows.items() if (count := _options(row["actions"])) > 1}
+        for bridge in self._bridges.values():
+            bridge.watch(self._events, options)
+
+    def select(self, choices: Mapping[Group, int]) -> None:
+        """Let each load balancer and ECMP route use one option: the one with the given index, or else the first."""
+        for name, bridge in self._bridges.items():
+            bridge.select({group: index for (chassis, group), index in choices.items() if chassis == name})
+
+    def release(self) -> None:
+        """Let OVN choose again."""
+        for bridge in self._bridges.values():
+            bridge.release()
+
+    def sightings(self) -> list[FlowReport]:
+        """Wait until each chassis responds, and return the frames that flows have reported since the last call."""
+        reports = [(name, report) for name, bridge in self._bridges.items() for report in bridge.reports()]
+        return [self._sighting(name, report) for name, report in reports if report.cookie in self._flows]
+
+    def _sighting(self, chassis: str, report: PacketIn) -> FlowReport:
+        datapath, event = self._datapaths.get(report.metadata, ""), self._events.get(report.cookie, Event.CHOOSES)
+        inport, outport = (self._ports.get((datapath, report.registers[number]), "") for number in (_INPORT, _OUTPORT))
+        choice = (
+            ((chassis, report.group), self._bridges[chassis].options(report.group)) if event is Event.CHOOSES else None
+        )
+        flow = self._flows[report.cookie]
+        return FlowReport(
+            event,
+            report.frame,
+            flow,
+            datapath,
+            inport,
+            outport,
+            _next_hop(flow, report) if event is Event.WAITS else "",
+            choice,
+        )
+
+    def close(self) -> None:
+        """Stop watching."""
+        self._stack.close()
+
+
+def _next_hop(flow: Row, report: PacketIn) -> str:
+    """Return the next hop, which a router has in `reg0` or `xxreg0`."""
+    data = b"".join(value.to_bytes(4, "big") for value in report.registers[:4])
+    return str(ip_address(data if "nd_ns" in flow["actions"] else data[:4]))
+
+
+def _weight(end: FlowReport) -> tuple[bool, ...]:
+    """Return how much the end of one copy of a packet tells.
+
+    A copy that waits counts most, since it can still arrive.
+    """
+    is_routed = end.stage.startswith("lr_") and "admission" not in end.stage
+    return end.event is Event.WAITS, end.is_decisive, is_routed, is_rule(end.stage), end.event is Event.DROPS
+
+
+def end_of(sightings: Sequence[FlowReport]) -> list[FlowReport]:
+    """Return the flow at which a packet ended, after that of the ACL which caused this; nothing if no flow has reported
+    its end.
+
+    Several chassis and ports can get copies of one packet.
+    """
+    flooding = {one.datapath for one in sightings if one.event is Event.FLOODS or one.frame[0] & 1}
+    ends = [
+        one._replace(is_flooded=one.datapath in flooding and one.flow["pipeline"] == "egress")
+        for one in sightings
+        if one.event in (Event.WAITS, Event.DROPS, Event.FLOODS)
+    ]
+    if not ends:
+        return []
+    last = max(ends, key=_weight)
+    stage = f"{last.stage.removesuffix('_action')}_eval"
+    verdicts = [
+        one
+        for one in sightings
+        if one.stage == stage and (one.datapath, one.inport, one.outport) == (last.datapath, last.inport, last.outport)
+    ]
+    return [*verdicts[-1:], last]

@@ -1,0 +1,157 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compare two networks: which packets arrive in one of them only, as connections between ports."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from ..proof.bdd import NOTHING, Range, Sets
+from ..proof.conditions import PortNumbers
+from ..proof.header import IN, PACKET, row, stored
+from ..proof.model import Model
+from ..proof.question import RECEIVER, IsolationQuestion
+from .affected import Affected
+from .affected_packets import Relevant
+from .ignored_packets import unlikely
+from .senders import equivalent_senders
+
+_PROTOCOLS = {1: "icmp", 58: "icmp", 6: "tcp", 17: "udp", 132: "sctp"}
+# What a sender can choose for the same connection, such as another path through its switch or router.
+_CHOSEN = {
+    bit
+    for root in ("eth.dst", "eth.src", "ip.ttl", "ip.dscp", "ip.ecn", "ip6.label", "tcp.flags", "l4.src")
+    for bit in stored(root)
+}
+_SHOWN = ("ip.proto", "l4.dst", IN)  # the fields of packets that tell connections apart
+
+
+class PortConnection(NamedTuple):
+    """Packets from some ports to others, but never from a port to itself.
+
+    :param ports: the destination ports; empty for any.
+    :param packets: all packets of the connection, as in `Question.arrivals`.
+    """
+
+    senders: frozenset[str]
+    receivers: frozenset[str]
+    protocol: str
+    ports: tuple[str, ...]
+    packets: int
+
+
+class PacketComparison:
+    """The packets of one IP version that arrive only in one of two networks. It needs `many_frames`.
+
+    :param ports: the senders and receivers to compare.
+    :param own: the addresses of the networks. Packets from other networks with such a source do not count.
+    :raises TooLarge: a network is too large.
+    """
+
+    def __init__(
+        self, before: Model, after: Model, ports: Affected, own: Collection[str], version: int, deadline: float
+    ) -> None:
+        self.version, self.sets, self._ports = version, Sets(), PortNumbers(sorted({*before.ports, *after.ports}))
+        models = (before, after)
+        relevant = Relevant(ports.rules, models, self.sets, self._ports, version)
+        self._alike = equivalent_senders(models, ports.senders, relevant, version)
+        senders = self.sets.rows(row(stored(IN), self._ports.number(name)) for name in self._alike)
+        shared = (self.sets, self._ports, self.sets.both(relevant.packets, senders))
+        self.before, self.after = (
+            IsolationQuestion(model, list(self._alike), ports.receivers, version, deadline, shared) for model in models
+        )
+        ignored = (
+            self.before.astray(models),
+            self.before.spoofed(own),
+            self.after.spoofed(own),
+            unlikely(self.sets, models, version, own),
+        )
+        self.ignored = self.sets.any_of(ignored)
+
+    def opened(self) -> list[PortConnection]:
+        """Return the connections that are only possible in the second network."""
+        return self._only(self.after, self.before)
+
+    def closed(self) -> list[PortConnection]:
+        """Return the connections that are only possible in the first network."""
+        return self._only(self.before, self.after)
+
+    def _only(self, one: IsolationQuestion, other: IsolationQuestion) -> list[PortConnection]:
+        sets = self.sets
+        here, there = (sets.without(question.arrivals, self.ignored) for question in (one, other))
+        different = sets.forget(sets.without(here, there), _CHOSEN)
+        new = sets.without(different, sets.forget(sets.both(there, different), _CHOSEN))
+        return self._joined(self._connections(sets.both(here, new)))
+
+    def _connections(self, packets: int) -> Iterator[PortConnection]:
+        sets = self.sets
+        shown = sets.forget(packets, {bit for root in PACKET if root not in _SHOWN for bit in stored(root)})
+        receiver, (protocol, port, sender) = sorted(RECEIVER), (sorted(stored(root)) for root in _SHOWN)
+        for for_receivers, receivers in sets.parts(shown, receiver).items():
+            for of_protocols, protocols in sets.parts(for_receivers, protocol).items():
+                for to_ports, ports in sets.parts(of_protocols, port).items():
+                    ((_all, senders),) = sets.parts(to_ports, sender).items()
+                    some = packets
+                    for bits, ranges in ((receiver, receivers), (protocol, protocols), (port, ports)):
+                        some = sets.both(some, self.within(bits[::-1], ranges))
+                    yield PortConnection(
+                        self.senders(senders), self.names(receivers), _protocol(protocols), _texts(ports, 65535), some
+                    )
+
+    def _joined(self, connections: Iterable[PortConnection]) -> list[PortConnection]:
+        """Join the connections between the members of a group, which differ only because no port sends to itself."""
+        from_same: dict[object, PortConnection] = {}
+        for one in connections:
+            key = (one.senders, one.protocol, one.ports)
+            known = from_same.get(key, one)
+            from_same[key] = one._replace(
+                receivers=one.receivers | known.receivers, packets=self.sets.either(one.packets, known.packets)
+            )
+        alike: dict[object, list[PortConnection]] = {}
+        for one in from_same.values():
+            members = one.senders | one.receivers if len(one.receivers) == 1 else one.senders
+            alike.setdefault((members, one.protocol, one.ports), []).append(one)
+        found = []
+        for some in alike.values():
+            senders = frozenset(name for one in some for name in one.senders)
+            receivers = frozenset(name for one in some for name in one.receivers)
+            if all(one.senders == senders - one.receivers for one in some if len(one.receivers) == 1) and len(some) > 1:
+                found.append(
+                    some[0]._replace(
+                        senders=senders, receivers=receivers, packets=self.sets.any_of(one.packets for one in some)
+                    )
+                )
+            else:
+                found += some
+        return found
+
+    def within(self, bits: Sequence[int], ranges: Iterable[Range]) -> int:
+        """Return the packets whose value is in one of the ranges."""
+        below = self.sets.below
+        return self.sets.any_of(
+            self.sets.without(below(list(bits), last), below(list(bits), first - 1) if first else NOTHING)
+            for first, last in ranges
+        )
+
+    def senders(self, ranges: Iterable[Range]) -> frozenset[str]:
+        """Return all ports that send like those with these numbers."""
+        return frozenset().union(*(self._alike[name] for name in self.names(ranges)))
+
+    def names(self, ranges: Iterable[Range]) -> frozenset[str]:
+        """Return the ports with these numbers."""
+        return frozenset(self._ports.name(number) for first, last in ranges for number in range(first, last + 1))
+
+
+def _protocol(ranges: list[Range]) -> str:
+    names = [_PROTOCOLS.get(first, "") if first == last else "" for first, last in ranges]
+    return ", ".join(names) if all(names) else " ".join(["ip", *filter(None, [", ".join(_texts(ranges, 255))])])
+
+
+def _texts(ranges: list[Range], highest: int) -> tuple[str, ...]:
+    return (
+        ()
+        if ranges == [(0, highest)]
+        else tuple(str(first) if first == last else f"{first}-{last}" for first, last in ranges)
+    )

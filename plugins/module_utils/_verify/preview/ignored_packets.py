@@ -1,0 +1,68 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Packets that no connection needs: to an address that no host has, to one host in a frame for many, and TCP to many
+hosts.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Collection, Iterable, Iterator
+from typing import Union
+
+from ..._base.addresses import ips_of, parse_entry
+from ..proof.bdd import Sets
+from ..proof.header import row, stored
+from ..proof.model import Model
+
+Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
+_FOR_MANY = {4: ("224.0.0.0/4", "255.255.255.255/32"), 6: ("ff00::/8",)}
+_WITH_CONNECTIONS = (6, 132)  # TCP and SCTP
+_GROUP_BIT = 40  # of a MAC address
+
+
+def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collection[str]) -> int:
+    """Return these packets, as they are sent.
+
+    :param taken: all addresses of hosts, load balancers and NAT rules.
+    """
+    networks: dict[Network, bool] = {}
+    for model in models:
+        for network, complete in _networks(model):
+            if network.version == version:
+                networks[network] = complete and networks.get(network, True)
+    for_many = [
+        *map(ipaddress.ip_network, _FOR_MANY[version]),
+        *(ipaddress.ip_network(network.broadcast_address) for network in networks if version == 4),
+    ]
+    hosts = [ipaddress.ip_network(address) for address in ips_of(taken)]
+    to_many = _to(sets, for_many)
+    to_hosts = _to(sets, (one for one in hosts if one.version == version))
+    unused = sets.without(
+        _to(sets, (network for network, complete in networks.items() if complete)), sets.either(to_hosts, to_many)
+    )
+    framed = sets.without(sets.where({stored("eth.dst")[_GROUP_BIT]: 1}), to_many)
+    connected = sets.rows(row(stored("ip.proto"), protocol) for protocol in _WITH_CONNECTIONS)
+    return sets.any_of([unused, framed, sets.both(to_many, connected)])
+
+
+def _networks(model: Model) -> Iterator[tuple[Network, bool]]:
+    """Return the networks of router ports, and whether the addresses of all hosts there are known."""
+    entries = {port: [ip for entry in port.addresses for ip in parse_entry(entry).ips] for port in model.ports.values()}
+    incomplete = {port.datapath for port, some in entries.items() if not port.peer and not some}
+    for port, some in entries.items():
+        if port.peer in model.ports:
+            for ip in some:
+                if ip.length is not None:
+                    yield (
+                        ipaddress.ip_interface(ip.interface).network,
+                        model.ports[port.peer].datapath not in incomplete,
+                    )
+
+
+def _to(sets: Sets, networks: Iterable[Network]) -> int:
+    """Return the packets to some networks."""
+    return sets.rows(
+        row(stored(f"ip{one.version}.dst"), int(one.network_address), int(one.netmask)) for one in networks
+    )

@@ -1,0 +1,140 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Send the examples of a comparison as real packets through a twin of a network."""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Collection, Mapping, Sequence
+from contextlib import closing
+from itertools import chain
+from typing import NamedTuple
+
+from ..._base.errors import OvsdbError
+from ..._base.packets.formats import sctp, tcp, udp
+from ..._base.packets.frames import ICMP, ICMPV6, SCTP, TCP, UDP, IpPacket
+from ..._base.program.daemons import Daemons
+from ..._ovn.graph.ports import Network
+from ..copy.delivery import FrameQuestion, deliver
+from ..copy.hosts import ExternalHost, Population
+from ..copy.network_copy import NetworkCopy
+from ..copy.placement import Layout, layout
+from ..copy.site import CompiledSite
+from ..proof.question import CLIENT_PORT, PROTOCOLS, Example, IsolationQuestion
+from ..reachability.observation import observation
+from ..reachability.rule import Observation, is_unavailable
+
+_INIT = 1  # of SCTP
+_ENDS = ("", "localport", "localnet", "l2gateway")  # types of ports behind which a twin has hosts
+_NO_HOST = "the copy has no hosts at ports of other zones and hardware switches"
+
+
+class Sample(NamedTuple):
+    """An example, with the ports where it seems to arrive."""
+
+    question: IsolationQuestion
+    example: Example
+    receivers: Sequence[str]
+
+    @property
+    def ports(self) -> list[str]:
+        """The ports that the packet needs."""
+        return [self.example.sender, *self.receivers]
+
+
+class Packets:
+    """Sends packets through networks.
+
+    :param programs: the paths of the programs of databases and chassis, by name.
+    :param schema: the schema file of Open vSwitch.
+    :param daemons: those that have compiled the networks.
+    """
+
+    def __init__(self, programs: Mapping[str, str], schema: str, daemons: Daemons) -> None:
+        self._programs, self._schema, self._daemons = programs, schema, daemons
+
+    def send(
+        self, sites: Sequence[CompiledSite], samples: Sequence[Sample], known: Collection[str]
+    ) -> list[dict[str, list[Observation]]]:
+        """Return for each network what happens to the examples on each of their paths, by their matches.
+
+        :param known: the addresses of all ports, load balancers and NAT rules. Any other address belongs to a receiver.
+        """
+        deadline = self._daemons.deadline
+        self._daemons.deadline -= self._daemons.left / 2  # the rest is for ovn-trace
+        try:
+            return [self._send(site, samples, known) for site in sites]
+        except OvsdbError as e:
+            if not is_unavailable(e, self._daemons.deadline):
+                raise
+            return [{one.example.match: [Observation(doubt=e.message)] for one in samples} for dummy in sites]
+        finally:
+            self._daemons.deadline = deadline
+
+    def _send(
+        self, site: CompiledSite, samples: Sequence[Sample], known: Collection[str]
+    ) -> dict[str, list[Observation]]:
+        with closing(site.client("OVN_Northbound")) as northbound, closing(site.client("OVN_Southbound")) as southbound:
+            network = Network(southbound, northbound)
+            types = {row["logical_port"]: row["type"] for row in network.load()}
+            some = [
+                one
+                for one in samples
+                if one.example.sender in types and all(types.get(name, "") in _ENDS for name in one.ports)
+            ]
+            places = layout(southbound, network, sorted({name for one in some for name in one.ports if name in types}))
+            strangers = [
+                ExternalHost(address, None, one.receivers[0])
+                for one in some
+                if (address := _destination(one.example)) not in known
+            ]
+            with (
+                self._daemons.inner() as own,
+                closing(NetworkCopy(own, self._programs, self._schema, site, places, deliver)) as twin,
+            ):
+                hosts = Population(northbound, network, places, strangers).hosts()
+                answers = twin.examine(hosts, [probe(one.example, places, number) for number, one in enumerate(some)])
+            for answer in chain.from_iterable(answers):
+                answer.arrived += [name for name, other in places.others.items() if other in answer.arrived]
+            found = {one.example.match: [Observation(doubt=_NO_HOST)] for one in samples}
+            return found | {
+                one.example.match: [observation(network, answer) for answer in ways] for one, ways in zip(some, answers)
+            }
+
+
+def _destination(example: Example) -> str:
+    return example.text(f"ip{example.version}.dst")
+
+
+def probe(example: Example, places: Layout, number: int) -> FrameQuestion:
+    """Return the frame of an example.
+
+    Its number is where connection tracking distinguishes connections, if the example does not need another value there.
+    """
+    port = places.others.get(example.sender, example.sender)
+    _place, vlan = {**places.parents, **places.networks}.get(port, ("", None))
+    values, protocol, mark = example.values, example.values["ip.proto"], b"example%08d" % number
+    ports = values["l4.src"] + (number if values["l4.src"] == CLIENT_PORT else 0), values["l4.dst"]
+    if protocol == TCP:
+        payload = tcp(ports, number, 0, values["tcp.flags"], mark)
+    elif protocol == UDP:
+        payload = udp(ports, mark)
+    elif protocol == SCTP:
+        payload = sctp(ports, 0, _INIT, struct.pack("!IIHHI", 1, 65535, 1, 1, number) + mark)
+    elif protocol in (ICMP, ICMPV6):
+        payload = struct.pack("!BBxxHH", values["icmp.type"], values["icmp.code"], number, 1) + mark
+    else:
+        payload = mark
+    packet = IpPacket(
+        example.text(f"ip{example.version}.src"), _destination(example), protocol, payload, values["ip.ttl"]
+    )
+    frame = packet.frame(example.text("eth.dst"), example.text("eth.src"), vlan)
+    return FrameQuestion(
+        port,
+        packet.source,
+        packet.destination,
+        {**PROTOCOLS, ICMP: "icmp", ICMPV6: "icmp"}.get(protocol, "ip"),
+        frame=frame.pack(),
+        mark=mark,
+    )

@@ -1,0 +1,220 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Sets of packets as binary decision diagrams, which are exact and compact for rules with many addresses and ports.
+
+A set is a number: twice the index of its node, plus 1 for the complement. Equal sets have equal numbers. Each node
+tests one bit of a packet; bits with lower numbers are tested first.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from types import MappingProxyType
+from typing import Optional
+
+ALL, NOTHING = 0, 1
+LIMIT = 4_000_000  # nodes, which take about 2 GB
+_END = 1 << 62
+Range = tuple[int, int]  # the first and the last value
+
+
+class TooLarge(Exception):
+    """A network is too large for a limit, which the message names."""
+
+
+class Sets:
+    """The nodes of all sets."""
+
+    def __init__(self, limit: int = LIMIT) -> None:
+        self._limit = limit
+        self._bits = [_END]
+        self._zero = [ALL]  # the set of packets whose bit is 0
+        self._one = [ALL]
+        # The keys are several numbers in one, which is faster than a tuple.
+        self._known: dict[int, int] = {}
+        self._both: dict[int, int] = {}
+
+    def _node(self, bit: int, zero: int, one: int) -> int:
+        if zero == one:
+            return zero
+        flip = one & 1  # a set and its complement share a node
+        zero, one = zero ^ flip, one ^ flip
+        key = (bit << 32 | zero) << 32 | one
+        found = self._known.get(key)
+        if found is None:
+            found = self._known[key] = len(self._bits) << 1
+            if len(self._bits) > self._limit:
+                raise TooLarge(
+                    f"the rules need more than {self._limit:,} nodes of decision diagrams; use smaller groups"
+                )
+            self._bits.append(bit)
+            self._zero.append(zero)
+            self._one.append(one)
+        return found ^ flip
+
+    def both(self, one: int, other: int) -> int:
+        """Return the packets that are in both sets."""
+        if one > other:
+            one, other = other, one
+        if one <= NOTHING or one == other:  # ALL is 0
+            return other if one != NOTHING else NOTHING
+        if one ^ other == 1:
+            return NOTHING
+        key = one << 32 | other
+        found = self._both.get(key)
+        if found is None:
+            first, second = one >> 1, other >> 1
+            bit, last = self._bits[first], self._bits[second]
+            if bit < last:
+                flip = one & 1
+                zero, more = self.both(self._zero[first] ^ flip, other), self.both(self._one[first] ^ flip, other)
+            elif last < bit:
+                bit, flip = last, other & 1
+                zero, more = self.both(one, self._zero[second] ^ flip), self.both(one, self._one[second] ^ flip)
+            else:
+                flip, also = one & 1, other & 1
+                zero = self.both(self._zero[first] ^ flip, self._zero[second] ^ also)
+                more = self.both(self._one[first] ^ flip, self._one[second] ^ also)
+            found = self._both[key] = self._node(bit, zero, more)
+        return found
+
+    def settle(self) -> None:
+        """Free the memory of intermediate results, which is most of all. The sets remain."""
+        self._both.clear()
+
+    def either(self, one: int, other: int) -> int:
+        """Return the packets that are in at least one of the sets."""
+        return self.both(one ^ 1, other ^ 1) ^ 1
+
+    def without(self, one: int, other: int) -> int:
+        """Return the packets that are in the first set but not in the second."""
+        return self.both(one, other ^ 1)
+
+    def any_of(self, some: Iterable[int]) -> int:
+        """Return the packets that are in at least one of the sets."""
+        left = list(some)
+        while len(left) > 1:
+            left = [
+                self.either(*left[at : at + 2]) if at + 1 < len(left) else left[at] for at in range(0, len(left), 2)
+            ]
+        return left[0] if left else NOTHING
+
+    def where(self, bits: dict[int, int]) -> int:
+        """Return the packets with these values of bits."""
+        found = ALL
+        for bit in sorted(bits, reverse=True):
+            found = self._node(bit, NOTHING, found) if bits[bit] else self._node(bit, found, NOTHING)
+        return found
+
+    def rows(self, several: Iterable[dict[int, int]]) -> int:
+        """Return the packets with the values of bits in one of the rows.
+
+        For many rows, this is faster than joining their sets.
+        """
+        alike: dict[frozenset[int], list[dict[int, int]]] = {}
+        for row in several:
+            alike.setdefault(frozenset(row), []).append(row)
+        return self.any_of(self._table(sorted(bits), rows) for bits, rows in alike.items())
+
+    def _table(self, bits: list[int], rows: list[dict[int, int]]) -> int:
+        numbers = sorted({int("0" + "".join([str(row[bit]) for bit in bits]), 2) for row in rows})
+
+        def walk(first: int, last: int, place: int) -> int:
+            if place == len(bits):
+                return ALL
+            if last - first == 1:  # a single row is left
+                return self.where(
+                    {bit: numbers[first] >> len(bits) - 1 - at & 1 for at, bit in enumerate(bits[place:], place)}
+                )
+            shift = len(bits) - 1 - place
+            middle = bisect_left(numbers, (numbers[first] >> shift | 1) << shift, first, last)
+            zero = walk(first, middle, place + 1) if middle > first else NOTHING
+            return self._node(bits[place], zero, walk(middle, last, place + 1) if last > middle else NOTHING)
+
+        return walk(0, len(numbers), 0)
+
+    def below(self, bits: list[int], number: int) -> int:
+        """Return the packets whose bits, the lowest first, are a number of at most `number`.
+
+        Higher bits must be tested earlier.
+        """
+        found = ALL
+        for place, bit in enumerate(bits):
+            found = self._node(bit, ALL, found) if number >> place & 1 else self._node(bit, found, NOTHING)
+        return found
+
+    def forget(self, given: int, bits: Collection[int], moved: Mapping[int, int] = MappingProxyType({})) -> int:
+        """Return the packets that are in the set for some value of the bits.
+
+        :param moved: the new numbers of other bits. They must leave the order of all bits as it is.
+        """
+        if given <= NOTHING or not (bits or moved):
+            return given
+        last = max(*bits, *moved, 0, 0)
+        done: dict[int, int] = {}
+
+        def walk(some: int) -> int:
+            node = some >> 1
+            bit = self._bits[node]
+            if bit > last:
+                return some
+            found = done.get(some)
+            if found is None:
+                zero, one = walk(self._zero[node] ^ some & 1), walk(self._one[node] ^ some & 1)
+                found = done[some] = (
+                    self.either(zero, one) if bit in bits else self._node(moved.get(bit, bit), zero, one)
+                )
+            return found
+
+        return walk(given)
+
+    def only(self, given: int) -> Optional[dict[int, int]]:
+        """Return the values of bits that select the packets of the set; `None` if they are not that simple."""
+        if given == NOTHING:
+            return None
+        found = {}
+        while given > NOTHING:
+            node, flip = given >> 1, given & 1
+            zero, one = self._zero[node] ^ flip, self._one[node] ^ flip
+            if NOTHING not in (zero, one):
+                return None
+            found[self._bits[node]] = int(zero == NOTHING)
+            given = one if zero == NOTHING else zero
+        return found
+
+    def parts(self, given: int, bits: Sequence[int]) -> dict[int, list[Range]]:
+        """Return what remains of a set once the first bits have a value: each remaining set, with the values that leave
+        it.
+
+        :param bits: the highest bit of the value first. The set must not depend on earlier bits.
+        """
+        found: dict[int, list[Range]] = {}
+
+        def walk(some: int, place: int, low: int) -> None:
+            node, last = some >> 1, low + (1 << len(bits) - place) - 1
+            if some == NOTHING:
+                return
+            if place == len(bits) or self._bits[node] > bits[-1]:
+                ranges = found.setdefault(some, [])
+                if ranges and ranges[-1][1] == low - 1:
+                    low = ranges.pop()[0]
+                ranges.append((low, last))
+                return
+            tested = self._bits[node] == bits[place]
+            for value, following in enumerate((self._zero[node], self._one[node])):
+                walk(following ^ some & 1 if tested else some, place + 1, low + value * (last + 1 - low >> 1))
+
+        walk(given, 0, 0)
+        return found
+
+    def example(self, given: int) -> dict[int, int]:
+        """Return the bits of one packet of the set; other bits can have any value."""
+        found = {}
+        while given > NOTHING:
+            node, flip = given >> 1, given & 1
+            zero, one = self._zero[node] ^ flip, self._one[node] ^ flip
+            found[self._bits[node]] = int(zero == NOTHING)
+            given = one if zero == NOTHING else zero
+        return found

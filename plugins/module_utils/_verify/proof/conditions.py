@@ -1,0 +1,272 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which packets a logical flow can match, and which it certainly matches.
+
+The two differ if the match depends on something unknown.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+from typing import Optional
+
+from ..._ovn.match.check import check
+from ..._ovn.match.fields import OMITTED
+from ..._ovn.match.lexer import IPV4, IPV6, MAC, NumberToken
+from ..._ovn.match.tree import And, Cmp, Expression, Name, Node, Not, Or, Truth
+from .bdd import ALL, NOTHING, Sets
+from .header import PORT, Bits, Header, place
+
+Pair = tuple[int, int]  # the packets that can match, and those that certainly match
+MAYBE: Pair = (ALL, NOTHING)
+_WIDTHS = {MAC: 48, IPV4: 32, IPV6: 128}
+GROUP = "_MC_"  # the beginning of the names of multicast groups
+
+
+@lru_cache(maxsize=100_000)
+def parsed(match: str) -> Optional[Expression]:
+    """Return a match; `None` if it contains template variables, or if only other releases of OVN can parse it."""
+    try:
+        return check(match)
+    except ValueError:
+        return None
+
+
+@lru_cache(maxsize=100_000)
+def compared_fields(match: str) -> frozenset[tuple[str, int, int]]:
+    """Return the root, the lowest bit and the number of bits of each field that a match compares."""
+    expression = parsed(match)
+    found: set[tuple[str, int, int]] = set()
+    for field, low, bits in {(cmp.field, cmp.low, cmp.bits) for cmp in expression.comparisons} if expression else ():
+        if not field.predicate:
+            found.add((*place(field, low), bits or PORT))
+        for other in filter(None, (field.predicate, field.needs)):
+            found |= compared_fields(other)
+    return frozenset(found)
+
+
+class PortNumbers:
+    """The numbers of ports by name. As in OVN, the empty name and `none` are 0."""
+
+    def __init__(self, names: Iterable[str]) -> None:
+        self._numbers = {"": 0, "none": 0}
+        for name in names:
+            self.number(name)
+
+    def number(self, name: str) -> int:
+        """Return the number of a port."""
+        return self._numbers.setdefault(name, len(self._numbers))
+
+    def name(self, number: int) -> str:
+        """Return the name of the port with a number."""
+        return list(self._numbers)[number]
+
+
+class Conditions:
+    """The evaluation of matches.
+
+    :param groups: the names of the ports in each port group, by datapath.
+    :param addresses: the addresses in each address set.
+    """
+
+    def __init__(
+        self,
+        sets: Sets,
+        ports: PortNumbers,
+        groups: Mapping[str, Mapping[str, Iterable[str]]],
+        addresses: Mapping[str, Iterable[NumberToken]],
+    ) -> None:
+        self.datapath = ""  # the datapath whose flows are evaluated
+        self._sets, self._ports, self._groups, self._addresses = sets, ports, groups, addresses
+        self._known_widths: dict[str, set[Optional[int]]] = {}  # of the addresses in each set
+        self._known: dict[tuple[Bits, tuple[object, ...]], Pair] = {}
+
+    def of(self, match: str, header: Header, among: int = ALL) -> Pair:
+        """Return the packets among the given ones that match."""
+        expression = parsed(match)
+        if not expression:
+            return among, NOTHING
+        possible, certain = self._node(expression.tree, True, header, among)
+        return possible, NOTHING if any(map(self._is_rejected, expression.comparisons)) else certain
+
+    def _is_rejected(self, cmp: Cmp) -> bool:
+        """Return whether a comparison names a set that is missing or has another type.
+
+        OVN then skips the whole flow, with its other alternatives.
+        """
+        names = [constant.name for constant in cmp.constants if isinstance(constant, Name)]
+        if not cmp.field.width:
+            return any(name not in self._groups.get(self.datapath, {}) for name in names)
+        return any(name not in self._addresses or self._widths(name) - {cmp.field.width} for name in names)
+
+    def _widths(self, name: str) -> set[Optional[int]]:
+        if name not in self._known_widths:
+            self._known_widths[name] = {_WIDTHS.get(address.format) for address in self._addresses[name]}
+        return self._known_widths[name]
+
+    def _node(self, node: Node, positive: bool, header: Header, among: int = ALL) -> Pair:
+        if isinstance(node, Cmp):
+            return self._within(self._compared(node, positive, header), among)
+        if isinstance(node, Not):
+            return self._node(node.node, not positive, header, among)
+        if isinstance(node, (And, Or)):
+            both = isinstance(node, And) is positive
+            found: Pair = (among, among) if both else (NOTHING, NOTHING)
+            for part in node.nodes:
+                found = self._joined(found, self._node(part, positive, header, found[0] if both else ALL), both)
+                if both and found[0] == NOTHING:
+                    break
+            return found if both else self._within(found, among)
+        if isinstance(node, Truth):
+            return (among, among) if node.value is positive else (NOTHING, NOTHING)
+        return among, NOTHING  # is_chassis_resident
+
+    def _within(self, found: Pair, among: int) -> Pair:
+        return found if among == ALL else (self._sets.both(found[0], among), self._sets.both(found[1], among))
+
+    def _joined(self, one: Pair, other: Pair, both: bool) -> Pair:
+        join = self._sets.both if both else self._sets.either
+        return join(one[0], other[0]), join(one[1], other[1])
+
+    def _compared(self, cmp: Cmp, positive: bool, header: Header) -> Pair:
+        relation = cmp.relation_if(positive)
+        field = cmp.field
+        if field.predicate:
+            truth = cmp.truth(relation)
+            if truth is None:
+                return MAYBE
+            found = self._predicate(field.predicate, header)
+            return found if truth else _opposite(found)
+        if field.name in OMITTED:
+            return self._predicate(field.needs, header)
+        root, low = place(field, cmp.low)
+        bits = header.read(root, low, cmp.bits or PORT)
+        key = (bits, (relation, *cmp.constants, *([] if field.width else [self.datapath])))
+        known = self._known.get(key)
+        if known is None:
+            known = self._known[key] = (
+                self.named(bits, relation, cmp.constants) if not field.width else self._measured(bits, relation, cmp)
+            )
+        if not field.needs or (
+            relation == "!="
+            and all(isinstance(some, Name) and not self._addresses.get(some.name, True) for some in cmp.constants)
+        ):
+            return known  # comparing with an empty address set is true for every packet
+        return self._joined(known, self._predicate(field.needs, header), True)
+
+    def _predicate(self, text: str, header: Header) -> Pair:
+        known = header.predicates.get(text)
+        if known is None:
+            known = header.predicates[text] = self.of(text, header)
+        return known
+
+    def row(self, match: str, header: Header) -> Optional[dict[int, int]]:
+        """Return the only values of bits with which packets match, if the match is that simple."""
+        expression = parsed(match)
+        nodes = (
+            expression.tree.nodes
+            if expression and isinstance(expression.tree, And)
+            else [expression.tree]
+            if expression
+            else [None]
+        )
+        found: dict[int, int] = {}
+        for node in nodes:
+            if (
+                not isinstance(node, Cmp)
+                or node.relation != "=="
+                or len(node.constants) != 1
+                or isinstance(node.constants[0], Name)
+                or node.field.predicate
+            ):
+                return None
+            if node.field.name in OMITTED or (
+                node.field.needs and self._predicate(node.field.needs, header) != (ALL, ALL)
+            ):
+                return None
+            constant = node.constants[0]
+            value, mask = (
+                (constant.value, constant.mask)
+                if isinstance(constant, NumberToken)
+                else (self._ports.number(constant), None)
+            )
+            root, low = place(node.field, node.low)
+            for position, bit in enumerate(header.read(root, low, node.bits or PORT)):
+                wanted = value >> position & 1
+                if (mask is None or mask >> position & 1) and (bit < 2 or found.setdefault(bit, wanted) != wanted):
+                    return None
+        return found
+
+    def named(self, bits: Bits, relation: str, constants: Iterable[object]) -> Pair:
+        """Compare a port with names and port groups."""
+        names: set[str] = set()
+        for constant in constants:
+            if isinstance(constant, Name):
+                members = self._groups.get(self.datapath, {}).get(constant.name)
+                if members is None:  # OVN skips a flow with a port group that has no port in its datapath
+                    return MAYBE
+                names.update(members)
+            elif str(constant).startswith(GROUP):
+                return MAYBE
+            else:
+                names.add(str(constant))
+        found = self.equal(bits, ((self._ports.number(name), None) for name in names))
+        return found if relation == "==" else _opposite(found)
+
+    def equal(self, bits: Bits, numbers: Iterable[tuple[int, Optional[int]]]) -> Pair:
+        """Return the packets whose field has one of the values, each with a mask or `None`."""
+        can, must = [], []
+        for value, mask in numbers:
+            tests: dict[int, int] = {}
+            certain = True
+            for position, bit in enumerate(bits):
+                if mask is not None and not mask >> position & 1:
+                    continue
+                wanted = value >> position & 1
+                if bit < 0:
+                    certain = False
+                elif tests.setdefault(bit, wanted) != wanted or (bit < 2 and bit != wanted):
+                    break
+            else:
+                found = self._sets.where({bit: wanted for bit, wanted in tests.items() if bit > 1})
+                can.append(found)
+                if certain:
+                    must.append(found)
+        every = self._sets.any_of(can)
+        return every, every if len(must) == len(can) else self._sets.any_of(must)
+
+    def _measured(self, bits: Bits, relation: str, cmp: Cmp) -> Pair:
+        numbers: list[NumberToken] = []
+        for constant in cmp.constants:
+            if isinstance(constant, Name):
+                if constant.name not in self._addresses or self._widths(constant.name) - {cmp.field.width}:
+                    return MAYBE
+                numbers += self._addresses[constant.name]
+            elif isinstance(constant, NumberToken):
+                numbers.append(constant)
+        if relation in ("==", "!="):
+            found = self.equal(bits, ((number.value, number.mask) for number in numbers))
+            return found if relation == "==" else _opposite(found)
+        if len(numbers) != 1 or numbers[0].mask is not None:
+            return MAYBE
+        value = numbers[0].value - (relation in ("<", ">="))
+        below = self._below(bits, value)
+        return below if relation in ("<", "<=") else _opposite(below)
+
+    def _below(self, bits: Bits, value: int) -> Pair:
+        """Compare a field with a number."""
+        if value < 0:
+            return NOTHING, NOTHING
+        if all(bit > 1 for bit in bits) and list(bits) == sorted(bits, reverse=True):
+            found = self._sets.below(list(bits), value)
+            return found, found
+        if any(bit not in (0, 1) for bit in bits):
+            return MAYBE
+        smaller = sum(bit << position for position, bit in enumerate(bits)) <= value
+        return (ALL, ALL) if smaller else (NOTHING, NOTHING)
+
+
+def _opposite(pair: Pair) -> Pair:
+    return pair[1] ^ 1, pair[0] ^ 1

@@ -1,0 +1,317 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Follow sets of packets through logical flows, until no packet reaches anything new."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Collection, Iterable, Iterator
+from itertools import groupby
+from typing import Any, NamedTuple, Optional
+
+from .bdd import ALL, NOTHING, Sets, TooLarge
+from .conditions import Conditions, PortNumbers
+from .dead_ends import SENDS, lost_neighbors, neighbor
+from .effects import NEXT, OBSTACLE, OUTPUT, Effects
+from .header import IN, OUT, PORT, UNKNOWN, Header, is_sent, width
+from .live_registers import EGRESS, INGRESS, read_from
+from .model import OUTSIDE, DatapathPort, LogicalFlow, Model, Stage
+from .security import Security
+
+_REDIRECTS = re.compile(r"^(?!.*\breject \{).*(?:\bnext\(|\bmirror\(|\b(?:in|out)port\b *(?:=|<->))")
+_LEARNED = re.compile(r"\bget_(?:arp|nd|fdb)\(")
+OWN_MAC = "svc_monitor_mac"  # the address set with the MAC address from which OVN checks the health of backends
+_VTEP = "\0"  # the input port of packets from an EVPN fabric; no port can have this name
+_LOOPBACK = 0  # the bit of flags that allows packets to return to their port
+
+
+class Arrival(NamedTuple):
+    """Packets that reach a receiver."""
+
+    header: Header
+    packets: int
+
+
+_NO_HEADER = Header({})
+
+
+class _Group:
+    """The packets that the flows of a table handle in the same way.
+
+    Many tables have a flow for each port or address, which are joined as rows.
+    """
+
+    def __init__(self, sets: Sets, target: tuple[Any, ...] = (), header: Header = _NO_HEADER) -> None:
+        self._sets, self.target, self.header = sets, target, header
+        self._others: list[int] = []
+        self._rows: list[dict[int, int]] = []
+
+    def add(self, packets: int, row: Optional[dict[int, int]] = None) -> None:
+        """Add the packets of a set that also match a row."""
+        values = self._sets.only(packets) if row else None
+        if row and values is not None:
+            self._rows.append({**row, **values})
+        else:
+            self._others.append(self._sets.both(packets, self._sets.where(row)) if row else packets)
+
+    def packets(self) -> int:
+        """Return all packets."""
+        return self._sets.any_of([*self._others, self._sets.rows(self._rows)])
+
+
+def following(stage: Stage, target: tuple[Any, ...]) -> Stage:
+    """Return the table where the action `next` continues."""
+    return stage[0], target[1] or stage[1], stage[2] + 1 if target[2] is None else target[2]
+
+
+class Spread:
+    """The paths of packets through a network.
+
+    :param senders: names of ports, as `receivers`.
+    :param deadline: `time.monotonic()` until which the packets must have been followed.
+    :param among: the packets to follow, as they were sent.
+    """
+
+    def __init__(
+        self,
+        model: Model,
+        sets: Sets,
+        ports: PortNumbers,
+        senders: Collection[str],
+        receivers: Collection[str],
+        deadline: float,
+        among: int = ALL,
+    ) -> None:
+        self._deadline, self._among = deadline, among
+        self._model, self._sets, self._ports, self._receivers = model, sets, ports, frozenset(receivers)
+        self.conditions = Conditions(sets, ports, model.groups, model.addresses)
+        rules = (
+            {name: port.security for name in some if (port := model.ports.get(name)) and port.security}
+            for some in (senders, receivers)
+        )
+        self._effects = Effects(sets, ports, self.conditions, Security(sets, ports, self.conditions, *rules))
+        self._of_datapath: dict[str, list[DatapathPort]] = {}
+        for port in model.ports.values():
+            self._of_datapath.setdefault(port.datapath, []).append(port)
+        self._order = {datapath: number for number, datapath in enumerate(self._of_datapath)}
+        self._names = {datapath: {port.name for port in some} for datapath, some in self._of_datapath.items()}
+        changing = {
+            stage[0]
+            for stage, flows in model.flows.items()
+            if stage[1] == EGRESS and any(_REDIRECTS.search(flow.actions) for flow in flows)
+        }
+        # The ports that matter for each datapath: receivers, and those that lead to other networks. The egress pipeline
+        # never selects another port.
+        self._ways = {
+            datapath: {port.name for port in some if port.name in self._receivers or port.peer or port.type in OUTSIDE}
+            for datapath, some in self._of_datapath.items()
+            if datapath not in changing
+        }
+        self._lost = lost_neighbors(model, self._ways)
+        self._used = read_from(model.flows)
+        self._stages: dict[tuple[Stage, Any], list[tuple[tuple[Any, ...], Header, int]]] = {}
+        self.closed = False  # whether packets that leave to other networks never return
+        self._doubts: Optional[list[LogicalFlow]] = None
+        self.arrived: list[Arrival] = []
+        self.obstacles: list[LogicalFlow] = []
+
+    def run(self, starts: Iterable[tuple[str, Header, int]]) -> None:
+        """Follow packets that enter datapaths."""
+        waiting = {(datapath, INGRESS, 0): {header.key: (header, packets)} for datapath, header, packets in starts}
+        seen: dict[tuple[Stage, Any], int] = {}
+        while waiting:
+            if time.monotonic() > self._deadline:
+                raise TooLarge("following all packets takes longer than timeout; raise it, or use smaller groups")
+            stage = min(waiting, key=lambda stage: (self._order[stage[0]], stage[1] == EGRESS, stage[2]))
+            for key, (now, some) in waiting.pop(stage).items():
+                known = seen.get((stage, key), NOTHING)
+                new = self._sets.without(some, known)
+                if new != NOTHING:
+                    seen[stage, key] = self._sets.either(known, new)
+                    for target, after, moved in self._through(stage, now, new):
+                        headers = waiting.setdefault(target, {})
+                        headers[after.key] = (
+                            after,
+                            self._sets.either(moved, headers[after.key][1] if after.key in headers else NOTHING),
+                        )
+
+    def _through(self, stage: Stage, header: Header, packets: int) -> Iterator[tuple[Stage, Header, int]]:
+        """Let packets pass a table, and return the tables where they continue."""
+        if self._doubts is not None:
+            self._doubts += self._doubtful(stage, header, packets)
+        datapath, pipeline, _table = stage
+        for target, after, condition in self._relations(stage, header):
+            if self._sets.both(packets, condition) == NOTHING:
+                continue
+            after, moved = self._move(packets, condition, header, after)
+            if target[0] == NEXT:
+                yield following(stage, target), after, moved
+            elif target[0] != OUTPUT:
+                yield from self._leave(after, moved)
+            elif pipeline == INGRESS:
+                yield from self._switched(datapath, after, moved)
+            else:
+                yield from self._delivered(datapath, after, moved)
+
+    def doubts(self, datapath: str, header: Header, packets: int) -> list[LogicalFlow]:
+        """Return the flows that may let one packet pass or not, depending on what logical flows do not tell."""
+        self._doubts = []
+        self.run([(datapath, header, packets)])
+        found, self._doubts = self._doubts, None
+        return list(dict.fromkeys(found))
+
+    def _doubtful(self, stage: Stage, header: Header, packets: int) -> Iterator[LogicalFlow]:
+        self.conditions.datapath = stage[0]
+        for flow in self._model.flows.get(stage, ()):
+            can, must = self.conditions.of(flow.match, header, packets)
+            if can != must or (can != NOTHING and _LEARNED.search(flow.actions)):
+                yield flow
+            if must == packets:
+                return
+
+    def _move(self, packets: int, condition: int, before: Header, after: Header) -> tuple[Header, int]:
+        """Return the packets that meet a condition, without values that no field has any more, and their header."""
+        moved = self._sets.both(packets, condition)
+        header, bits = after.moved()
+        return header, self._sets.forget(moved, {bit for bit in before.bits - after.bits if not is_sent(bit)}, bits)
+
+    def _relations(self, stage: Stage, header: Header) -> list[tuple[tuple[Any, ...], Header, int]]:
+        """Return where packets with this header continue from a table: for each target, the packets that some flow
+        sends there.
+        """
+        known = self._stages.get((stage, header.key))
+        if known is None:
+            known = self._stages[stage, header.key] = list(self._decide(stage, header))
+        return known
+
+    def _decide(self, stage: Stage, header: Header) -> Iterator[tuple[tuple[Any, ...], Header, int]]:
+        sets = self._sets
+        self.conditions.datapath = stage[0]
+        ways, names = self._ways.get(stage[0]), self._names[stage[0]]
+        # Packets that no flow of a higher priority certainly matches.
+        among = left = sets.both(
+            self._among, self.at(header, OUT, ways) if stage[1] == EGRESS and ways is not None else ALL
+        )
+        found: dict[Any, _Group] = {}
+        for _priority, flows in groupby(self._model.flows.get(stage, ()), lambda flow: flow.priority):
+            here: dict[Any, _Group] = {}
+            certain = _Group(sets)
+            for flow in flows:
+                row = self.conditions.row(flow.match, header) or None
+                can, must = (ALL, ALL) if row else self.conditions.of(flow.match, header, among)
+                if can == NOTHING:
+                    continue
+                certain.add(must, row)
+                only = SENDS.fullmatch(flow.actions)
+                if (only and ways is not None and only[1] in names and only[1] not in ways) or neighbor(
+                    flow
+                ) in self._lost:
+                    continue
+                for target, after, packets in self._effects.of(flow.actions, header):
+                    if target[0] == OBSTACLE:
+                        self.obstacles.append(flow)
+                        continue
+                    rest = after.needed(
+                        self._used.get(following(stage, target) if target[0] == NEXT else (stage[0], EGRESS, 0), {})
+                    )
+                    some = sets.forget(packets, after.bits - rest.bits - header.bits)
+                    here.setdefault((target, rest.key), _Group(sets, target, rest)).add(
+                        sets.both(can, some) if row is None else some, row
+                    )
+            for key, group in here.items():
+                found.setdefault(key, _Group(sets, group.target, group.header)).add(sets.both(left, group.packets()))
+            left = sets.without(left, certain.packets())
+            if left == NOTHING:
+                break
+        for group in found.values():
+            yield group.target, group.header, group.packets()
+
+    def at(self, header: Header, root: str, names: Iterable[str]) -> int:
+        """Return the packets whose input or output port has one of the names."""
+        return self.conditions.equal(header.read(root, 0, PORT), ((self._ports.number(name), None) for name in names))[
+            0
+        ]
+
+    def _switched(self, datapath: str, header: Header, packets: int) -> Iterator[tuple[Stage, Header, int]]:
+        """Hand packets to the egress pipeline of their output port, or of each port of a multicast group."""
+        sets = self._sets
+        here = self._of_datapath[datapath]
+        several: dict[str, Collection[str]] = dict(self._model.multicast.get(datapath, {}))
+        several.update((port.name, (port.distributed,)) for port in here if port.distributed)
+        clean = header.without("reg", "xreg", "xxreg")
+        flags = header.read("flags", 0, 32)  # ovn-trace clears them, ovn-controller does not
+        clean = clean.write("flags", 0, [UNKNOWN if bit else 0 for bit in flags])
+        for name, members in several.items():
+            hit = sets.both(packets, self.at(header, OUT, [name]))
+            if hit != NOTHING:
+                packets = sets.without(packets, hit)
+                if datapath in self._model.evpn:
+                    yield from self._leave(header, hit)
+                room = clean.write(OUT, 0, clean.free(OUT, 0, PORT, header.bits))
+                yield from self._to_egress(
+                    datapath, *self._move(hit, self.at(room, OUT, members), header, room), not flags[_LOOPBACK]
+                )
+        yield from self._to_egress(datapath, *self._move(packets, ALL, header, clean), not flags[_LOOPBACK])
+
+    def _to_egress(
+        self, datapath: str, header: Header, packets: int, forward: bool
+    ) -> Iterator[tuple[Stage, Header, int]]:
+        if forward:  # packets do not return to the network from which they came
+            others = [port.name for port in self._of_datapath[datapath] if port.peer or port.type in OUTSIDE]
+            same = [self._sets.both(self.at(header, IN, [name]), self.at(header, OUT, [name])) for name in others]
+            packets = self._sets.without(packets, self._sets.any_of(same))
+        if datapath in self._ways:
+            packets = self._sets.both(packets, self.at(header, OUT, self._ways[datapath]))
+        if packets != NOTHING:
+            yield (datapath, EGRESS, 0), header, packets
+
+    def _delivered(self, datapath: str, header: Header, packets: int) -> Iterator[tuple[Stage, Header, int]]:
+        """Deliver packets to their output port, or hand them to the datapath behind it."""
+        here = self._of_datapath[datapath]
+        arrived = self._sets.both(
+            packets, self.at(header, OUT, [port.name for port in here if port.name in self._receivers])
+        )
+        if arrived != NOTHING:
+            self.arrived.append(Arrival(header, arrived))
+        beyond: dict[str, list[DatapathPort]] = {}
+        for port in here:
+            if port.peer in self._model.ports:
+                beyond.setdefault(self._model.ports[port.peer].datapath, []).append(port)
+        clean = header.without("reg", "xreg", "xxreg", "flags", "ct_", OUT)
+        for other, ports in beyond.items():
+            room = clean.write(IN, 0, clean.free(IN, 0, PORT, header.bits))
+            pairs = [
+                self._sets.both(self.at(header, OUT, [port.name]), self.at(room, IN, [port.peer or ""]))
+                for port in ports
+            ]
+            yield (other, INGRESS, 0), *self._move(packets, self._sets.any_of(pairs), header, room)
+        outside = self._sets.both(packets, self.at(header, OUT, [port.name for port in here if port.type in OUTSIDE]))
+        if outside != NOTHING:
+            yield from self._leave(header, outside)
+
+    def _leave(self, header: Header, packets: int) -> Iterator[tuple[Stage, Header, int]]:
+        """Let packets return from networks that OVN does not control.
+
+        These switch or route packets, but do not translate their addresses.
+        """
+        if self.closed:
+            return
+        switched = header.without("reg", "xreg", "xxreg", "flags", "ct_", OUT)
+        routed = switched.write("eth.src", 0, switched.free("eth.src", 0, width("eth.src"), header.bits))
+        for root in ("eth.dst", "ip.ttl"):
+            routed = routed.write(root, 0, (UNKNOWN,) * width(root))
+        # other routers do not use the MAC address of OVN itself
+        foreign = self.conditions.of(f"eth.src != ${OWN_MAC}", routed)[0]
+        entrances = [(port.datapath, port.name) for port in self._model.ports.values() if port.type in OUTSIDE]
+        for datapath, name in (*entrances, *((datapath, _VTEP) for datapath in self._model.evpn)):
+            for clean, some in ((switched, ALL), (routed, foreign)):
+                room = clean.write(IN, 0, clean.free(IN, 0, PORT, header.bits))
+                if name == _VTEP:
+                    # from_evpn_vtep, which only holds in the first switch
+                    room = room.write("__inport", 31, (UNKNOWN,))
+                yield (
+                    (datapath, INGRESS, 0),
+                    *self._move(packets, self._sets.both(some, self.at(room, IN, [name])), header, room),
+                )

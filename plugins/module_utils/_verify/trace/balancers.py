@@ -1,0 +1,49 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the backends of load balancers in the actions of logical flows."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import Optional
+
+from .parse import Step
+
+_NAME = r'"(?:[^"\\]|\\.)*"'
+_BACKENDS = re.compile(rf'ct_lb(?:_mark)?(?:_local)?\(backends=((?:{_NAME}|[^;)"]+)*)')
+_BACKEND = re.compile(rf'(?:({_NAME}):)?([^",]+)')
+_STATELESS = re.compile(r"ip[46]\.dst = ([0-9a-f.:]+); (?:tcp|udp|sctp)\.dst = (\d+);")  # the option use_stateless_nat
+
+
+def balanced(step: Step) -> dict[str, Optional[str]]:
+    """Return the backends among which a step chooses; empty if it does no load balancing.
+
+    A backend has the name of its port if each chassis only uses its own ports (the option `distributed`).
+    """
+    actions = " ".join(step.actions)
+    found = _BACKENDS.search(actions)
+    if found:
+        return {entry[2]: json.loads(entry[1]) if entry[1] else None for entry in _BACKEND.finditer(found[1])}
+    stateless = _STATELESS.search(actions)
+    if stateless:
+        return {f"[{stateless[1]}]:{stateless[2]}" if ":" in stateless[1] else f"{stateless[1]}:{stateless[2]}": None}
+    return {}
+
+
+def list_of(action: str) -> str:
+    """Return the list of backends in an action; empty if it has none."""
+    found = _BACKENDS.search(action)
+    return found[1] if found else ""
+
+
+def entries(backends: str) -> list[str]:
+    """Return the entries of a list of backends, each once."""
+    return list({entry[2]: entry[0] for entry in _BACKEND.finditer(backends)}.values())
+
+
+def with_list(action: str, backends: str) -> str:
+    """Return an action with another list of backends."""
+    found = _BACKENDS.search(action)
+    return action[: found.start(1)] + backends + action[found.end(1) :] if found else action

@@ -1,0 +1,59 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Replace a verdict by `unknown` where it depends on something that the simulation cannot know."""
+
+from __future__ import annotations
+
+import re
+from typing import Optional
+
+from .parse import Step
+from .verdict import DROPPED, REJECTED, UNKNOWN, Verdict, translated
+
+PORT_RANGE = re.compile(r"ct_dnat(?:_in_czone)?\([^,)]+, ?(\d+)(?:-(\d+))?\)")  # external_port_range
+_NEW_PORT = re.compile(r"(?:tcp|udp|sctp)\.dst = \d+;")
+
+
+def port_range(step: Step) -> Optional[str]:
+    """Return the port or the range to which a NAT rule has changed the destination port; `None` for other steps."""
+    found = PORT_RANGE.search(" ".join(step.actions))
+    if not found or step.generated or not any(map(_NEW_PORT.fullmatch, step.actions)):
+        return None
+    return found[1] if found[2] in (None, found[1]) else f"{found[1]}-{found[2]}"
+
+
+def doubted(verdict: Verdict, path: list[Step], states: list[str]) -> Verdict:
+    """Return the verdict, or `unknown` if it rests on an address or port that only connection tracking knows.
+
+    :param states: the connection tracking states of the packet.
+    """
+    own = [step for step in path if not step.generated]
+    if any(flag in state.split(",") for state in states for flag in ("rpl", "rel")):
+        for index, step in enumerate(own):
+            if (
+                "unsnat" in step.stage
+                and step.changes
+                and not any(_has_new_destination(later, step) for later in own[index:])
+            ):
+                return Verdict(
+                    UNKNOWN,
+                    [],
+                    step,
+                    "only connection tracking knows to which host the reply to a connection with SNAT returns",
+                )
+    if verdict.verdict in (DROPPED, REJECTED):
+        for step in own:
+            ports = port_range(step)
+            if ports and "-" in ports:
+                return Verdict(
+                    UNKNOWN,
+                    [],
+                    step,
+                    f"connection tracking chooses a destination port in {ports}, and only the first one is simulated",
+                )
+    return verdict
+
+
+def _has_new_destination(step: Step, unsnat: Step) -> bool:
+    return step.datapath == unsnat.datapath and any(change["type"] == "dnat" for change in translated(step))

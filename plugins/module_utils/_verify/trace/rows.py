@@ -1,0 +1,147 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the Northbound rows from which ovn-northd created the logical flows that a packet met.
+
+`external_ids:stage-hint` of a logical flow has the first 8 digits of the uuid of its Northbound row. A server cannot
+search for a part of a uuid. So the flows are selected by their match, and only the uuids are read of the tables from
+which a flow can come.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import Any
+
+from ..._base.ovsdb.client import Client, Select
+from ..._ovn.southbound.read import native_rows, of_uuid
+from ..._ovn.tables.named import label_of
+from .parse import Step
+
+Row = dict[str, Any]
+FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))
+
+# The Northbound tables from which the flows of a logical flow table are created, by a part of its name. The first match
+# counts.
+_TABLES: tuple[tuple[str, tuple[str, ...]], ...] = (
+    ("acl", ("ACL", "DHCP_Options")),
+    ("qos", ("QoS",)),
+    ("dhcp", ("DHCP_Options", "DHCP_Relay")),
+    ("ip_routing", ("Logical_Router_Static_Route",)),
+    ("lr_in_policy", ("Logical_Router_Policy",)),
+    ("_lb", ("Load_Balancer",)),
+    ("pre_stateful", ("Load_Balancer",)),
+    ("nat", ("NAT", "Load_Balancer")),
+    ("defrag", ("Load_Balancer",)),
+    ("gw_redirect", ("NAT", "Load_Balancer")),
+    ("lr_in_ip_input", ("NAT", "Load_Balancer")),
+    ("arp_resolve", ("NAT",)),
+    ("egr_loop", ("NAT",)),
+)
+_PORTS = ("Logical_Switch_Port", "Logical_Router_Port")
+_OWNERS = {
+    "ACL": (("Logical_Switch", "acls"), ("Port_Group", "acls")),
+    "QoS": (("Logical_Switch", "qos_rules"),),
+    "Logical_Router_Static_Route": (("Logical_Router", "static_routes"),),
+    "Logical_Router_Policy": (("Logical_Router", "policies"),),
+    "NAT": (("Logical_Router", "nat"),),
+}
+
+
+def hints(southbound: Client, steps: list[Step]) -> dict[str, str]:
+    """Return the first 8 digits of the uuid of the Northbound row of each flow, by the flow as the steps name it."""
+    flows = {step.flow: step for step in steps if step.flow}
+    selects = [
+        FLOWS._replace(
+            where=(
+                ("pipeline", "==", step.pipeline),
+                ("table_id", "==", step.table),
+                ("priority", "==", step.priority),
+                ("match", "==", step.match),
+            )
+        )
+        for step in flows.values()
+    ]
+    found = {}
+    for rows in native_rows(southbound, *selects) if selects else ():
+        for row in rows:
+            hint = row["external_ids"].get("stage-hint")
+            if hint and row["_uuid"][:8] in flows:
+                found[row["_uuid"][:8]] = hint
+    return found
+
+
+def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> dict[str, Row]:
+    """Return the Northbound rows by their flows, each with its table, uuid, name and parent."""
+    wanted: dict[str, set[str]] = {}
+    ports: dict[str, set[str]] = {}
+    for step in steps:
+        hint = of_flow.get(step.flow or "")
+        if hint is None:
+            continue
+        for table in next((tables for piece, tables in _TABLES if piece in step.stage), ()):
+            wanted.setdefault(table, set()).add(hint)
+        ports.setdefault(hint, set()).update(_ports_of(step))
+    uuids = {**_by_prefix(northbound, wanted), **_by_name(northbound, ports)}
+    rows = read_rows(northbound, set(uuids.values()))
+    return {flow: rows[uuids[hint]] for flow, hint in of_flow.items() if hint in uuids and uuids[hint] in rows}
+
+
+def _ports_of(step: Step) -> set[str]:
+    """Return the names of the ports that a step mentions."""
+    text = " ".join([step.match, *step.actions])
+    names = {name.replace('\\"', '"') for name in re.findall(r'"((?:[^"\\]|\\.)*)"', text)}
+    return names | {name for name in (step.inport, step.outport) if name}
+
+
+def _by_prefix(northbound: Client, wanted: dict[str, set[str]]) -> dict[str, tuple[str, str]]:
+    selects = [Select(table, (), ("_uuid",)) for table in wanted if northbound.schema.has(table)]
+    found = {}
+    for select, rows in zip(selects, northbound.select(*selects)):
+        for row in rows:
+            uuid = row["_uuid"][1]
+            if uuid[:8] in wanted[select.table]:
+                found[uuid[:8]] = (select.table, uuid)
+    return found
+
+
+def _by_name(northbound: Client, ports: dict[str, set[str]]) -> dict[str, tuple[str, str]]:
+    names = sorted(set().union(*ports.values())) if ports else []
+    selects = [Select(table, (("name", "==", name),), ("_uuid",)) for name in names for table in _PORTS]
+    found = {}
+    for select, rows in zip(selects, northbound.select(*selects)):
+        for row in rows:
+            uuid = row["_uuid"][1]
+            if uuid[:8] in ports:
+                found[uuid[:8]] = (select.table, uuid)
+    return found
+
+
+def read_rows(northbound: Client, keys: Iterable[tuple[str, str]]) -> dict[tuple[str, str], Row]:
+    """Return complete rows and the names of their parents, read in one transaction."""
+    schema = northbound.schema
+    ordered = sorted(keys)
+    rows = [of_uuid(Select(table, (), ("_uuid", *schema.columns(table))), uuid) for table, uuid in ordered]
+    owners = [
+        (key, Select(table, ((column, "includes", ["uuid", key[1]]),), ("_uuid", "name")))
+        for key in ordered
+        for table, column in _OWNERS.get(key[0], ())
+    ]
+    results = native_rows(northbound, *rows, *(select for dummy, select in owners)) if ordered else []
+    found = {}
+    for key, result in zip(ordered, results):
+        if result:
+            columns = {name: value for name, value in result[0].items() if name != "_uuid"}
+            found[key] = {
+                "table": key[0],
+                "uuid": key[1],
+                "name": label_of(key[0], columns),
+                "of": None,
+                "row": columns,
+            }
+    for (key, select), result in zip(owners, results[len(ordered) :]):
+        for row in result:
+            if key in found:
+                found[key]["of"] = {"table": select.table, "name": row["name"]}
+    return found

@@ -1,0 +1,130 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plan from which backup a database is restored, and describe what is lost. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any, Optional
+
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.daemon_columns import OWNERS
+
+from .recovery import Member, refuse_next_deploy, refuse_unreachable, serves
+
+Backup = Mapping[str, Any]
+_UNITS = ((86400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
+
+
+def restore(
+    database: str,
+    mode: str,
+    hosts: Iterable[str],
+    seen: Mapping[str, Member],
+    backups: Mapping[str, Backup],
+    now: Optional[Backup],
+    directory: str,
+) -> dict[str, Any]:
+    """Find the newest backup for a database that is not running, or that returns to an earlier state.
+
+    hosts: those that should have a member, without the lost ones.
+    seen: what ovsdb_member_info found on each of them that this run reaches.
+    backups: the newest backup that ovsdb_backup_info found on each host, also on hosts without a member.
+    now: a new backup of a running database that returns to an earlier state; None otherwise.
+    directory: where a host stores a backup from another host.
+    """
+    result: dict[str, Any] = {"source": None, "refusals": [], "notes": [], "losses": []}
+    serving = [host for host, member in seen.items() if serves(member)]
+    running = f"{database}: running on {', '.join(serving)}"
+    if serving and now is None:
+        more = (
+            f"{OWNERS[database]} keep it up to date"
+            if database in OWNERS
+            else "set ovn_restore_time to return to an earlier state"
+        )
+        result["notes"].append(f"{running}, and stays unchanged; {more}.")
+        return result
+    refusal = refuse_unreachable(database, hosts, seen)
+    if refusal:
+        result["refusals"].append(refusal)
+        return result
+    host = max(backups, key=lambda name: backups[name]["time"], default=None)  # the first of equals
+    if host is None and database not in OWNERS:
+        result["refusals"].append(
+            f"{database}: no intact backup found for the requested time. "
+            "Set ovn_restore_from to use one from the controller."
+        )
+        return result
+    if now and host and now["content"] == backups[host]["content"]:
+        result["notes"].append(f"{running}, with the same content as {host}:{backups[host]['file']}.")
+        return result
+    source = _source(host, backups[host]["file"], seen, directory) if host else {"host": None, "contents": None}
+    result["refusals"] += refuse_next_deploy(database, mode, hosts, seen, source["host"])
+    if not result["refusals"]:
+        result["source"] = source
+        result["losses"].append(_loss(database, seen, host, backups.get(host or ""), now, serving))
+    return result
+
+
+def _source(host: str, file: str, seen: Mapping[str, Member], directory: str) -> dict[str, str]:
+    """The host that creates the database, and its backup file.
+
+    `brought` is the file on the host that it is copied from.
+    """
+    if host in seen:
+        return {"host": host, "contents": file}
+    return {"host": next(iter(seen)), "contents": f"{directory}/{file.rpartition('/')[2]}", "brought": file}
+
+
+def _loss(
+    database: str,
+    seen: Mapping[str, Member],
+    host: Optional[str],
+    backup: Optional[Backup],
+    now: Optional[Backup],
+    serving: list[str],
+) -> str:
+    """Describe the current state, the age of the backup, and what is lost."""
+    if backup is None:
+        return (
+            f"{database}: not running, and without a backup. It will be created empty, and {OWNERS[database]} fill it."
+        )
+    becomes = f"It returns to its state of {_ago(backup['age'])} ago: {host}:{backup['file']}"
+    if now:
+        return f"{database}: running on {', '.join(serving)}. {_difference(now, backup)} {becomes}"
+    left = [name for name, member in seen.items() if member["storage"] == "clustered" and member["cid"]]
+    more = (
+        f" {', '.join(left)} still has all changes since the backup; northbound.ovn.recover_quorum keeps them."
+        if left
+        else ""
+    )
+    more += "".join(
+        f" {name} still has its file; start the server to keep all changes."
+        for name, member in seen.items()
+        if member["content"]
+    )
+    return f"{database}: not running.{more} {becomes}"
+
+
+def _difference(now: Backup, backup: Backup) -> str:
+    """The tables in which two databases differ."""
+    tables = sorted(
+        name for name in {*now["tables"], *backup["tables"]} if now["tables"].get(name) != backup["tables"].get(name)
+    )
+    changes = (f"{name} ({_counted(_rows(now, name), 'row')}, {_rows(backup, name)} then)" for name in tables)
+    return f"Changed since then: {', '.join(changes) or 'its schema'}."
+
+
+def _rows(content: Backup, table: str) -> int:
+    return int(content["tables"].get(table, {"rows": 0})["rows"])
+
+
+def _ago(seconds: int) -> str:
+    """A duration in its largest unit."""
+    size, unit = next((size, unit) for size, unit in _UNITS if seconds >= size or size == 1)
+    return _counted(seconds // size, unit)
+
+
+def _counted(count: int, unit: str) -> str:
+    return f"{count} {unit}{'' if count == 1 else 's'}"

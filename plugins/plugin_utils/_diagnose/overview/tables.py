@@ -1,0 +1,292 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The tables of an overview, which all formats share. Pure: from the result of network_info.
+
+A cell is a list of texts. Only `FixedText` are our own; each other text can come from a database.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import number_of
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.scope import natural
+
+Row = Mapping[str, Any]
+Cell = Sequence[str]
+
+FEW = 4  # texts that a cell shows at once
+STATES = ("up", "down", "unbound", "disabled", "remote", "unknown")
+NO_SOUTHBOUND = "The Southbound was not read, so all chassis and states are unknown."
+OTHER_HOSTS = (
+    "If a subnet can have other hosts, as a physical network does, they can use addresses that are listed as free."
+)
+RULES = (
+    "These are the rules as they are written, not a test. A connection must pass the egress rules of its sender, "
+    "the routers between, and the ingress rules of its receiver. Of all rules of a workload's groups and switch, "
+    "the matching one in the lowest tier with the highest priority decides. "
+    "Egress rules before and after load balancing decide separately."
+)
+DEFAULTS = {
+    False: (
+        "A packet that matches no rule passes, so security groups come with a port group that drops all other packets."
+    ),
+    True: "A packet that matches no rule is dropped, because default_acl_drop is set.",
+}
+UNFILTERED = "No ACL that drops or rejects packets concerns these ports. The rules of the other end still apply."
+_KINDS = {"security_group": "Security group", "port_group": "Port group", "switch": "Switch"}
+_REPLIES = {"allow-related": ["with replies"], "allow-stateless": ["stateless"]}
+_NAT = {"dnat_and_snat": "floating IP", "dnat": "DNAT", "snat": "SNAT"}
+
+
+class FixedText(str):
+    """A text without any part from a database."""
+
+    __slots__ = ()
+    style = "words"
+
+
+class Badge(FixedText):
+    """A state or an action, which has a color."""
+
+    __slots__ = ()
+    style = "state"
+
+
+class Share(FixedText):
+    """A number that is a part of a whole."""
+
+    style = "share"
+    percent = 0
+
+
+class Match(str):
+    """A match expression."""
+
+    __slots__ = ()
+    style = "match"
+
+
+class Table(NamedTuple):
+    """A table. Those of a series have the `name` of their subnet or group, and a group has `members`."""
+
+    columns: tuple[str, ...]
+    rows: list[Sequence[Cell]]
+    name: str = ""
+    kind: str = ""
+    members: Cell = ()
+
+
+def one_line(text: str) -> str:
+    """Return a text without characters that move the cursor or reorder what follows."""
+    return text if text.isprintable() else printable(text.replace("\n", " ").replace("\t", " "))
+
+
+def counted(number: int, noun: str) -> str:
+    """Return a number with its noun."""
+    return f"{number:,} {noun}{'' if number == 1 else 's'}"
+
+
+def cut(cell: Cell, most: int = FEW) -> Cell:
+    """Return the first texts of a cell, and the number of the others."""
+    return cell if len(cell) <= most + 1 else [*cell[:most], FixedText(f"and {len(cell) - most:,} more")]
+
+
+def states(workloads: Iterable[Row]) -> list[tuple[str, int]]:
+    """Return how many workloads have each state."""
+    counts = Counter(workload["state"] for workload in workloads)
+    return [(state, counts[state]) for state in STATES if counts[state]]
+
+
+def physical(subnet: Row) -> list[str]:
+    """Return the physical networks of a subnet."""
+    return [f"{one['network']}, VLAN {one['vlan']}" if one["vlan"] else one["network"] for one in subnet["physical"]]
+
+
+def _state(text: str) -> Cell:
+    return [Badge(text) if text.isalpha() else text]
+
+
+def _number(number: int) -> str:
+    return f"{number:,}" if number < 10**10 else f"about 2^{(number * 3 // 2).bit_length() - 1}"
+
+
+def _size(addresses: str) -> int:
+    return (number_of(addresses.rpartition("-")[2]) or 0) - (number_of(addresses.partition("-")[0]) or 0)
+
+
+class Overview:
+    """The tables of a result."""
+
+    def __init__(self, result: Row, title: str = "") -> None:
+        self.result = result
+        self.title = one_line(title or result["network"] or "") or FixedText("All networks")
+        self._unknown: Cell = [] if result["southbound"] else [FixedText("unknown")]
+
+    @cached_property
+    def members(self) -> dict[str, list[Row]]:
+        """The workloads by subnet."""
+        found: dict[str, list[Row]] = {subnet["name"]: [] for subnet in self.result["subnets"]}
+        for workload in self.result["workloads"]:
+            found[workload["subnet"]].append(workload)
+        return found
+
+    @cached_property
+    def subnets(self) -> Table:
+        """A row for each CIDR, with the largest free range first."""
+        rows: list[Sequence[Cell]] = []
+        for subnet in self.result["subnets"]:
+            name = [subnet["name"], *[FixedText("can have other hosts")] * subnet["other_hosts"]]
+            for cidr in subnet["cidrs"]:
+                used = Share(_number(cidr["used"]))
+                used.percent = -(-100 * cidr["used"] // (cidr["used"] + cidr["free"]))
+                free = sorted(cidr["free_ranges"], key=_size, reverse=True)
+                rows.append(
+                    (name, [cidr["cidr"]], [used], [FixedText(_number(cidr["free"]))], cidr["used_ranges"], free)
+                )
+            if not subnet["cidrs"]:
+                rows.append((name, [FixedText("unknown")], [], [], [], []))
+        return Table(("Subnet", "CIDR", "Used", "Free", "Used ranges", "Free ranges"), rows)
+
+    @cached_property
+    def workloads(self) -> dict[str, Table]:
+        """A table for each subnet."""
+        columns = ("Workload", "State", "Chassis", "Addresses", "Floating IPs", "Groups", "MAC")
+        return {
+            name: Table(columns, [*map(self._workload, members)], name)
+            for name, members in self.members.items()
+            if members
+        }
+
+    def _workload(self, row: Row) -> Sequence[Cell]:
+        chassis = [row["chassis"]] if row["chassis"] else self._unknown
+        names = [row["name"], *([] if row["port"] == row["name"] else [row["port"]])]
+        return (
+            names,
+            _state(row["state"]),
+            chassis,
+            row["addresses"],
+            row["floating_ips"],
+            row["groups"],
+            [row["mac"]] if row["mac"] else [],
+        )
+
+    @cached_property
+    def services(self) -> Table:
+        """Floating IPs, forwarded ports, load balancers and SNAT."""
+        rows: list[Sequence[Cell]] = []
+        for row in self.result["nat"]:
+            kind = FixedText(_NAT[row["type"]] + (", for some packets" if row["conditional"] else ""))
+            rows.append(([row["external_ip"]], [kind], [row["router"]], [_target(row["logical_ip"], row["workload"])]))
+        for row in self.result["load_balancers"]:
+            backends = [_target(backend["address"], backend["workload"]) for backend in row["backends"]] or [
+                FixedText("no backend")
+            ]
+            address = f"{row['vip']} {row['protocol']}" if row["protocol"] else row["vip"]
+            rows.append(
+                ([address], [FixedText("forward" if row["forward"] else "load balancer")], [row["name"]], backends)
+            )
+        return Table(("Address", "Kind", "Name", "Inside"), sorted(rows, key=lambda row: row[1][0].casefold()))
+
+    @cached_property
+    def gateways(self) -> Table:
+        """The active chassis of each gateway."""
+        rows: list[Sequence[Cell]] = [
+            (
+                [row["router"]],
+                _state(row["state"]),
+                [row["active"]] if row["active"] else self._unknown,
+                row["chassis"],
+                row["addresses"],
+            )
+            for row in self.result["gateways"]
+        ]
+        return Table(("Router", "State", "Active chassis", "Candidates", "Addresses"), rows)
+
+    @cached_property
+    def chassis(self) -> Table:
+        """What is bound to each chassis."""
+        found: dict[str, tuple[list[str], list[str]]] = {}
+        for side, (part, key, name) in enumerate((("workloads", "chassis", "name"), ("gateways", "active", "router"))):
+            for row in self.result[part]:
+                if row[key]:
+                    found.setdefault(row[key], ([], []))[side].append(row[name])
+        return Table(
+            ("Chassis", "Workloads", "Gateways"), [([name], *found[name]) for name in sorted(found, key=natural)]
+        )
+
+    @cached_property
+    def routers(self) -> Table:
+        """What each router connects."""
+        rows: list[Sequence[Cell]] = []
+        for router in self.result["routers"]:
+            ports = [port for port in router["ports"] if port["enabled"] and router["enabled"]]
+            ends = [
+                *dict.fromkeys(
+                    port["subnet"] or f"router {port['peer']}" for port in ports if port["subnet"] or port["peer"]
+                )
+            ]
+            policies = [
+                Match(f"{policy['priority']} {policy['action']}: {policy['match']}") for policy in router["policies"]
+            ]
+            hops = [hop for port in ports for hop in port["default_via"]]
+            rows.append(
+                (
+                    [router["name"]],
+                    sorted(ends, key=natural) if router["enabled"] else _state("disabled"),
+                    hops,
+                    policies,
+                )
+            )
+        return Table(("Router", "Connects", "Default route", "Policies"), rows)
+
+    @cached_property
+    def rules(self) -> list[Table]:
+        """A table for each group and each switch with ACLs."""
+        columns = ("Action", "Direction", "Packets", "Priority")
+        return [
+            Table(columns, [*_rules(one["rules"])], one["name"], _KINDS[one["kind"]], one["workloads"])
+            for one in self.result["acls"]
+        ]
+
+    @cached_property
+    def unfiltered(self) -> Table:
+        """The workloads that no ACL filters, by subnet and direction."""
+        rows: list[Sequence[Cell]] = []
+        for subnet, members in self.members.items():
+            found: dict[str, list[str]] = {}
+            for workload in members:
+                found.setdefault(" and ".join(workload["unfiltered"]), []).append(workload["name"])
+            rows += [
+                ([subnet], [FixedText(directions)], names) for directions, names in sorted(found.items()) if directions
+            ]
+        return Table(("Subnet", "Not filtered", "Workloads"), rows)
+
+
+def _target(address: str, workload: str | None) -> str:
+    return f"{workload} ({address})" if workload else address
+
+
+def _rules(rules: Iterable[Row]) -> Iterator[Sequence[Cell]]:
+    for rule in rules:
+        word = "from" if rule["direction"] == "ingress" else "to"
+        packets = [f"{', '.join(one['services'])} {word} {', '.join(one['peers'])}" for one in rule["traffic"]] or [
+            Match(rule["match"])
+        ]
+        action = [
+            *_state("allow" if rule["action"].startswith("allow") else rule["action"]),
+            *map(FixedText, _REPLIES.get(rule["action"], ())),
+        ]
+        direction = [FixedText(rule["direction"]), *[FixedText("after load balancing")] * rule["after_lb"]]
+        yield (
+            action,
+            direction,
+            packets,
+            [FixedText(f"{rule['priority']}, tier {rule['tier']}" if rule["tier"] else rule["priority"])],
+        )

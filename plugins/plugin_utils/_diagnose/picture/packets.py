@@ -1,0 +1,52 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Add packets to the picture of a network. Pure: from the results of the modules trace and reachability."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.graph import Graph
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdict import DROPPED, REJECTED
+
+REFUSED = (DROPPED, REJECTED)
+
+
+def show_path(graph: Graph, trace: Mapping[str, Any]) -> None:
+    """Mark the path of a packet, and label the router or switch that refuses it with the verdict and the rule."""
+    crossed = [graph.datapaths.get(step["datapath"]) for step in trace["steps"] if not step["within"]]
+    ends = [graph.ports.get(port["port"]) for port in trace["delivered_to"]]
+    for part in [graph.ports.get(trace["packet"]["inport"]), *crossed, *ends]:
+        if part and part not in graph.path[-1:]:
+            graph.path.append(part)
+    if trace["verdict"] in REFUSED:
+        decided = trace.get("decided_by") or {}
+        # real packets can end before the simulated path does
+        deciding = graph.datapaths.get(decided.get("datapath", ""))
+        graph.refusing = (
+            deciding if deciding in graph.path else next((part for part in reversed(crossed) if part), None)
+        )
+        rule = decided.get("row")
+        why = f"{rule['table']} {rule['name']}" if rule else trace.get("reason")
+        label = (f"{trace['verdict']}:", why) if why else (trace["verdict"],)
+        graph.parts = [
+            replace(part, lines=(*part.lines, *label)) if part.name == graph.refusing else part for part in graph.parts
+        ]
+
+
+def show_refusals(graph: Graph, reachability: Mapping[str, Any]) -> None:
+    """Add a line between two ports for the packets that do not pass between them."""
+    refused: dict[tuple[str, str], list[str]] = {}
+    for check in reachability["checks"]:
+        ends = (
+            graph.ports.get(check.get("sent_by") or check["from"]),
+            graph.ports.get(check.get("sent_to") or check["to"]),
+        )
+        if check["verdict"] in REFUSED and ends[0] and ends[1]:
+            packet = "/".join(str(word) for word in (check["protocol"], check["destination_port"]) if word)
+            packets = refused.setdefault((ends[0], ends[1]), [])
+            packets += [packet] if packet not in packets else []
+    graph.refused = [(*ends, f"refused: {', '.join(packets)}") for ends, packets in refused.items()]

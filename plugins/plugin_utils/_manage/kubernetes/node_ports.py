@@ -1,0 +1,49 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The node ports at the addresses of the nodes. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
+
+from .addresses import ClusterNode
+from .settings import Settings
+
+
+def target(settings: Settings) -> str:
+    """Return where nodes forward their node ports: the first address of the Services, which Kubernetes never
+    assigns.
+    """
+    return str(settings.services[0])
+
+
+def divided(row: Row, nodes: Mapping[str, ClusterNode], settings: Settings) -> Iterator[Row]:
+    """Return a load balancer without the entries for `target`, and one with them that no router has, since it could
+    answer ARP for a node.
+
+    Clients in OVN meet it before the node, so policies see their own addresses. For the forwarded ones, a backend in
+    the network of a node has the address that is also their source: only then OVN sends a packet back to the port from
+    which it came.
+    """
+    prefix = f"{target(settings)}:"
+    ports = {vip.removeprefix(prefix): backends for vip, backends in row["vips"].items() if vip.startswith(prefix)}
+    if not ports:
+        yield row
+        return
+    yield {**row, "vips": {vip: backends for vip, backends in row["vips"].items() if not vip.startswith(prefix)}}
+    sources = {node.host(2): node.host(3) for node in nodes.values()}
+    vips = {
+        f"{node.address}:{port}": backends
+        for node in nodes.values()
+        if node.address
+        for port, backends in ports.items()
+    }
+    for port, backends in ports.items():
+        ends = (backend.partition(":") for backend in backends.split(","))
+        vips[prefix + port] = ",".join(
+            sources.get(address, address) + colon + number for address, colon, number in ends
+        )
+    yield {**row, "name": f"{row['name']}.nodes", "vips": {"*": None, **vips}, "routers": []}

@@ -1,0 +1,197 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Read security groups as the commands of OpenStack and AWS write them in JSON. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import expect, listed
+
+# The columns of `openstack security group rule list`, by their names in the other commands.
+_COLUMNS = {
+    "protocol": "IP Protocol",
+    "ethertype": "Ethertype",
+    "direction": "Direction",
+    "remote_ip_prefix": "IP Range",
+    "remote_group_id": "Remote Security Group",
+    "remote_address_group_id": "Remote Address Group",
+    "security_group_id": "Security Group",
+}
+_ICMP = ("icmp", "icmp6", "icmpv6", "ipv6-icmp", "1", "58")
+
+
+def read_groups(given: Any, ports: Mapping[str, Any], notices: Notices) -> Any:
+    """Return the groups by name, each with its ports and rules.
+
+    :param given: the groups in the collection's own format, or the output of a command.
+    :param ports: more ports of groups, by name or id.
+    """
+    rows = (
+        _from_aws(given, notices)
+        if isinstance(given, Mapping) and "SecurityGroups" in given
+        else _from_openstack(given, notices)
+    )
+    ids, groups = ({}, given) if rows is None else _named(rows)
+    if not ports or not isinstance(groups, Mapping):
+        return groups
+    added = {ids.get(name, name): listed(some) for name, some in ports.items()}
+    for name in added:
+        expect(
+            isinstance(groups.get(name), Mapping),
+            f"ports: {name}",
+            f"there is no such security group; there are {', '.join(map(str, groups)) or 'none'}",
+        )
+    return {
+        **groups,
+        **{
+            name: {**groups[name], "ports": [*listed(groups[name].get("ports")), *some]} for name, some in added.items()
+        },
+    }
+
+
+def _objects(given: Any, place: str) -> list[Mapping[str, Any]]:
+    for number, one in enumerate(listed(given)):
+        expect(isinstance(one, Mapping), f"{place}[{number}]", f"{one!r:.40} must be an OpenStack or AWS object")
+    return listed(given)
+
+
+def _named(groups: list[Row]) -> tuple[dict[str, str], dict[str, Row]]:
+    """The names by id, and the groups by name, or by id if several have the same name. Rules refer to groups by id."""
+    seen = Counter(group["name"] for group in groups)
+    names = {group["id"]: group["name"] if seen[group["name"]] == 1 else group["id"] for group in groups}
+    for rule in (rule for group in groups for rule in group["rules"]):
+        for key in {"from", "to"} & set(rule):
+            rule[key] = [
+                {"group": names.get(peer["group"], peer["group"])} if isinstance(peer, Mapping) else peer
+                for peer in rule[key]
+            ]
+    return names, {names[group["id"]]: {"rules": group["rules"]} for group in groups}
+
+
+# --- OpenStack ---
+
+
+def _from_openstack(given: Any, notices: Notices) -> list[Row] | None:
+    if isinstance(given, Mapping) and isinstance(given.get("id"), str):
+        given = [given]
+    if not isinstance(given, list) or not given:
+        return None
+    objects = _objects(given, "security groups")
+    if all("rules" in one or "security_group_rules" in one for one in objects):
+        return [_of_openstack(group, notices) for group in objects]
+    return _of_rules(objects, notices)
+
+
+def _of_openstack(group: Mapping[str, Any], notices: Notices) -> Row:
+    """A group as `openstack security group show` writes it."""
+    identity = str(group.get("id"))
+    name = str(group.get("name") or identity)
+    rules = _objects(group.get("rules", group.get("security_group_rules")), f"security group {name}: rules")
+    stateful = {} if group.get("stateful", True) else {"stateful": False}
+    return {
+        "id": identity,
+        "name": name,
+        "rules": [{**rule, **stateful} for one in rules for rule in _openstack_rule(one, name, notices)],
+    }
+
+
+def _of_rules(rules: Iterable[Mapping[str, Any]], notices: Notices) -> list[Row]:
+    """The groups of the rules that `openstack security group rule list` or `rule show` writes."""
+    groups: dict[str, Row] = {}
+    for number, columns in enumerate(rules):
+        rule = {**columns, **{name: columns[column] for name, column in _COLUMNS.items() if column in columns}}
+        owner = rule.get("security_group_id")
+        place = f"security group rules[{number}]"
+        expect(
+            bool(owner),
+            place,
+            "does not name its security group; list the rules of all groups, or use 'openstack security group show'",
+        )
+        group = groups.setdefault(str(owner), {"id": str(owner), "name": str(owner), "rules": []})
+        group["rules"] += _openstack_rule(rule, str(owner), notices)
+    return [*groups.values()]
+
+
+def _openstack_rule(rule: Mapping[str, Any], group: str, notices: Notices) -> list[Row]:
+    place = f"security group {group}"
+    direction = rule.get("direction")
+    expect(
+        direction in ("ingress", "egress"),
+        place,
+        "a rule has no direction; add --long to 'openstack security group rule list'",
+    )
+    if rule.get("remote_address_group_id"):
+        notices.add("rules for an address group are left out; write them with an address_set", group)
+        return []
+    family = str(rule.get("ethertype") or rule.get("ether_type") or "IPv4").lower()
+    made: Row = {"direction": direction, "family": family, "protocol": str(rule.get("protocol") or "any").lower()}
+    first, last = rule.get("port_range_min"), rule.get("port_range_max")
+    if "Port Range" in rule:
+        first, last = _port_range(str(rule["Port Range"] or ""), place)
+    if made["protocol"] in _ICMP:
+        made.update({name: number for name, number in (("type", first), ("code", last)) if number is not None})
+    elif first is not None or last is not None:
+        made["ports"] = [_ports(last if first is None else first, first if last is None else last)]
+    peer = {"group": str(rule["remote_group_id"])} if rule.get("remote_group_id") else rule.get("remote_ip_prefix")
+    return [{**made, **({"from" if direction == "ingress" else "to": [peer]} if peer else {})}]
+
+
+def _ports(first: Any, last: Any) -> str:
+    return str(first) if str(first) == str(last) else f"{first}:{last}"
+
+
+def _port_range(text: str, place: str) -> tuple[str | None, str | None]:
+    """The column Port Range: 80:443 or, for ICMP, type=3:code=1."""
+    found = re.fullmatch(r"(?:type=)?(\d*)(?::(?:code=)?(\d*))?", text)
+    expect(bool(found), place, f"{text!r} is not a range of ports")
+    return (found[1] or None, found[2] or None) if found else (None, None)
+
+
+# --- AWS ---
+
+
+def _from_aws(given: Mapping[str, Any], notices: Notices) -> list[Row]:
+    return [_of_aws(group, notices) for group in _objects(given["SecurityGroups"], "SecurityGroups")]
+
+
+def _of_aws(group: Mapping[str, Any], notices: Notices) -> Row:
+    """A group as `aws ec2 describe-security-groups` writes it."""
+    identity = str(group.get("GroupId"))
+    name = str(group.get("GroupName") or identity)
+    rules = []
+    for key, direction in (("IpPermissions", "ingress"), ("IpPermissionsEgress", "egress")):
+        for permission in _objects(group.get(key), f"security group {name}: {key}"):
+            rules += _aws_rule(permission, direction, name, notices)
+    return {"id": identity, "name": name, "rules": rules}
+
+
+def _aws_rule(permission: Mapping[str, Any], direction: str, group: str, notices: Notices) -> list[Row]:
+    protocol = str(permission.get("IpProtocol"))
+    made: Row = {"direction": direction, "protocol": "any" if protocol == "-1" else protocol}
+    first, last = permission.get("FromPort"), permission.get("ToPort")
+    if protocol in _ICMP:
+        made["family"] = "ipv4" if protocol in ("icmp", "1") else "ipv6"
+        made.update({name: number for name, number in (("type", first), ("code", last)) if number not in (None, -1)})
+    elif protocol in ("tcp", "udp", "6", "17") and first is not None and (first, last) != (0, 65535):
+        made["ports"] = [_ports(first, last)]
+    peers: list[Any] = []
+    for key, name, family in (
+        ("IpRanges", "CidrIp", "ipv4"),
+        ("Ipv6Ranges", "CidrIpv6", "ipv6"),
+        ("UserIdGroupPairs", "GroupId", None),
+    ):
+        for one in _objects(permission.get(key), f"security group {group}: {key}"):
+            expect(bool(one.get(name)), f"security group {group}: {key}", f"{name} is missing")
+            if family in (None, made.get("family", family)):
+                peers.append(one[name] if family else {"group": one[name]})
+    if permission.get("PrefixListIds"):
+        notices.add("rules for a prefix list are left out; write them with an address_set", group)
+    return [{**made, "from" if direction == "ingress" else "to": peers}] if peers else []

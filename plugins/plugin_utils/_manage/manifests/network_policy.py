@@ -1,0 +1,291 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Turn NetworkPolicies of Kubernetes into port groups with ACLs. Pure.
+
+The workloads that a policy selects are a port group, and so are the peers of its rules. Two more port groups have all
+workloads that some policy selects, and drop what no policy allows. A refused policy isolates its workloads, and allows
+nothing.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple, Optional
+
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups import text
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row, any_of, one_of
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import (
+    InvalidPolicy,
+    excerpt,
+    expect,
+    fields,
+    listed,
+    needed_field,
+    network,
+    port,
+    protocol,
+)
+
+from .groups import PolicyGroups
+from .manifests import Manifest
+from .refusals import Refusals
+from .selectors import Cluster, Selection
+from .services import KnownService
+
+
+class Direction(NamedTuple):
+    """What differs between the two directions."""
+
+    key: str  # of the rules in a policy
+    peers: str  # of the peers in a rule
+    acl: str
+    field: str  # of the peers in a packet
+
+
+INGRESS = Direction("ingress", "from", "to-lport", "src")
+EGRESS = Direction("egress", "to", "from-lport", "dst")
+
+
+class Isolated(NamedTuple):
+    """The workloads that a policy isolates."""
+
+    policy: str
+    selected: Selection
+    directions: Sequence[Direction]
+
+
+def add(
+    policies: Sequence[Manifest], cluster: Cluster, groups: PolicyGroups, notices: Notices, refusals: Refusals
+) -> list[Isolated]:
+    """Add the ACLs of policies to `groups`. Return the workloads that each one isolates, with the directions."""
+    return refusals.each(
+        policies, lambda policy: _add(policy, cluster, groups, notices), lambda policy: _closed(policy, cluster)
+    )
+
+
+def _add(policy: Manifest, cluster: Cluster, groups: PolicyGroups, notices: Notices) -> Isolated:
+    """Add all ACLs of a policy, or none."""
+    spec = fields(policy.spec, ("podSelector", "policyTypes", "ingress", "egress"), policy.place)
+    selected, directions = _selected(policy, cluster), _directions(policy)
+    if not selected.workloads:
+        notices.add("select no workload", policy.title)
+    acls = []
+    for direction in (INGRESS, EGRESS):
+        applies = direction in directions and bool(selected.workloads)
+        rules = PolicyRules(cluster, groups if applies else groups.unused, direction, policy.namespace, selected)
+        for number, rule in enumerate(listed(spec.get(direction.key))):
+            found = rules.acls({} if rule is None else rule, f"{policy.place}.{direction.key}[{number}]")
+            acls += found if applies else []
+    for group, acl in acls:
+        groups.add(group, acl, policy.title)
+    return Isolated(policy.title, selected, directions)
+
+
+def _closed(policy: Manifest, cluster: Cluster) -> Isolated:
+    """Return what a refused policy isolates.
+
+    If that is unreadable too, it is the whole namespace, or both directions.
+    """
+    selected, directions = cluster.whole(policy.namespace), [INGRESS, EGRESS]
+    with suppress(InvalidPolicy):
+        selected = _selected(policy, cluster)
+    with suppress(InvalidPolicy):
+        directions = _directions(policy)
+    return Isolated(policy.title, selected, directions)
+
+
+def _selected(policy: Manifest, cluster: Cluster) -> Selection:
+    pods = policy.spec.get("podSelector")
+    return cluster.select({} if pods is None else pods, policy.namespace, policy.place)
+
+
+def mark(isolated: Sequence[Isolated], groups: PolicyGroups) -> None:
+    """Name the policies that isolate each selection in its port group, where the playbook explain finds them."""
+    policies: dict[Direction, dict[str, list[str]]] = {INGRESS: defaultdict(list), EGRESS: defaultdict(list)}
+    for one in isolated:
+        for direction in one.directions if one.selected.workloads else ():
+            policies[direction][groups.name(one.selected)].append(one.policy)
+    for direction, titles in policies.items():
+        groups.mark(f"kubernetes-{direction.key}", {name: ", ".join(sorted(some)) for name, some in titles.items()})
+
+
+def isolation(
+    selections: Sequence[Isolated], prefix: str, services: Sequence[KnownService], probes: Sequence[Any]
+) -> list[Row]:
+    """Return the port groups that isolate workloads.
+
+    :param services: services through which workloads can reach themselves.
+    :param probes: addresses that reach every workload.
+    """
+    rows: list[Row] = []
+    for direction in (INGRESS, EGRESS):
+        distinct = {one.selected.text: one.selected for one in selections if direction in one.directions}
+        ports = dict.fromkeys(one.port for selected in distinct.values() for one in selected.workloads)
+        if ports:
+            name = f"{prefix}.{direction.key.upper()}"
+            always = [*from_addresses(name, [*probes, *_own_services(ports, services)])] if direction is INGRESS else []
+            rows.append({"name": name, "ports": [*ports], "acls": [*text.isolation(direction.acl, name), *always]})
+    return rows
+
+
+def _own_services(isolated: Container[str], services: Sequence[KnownService]) -> set[Any]:
+    """Return the addresses through which workloads reach themselves, which no policy can forbid.
+
+    Only such packets have the cluster IP of a service as their source. Since OVN 23.03, rules for egress do not apply
+    to them.
+    """
+    return {
+        address
+        for service in services
+        for address in service.addresses
+        if any(one.port in isolated for one in service.backends)
+    }
+
+
+def from_addresses(group: str, addresses: Iterable[Any]) -> Iterator[Row]:
+    """Return the ACLs that allow all packets from some addresses to the workloads of a port group."""
+    known = set(addresses)
+    for version in (4, 6):
+        own = sorted(address for address in known if address.version == version)
+        if own:
+            yield text.rule(INGRESS.acl, group, [one_of(f"ip{version}.src", [str(address) for address in own])])
+
+
+def _directions(policy: Manifest) -> list[Direction]:
+    """Return the directions that a policy is about, with the defaults of Kubernetes."""
+    given = listed(policy.spec.get("policyTypes")) or ["Ingress", *["Egress"] * bool(policy.spec.get("egress"))]
+    for one in given:
+        expect(one in ("Ingress", "Egress"), f"{policy.place}.policyTypes", f"{excerpt(one)} must be Ingress or Egress")
+    return [INGRESS if one == "Ingress" else EGRESS for one in given]
+
+
+class PolicyRules:
+    """The rules of a policy in one direction."""
+
+    def __init__(
+        self, cluster: Cluster, groups: PolicyGroups, direction: Direction, namespace: str, selected: Selection
+    ) -> None:
+        self._cluster, self._groups, self._direction, self._namespace, self._selected = (
+            cluster,
+            groups,
+            direction,
+            namespace,
+            selected,
+        )
+
+    def acls(self, given: Any, place: str) -> list[tuple[str, Row]]:
+        """Return the ACLs of a rule, each with its port group. Peers and ports that are not given mean all."""
+        rule = fields(given, (self._direction.peers, "ports"), place)
+        blocks: list[str] = []
+        peers: Optional[list[Selection]] = None
+        if rule.get(self._direction.peers):
+            found = [
+                self._peer(peer, f"{place}.{self._direction.peers}[{index}]")
+                for index, peer in enumerate(listed(rule[self._direction.peers]))
+            ]
+            blocks = [one for one in found if isinstance(one, str)]
+            peers = [one for one in found if isinstance(one, Selection) and one.workloads]
+        numbers, names = _ports(listed(rule.get("ports")), f"{place}.ports")
+        group = self._groups.name(self._selected)
+        matches = []
+        others = "" if peers is None else self._others([self._groups.name(peer) for peer in peers], blocks)
+        if others is not None and (numbers or not names):
+            matches.append((group, [any_of(numbers) if numbers else "", others]))
+        for known_protocol, port_name in names:
+            matches += self._named(known_protocol, port_name, peers, others)
+        return [(own, text.rule(self._direction.acl, own, terms)) for own, terms in matches]
+
+    def _peer(self, given: Any, place: str) -> str | Selection:
+        """Return the part of the match about the addresses of a peer, or the workloads that it selects."""
+        peer = fields(given, ("ipBlock", "podSelector", "namespaceSelector"), place)
+        expect(bool(peer), place, "must have ipBlock, podSelector or namespaceSelector")
+        if "ipBlock" in peer:
+            expect(len(peer) == 1, place, "ipBlock cannot be combined with selectors")
+            return _block(peer["ipBlock"], self._direction.field, self._cluster.aliases, f"{place}.ipBlock")
+        return self._cluster.select(peer.get("podSelector", {}), peer.get("namespaceSelector", self._namespace), place)
+
+    def _others(self, names: Sequence[str], blocks: Sequence[str] = ()) -> Optional[str]:
+        """Return the part of the match about the other end, which is one of these port groups or networks; `None` if
+        there are none.
+        """
+        distinct = [*dict.fromkeys(names)]
+        terms = [
+            one_of(f"ip{version}.{self._direction.field}", [f"${name}_ip{version}" for name in distinct])
+            for version in (4, 6)
+            if distinct
+        ]
+        return any_of([*blocks, *terms]) if blocks or terms else None
+
+    def _named(
+        self, protocol: str, name: str, peers: Optional[Sequence[Selection]], others: Optional[str]
+    ) -> Iterator[tuple[str, list[str]]]:
+        """Return the port group and the match for each number that workloads at the receiving end give to a port."""
+        everybody = [self._cluster.whole()] if peers is None else peers
+        receivers: dict[int, list[str]] = defaultdict(list)
+        for selection in [self._selected] if self._direction is INGRESS else everybody:
+            for number, group in self._groups.by_number(selection, name, protocol).items():
+                receivers[number].append(group)
+        for number, groups in sorted(receivers.items()):
+            match = f"{protocol}.dst == {number}"
+            if self._direction is EGRESS:
+                yield self._groups.name(self._selected), [match, self._others(groups) or ""]
+            elif others is not None:
+                yield groups[0], [match, others]
+
+
+def _ports(ports: Iterable[Any], place: str) -> tuple[list[str], list[tuple[str, str]]]:
+    """The parts of the match for numbers and protocols, and the names of ports with their protocols."""
+    numbers, names = [], []
+    for index, given in enumerate(ports):
+        at = f"{place}[{index}]"
+        content = fields(given, ("protocol", "port", "endPort"), at)
+        own, first, last = protocol(content, at), content.get("port"), content.get("endPort")
+        if isinstance(first, str) and not first.isdigit():
+            expect(last is None, f"{at}.endPort", "needs a number as port")
+            names.append((own, first))
+        elif last is not None:
+            least = port(needed_field(content, "port", at), f"{at}.port")
+            expect(least <= port(last, f"{at}.endPort"), f"{at}.endPort", f"must not be less than {least}")
+            numbers.append(text.port_range(f"{own}.dst", least, int(last)))
+        else:
+            numbers.append(own if first is None else f"{own}.dst == {port(first, f'{at}.port')}")
+    return numbers, [*dict.fromkeys(names)]
+
+
+def _block(given: Any, field: str, aliases: Mapping[Any, Any], place: str) -> str:
+    """The part of the match for a network without its exceptions.
+
+    What it says about a node also applies to the node's alias.
+    """
+    block = fields(given, ("cidr", "except"), place)
+    whole = network(needed_field(block, "cidr", place), f"{place}.cidr")
+    exceptions = [network(one, f"{place}.except") for one in listed(block.get("except"))]
+    for one in exceptions:
+        expect(
+            one.version == whole.version and one.subnet_of(whole), f"{place}.except", f"{one} must be a part of {whole}"
+        )
+
+    def is_excepted(ip: Any) -> bool:
+        return any(ip in one for one in exceptions)
+
+    added = [
+        str(alias)
+        for own, alias in aliases.items()
+        if own in whole and not is_excepted(own) and (alias not in whole or is_excepted(alias))
+    ]
+    removed = [
+        alias for own, alias in aliases.items() if is_excepted(own) and alias in whole and not is_excepted(alias)
+    ]
+    name = f"ip{whole.version}"
+    match = name if whole.prefixlen == 0 else f"{name}.{field} == {whole}"
+    match = (
+        f"({match} && {' && '.join(f'{name}.{field} != {one}' for one in (*exceptions, *removed))})"
+        if exceptions
+        else match
+    )
+    return any_of([match, one_of(f"{name}.{field}", added)]) if added else match

@@ -1,0 +1,43 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The networks in which the addresses of objects must be.
+
+Without them, a Service can take any address of the site. Pure.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import (
+    InvalidPolicy,
+    address,
+    fields,
+    listed,
+    network,
+)
+
+
+class Ranges(NamedTuple):
+    """The permitted networks for each use. A missing use permits all addresses."""
+
+    networks: Mapping[str, Sequence[Any]]
+
+    @classmethod
+    def of(cls, given: Any) -> Ranges:
+        """Read the option `ranges`."""
+        uses = fields(given, ("cluster_ips", "external_ips", "egress_ips", "endpoints"), "ranges")
+        return cls({use: [network(one, f"ranges.{use}") for one in listed(some)] for use, some in uses.items()})
+
+    def address(self, use: str, given: Any, place: str) -> Any:
+        """Return an address of an object, if it is permitted."""
+        found, permitted = address(given, place), self.networks.get(use)
+        if permitted is not None and not any(found in one for one in permitted):
+            raise InvalidPolicy(
+                f"{place}: {found} is not in the permitted ranges for {use} "
+                f"({', '.join(map(str, permitted)) or 'none'})"
+            )
+        return found

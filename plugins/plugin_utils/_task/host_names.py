@@ -1,0 +1,77 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Names of hosts that a database contains.
+
+The writer of a row must not reach another host, the controller, an option or a path with them.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+import socket
+from collections import Counter
+from collections.abc import Container, Iterator, Mapping
+from typing import Any
+
+_NOT_IN_NAMES = re.compile(r"^\W|[^\w.-]")  # a pattern, a template, a path or an option of ssh has others
+_NOT_IN_WORDS = re.compile(r"^-|[^\w./:@+-]")
+_RESERVED = re.compile(r"(ip6-)?(localhost|loopback)(\..*)?|all|ungrouped", re.IGNORECASE)
+
+
+def is_reserved(address: str) -> bool:
+    """Return whether Ansible takes the name for the controller itself or a group of its own.
+
+    The resolver also reads 127.1 and 2130706433.
+    """
+    try:
+        found = ipaddress.ip_address(address if ":" in address else socket.inet_aton(address))
+    except (OSError, ValueError):
+        return bool(_RESERVED.fullmatch(address))
+    return found.is_loopback or found.is_unspecified
+
+
+def host_name(name: str) -> str:
+    """Return the name so that it selects one host at most, also as a pattern."""
+    valid = _NOT_IN_NAMES.sub("_", name)
+    return f"{valid}_" if is_reserved(valid) else valid
+
+
+def words(value: Any) -> Any:
+    """Return the value with texts that contain only what host names, addresses and paths have."""
+    if isinstance(value, Mapping):
+        return {key: words(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [words(item) for item in value]
+    return _NOT_IN_WORDS.sub("_", value) if isinstance(value, str) else value
+
+
+def host_names(rows: Mapping[str, str], taken: Container[str]) -> Iterator[tuple[str, str, str]]:
+    """Yield each row's own name, which is unique in its table, the name of its host, and a warning.
+
+    An ignored row has no host.
+
+    `rows` has the wanted name of each row, and `taken` the names of groups. A host gets its row's own name if another
+    row has the wanted one: otherwise the writer of one row could take the place of another host.
+    """
+    valid = {own: _NOT_IN_NAMES.sub("_", own) for own in rows}
+    wanted = {own: _NOT_IN_NAMES.sub("_", name) for own, name in rows.items()}
+    claims = Counter(name for own in rows for name in sorted({valid[own], wanted[own]}))
+
+    def problem(name: str) -> str:
+        return f"{name!r} means the controller or a group" if is_reserved(name) or name in taken else ""
+
+    used: set[str] = set()
+    for own in sorted(rows, key=lambda own: valid[own] != own):
+        name = wanted[own]
+        found = problem(name) or (
+            f"{name!r} is also the name of another row" if name != valid[own] and claims[name] > 1 else ""
+        )
+        if found:
+            name = valid[own]
+        if name in used or problem(name):
+            yield own, "", f"{found or problem(name) or f'{name!r} is also the name of another row'}; it is ignored"
+            continue
+        used.add(name)
+        yield own, name, f"{found}; its host is {name!r}" if found else ""

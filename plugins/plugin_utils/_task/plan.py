@@ -1,0 +1,92 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The plans that roles and playbooks follow, also as filters.
+
+The filters need no documentation, since plugins/filter/plans.py is a link to this file: Ansible loads links, but does
+not list them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from importlib import import_module
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import make_printable, returns_text
+
+# The file in plugin_utils/_task/plans that has the function with the name of the filter.
+FILES = {
+    "bgp_hosts": "bgp",
+    "bgp_plan": "bgp",
+    "capture_host": "collect",
+    "capture_settings": "collect",
+    "capture_summary": "collect",
+    "central_differences": "deploy",
+    "chassis_differences": "deploy",
+    "chassis_names": "chassis",
+    "chassis_plan": "chassis",
+    "cluster_plan": "databases",
+    "cluster_problems": "databases",
+    "collect_settings": "collect",
+    "connections_record": "connections",
+    "conversion_plan": "databases",
+    "database_sources": "collect",
+    "document_changes": "documents",
+    "document_drift": "documents",
+    "document_networks": "documents",
+    "document_repository": "documents",
+    "document_settings": "documents",
+    "encap_steps": "chassis",
+    "evpn_plan": "evpn",
+    "explain_question": "explain",
+    "explanation": "explain",
+    "firewall_rules": "firewall",
+    "guarded_ports": "guard",
+    "health": "health",
+    "hosts_on_path": "explain_tasks",
+    "inventory": "selection",
+    "kubernetes_nodes": "kubernetes",
+    "kubernetes_problems": "kubernetes",
+    "kubernetes_program": "kubernetes",
+    "listeners": "databases",
+    "lost_bindings": "documents",
+    "member_steps": "databases",
+    "missing_collections": "certificates",
+    "not_from_inventory": "explain_tasks",
+    "offload_plan": "chassis",
+    "overview_table": "overview",
+    "packet_on_path": "explain_tasks",
+    "pki_endpoints": "certificates",
+    "pki_problems": "certificates",
+    "raft_addresses": "databases",
+    "recovery_plan": "databases",
+    "removal_plan": "removal",
+    "removal_script": "removal_script",
+    "restart_check": "databases",
+    "restart_steps": "databases",
+    "restore_plan": "databases",
+    "rollback_report": "documents",
+    "rotation_plan": "certificates",
+    "rules_used": "rule_usage",
+    "serving_hosts": "databases",
+    "take_over_plan": "take_over",
+    "undo_host": "documents",
+    "undo_settings": "documents",
+    "upgrade_plan": "upgrade",
+}
+
+
+def plan(name: str, *args: Any, **options: Any) -> Any:
+    """Import the function when it is called: Ansible loads all filters for each task on each host."""
+    module = import_module(f"ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.{FILES[name]}")
+    return make_printable(getattr(module, name)(*args, **options))
+
+
+class FilterModule:
+    """What Ansible loads."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        return {name: returns_text(partial(plan, name)) for name in FILES}

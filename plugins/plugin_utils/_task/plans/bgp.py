@@ -1,0 +1,270 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plan the BGP sessions of a gateway chassis, and what it announces in them."""
+
+from __future__ import annotations
+
+import ipaddress
+import zlib
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Optional, Union
+
+from ansible.module_utils.parsing.convert_bool import boolean
+
+Address = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
+Interface = Union[ipaddress.IPv4Interface, ipaddress.IPv6Interface]
+Rows = Sequence[Mapping[str, Any]]
+
+_ANNOUNCED = {"floating_ips": "nat", "load_balancers": "lb", "networks": "connected", "static_routes": "static"}
+_KERNEL_TABLES = {252: "compat", 253: "default", 254: "main", 255: "local"}
+_VRF = "dynamic-routing-vrf-id"
+
+
+class InvalidBgpSetting(Exception):
+    """A setting that cannot work, with the remedy."""
+
+
+def bgp_hosts(hosts: Sequence[str], hostvars: Mapping[str, Any]) -> list[str]:
+    """The chassis whose inventory has an AS number, if they are gateways or use EVPN.
+
+    A check of the syntax knows no variables.
+    """
+    known = {host: hostvars[host] for host in hosts if host in hostvars}
+    return [
+        host
+        for host, own in known.items()
+        if own.get("ovn_bgp_as")
+        and ("ovn_bgp_evpn" in own or boolean(own.get("ovn_controller_gateway", False), strict=False))
+    ]
+
+
+def as_number(option: str, value: Any) -> int:
+    if not str(value).isdecimal() or not 1 <= int(value) < 2**32:
+        raise InvalidBgpSetting(
+            f"{option}: {value!r} is not an AS number. Write a number from 1 to 4294967295, for instance 65101."
+        )
+    return int(value)
+
+
+def _interfaces(option: str, texts: Sequence[Any]) -> list[Interface]:
+    found = []
+    for text in texts:
+        try:
+            one = ipaddress.ip_interface(str(text))
+        except ValueError:
+            one = None
+        if one is None or one.network.num_addresses == 1:
+            raise InvalidBgpSetting(
+                f"{option}: {text!r} is not an address with a prefix length. Write it like 172.16.0.11/24."
+            )
+        found.append(one)
+    return found
+
+
+def own_interfaces(facts: Mapping[str, Any]) -> Iterator[Interface]:
+    """The addresses of the host's interfaces, with their networks."""
+    for name in facts.get("interfaces") or []:
+        interface = facts.get(name.replace("-", "_")) or {}
+        for one in [interface.get("ipv4") or {}, *(interface.get("ipv4_secondaries") or [])]:
+            if one.get("address") and one.get("netmask"):
+                yield ipaddress.ip_interface(f"{one['address']}/{one['netmask']}")
+        for one in interface.get("ipv6") or []:
+            if one.get("scope") == "global":
+                yield ipaddress.ip_interface(f"{one['address']}/{one['prefix']}")
+
+
+def nearby(given: Mapping[str, Any], own: Sequence[Interface]) -> tuple[Address, Optional[Interface]]:
+    """The address of a neighbor, and that of the host in the same network."""
+    try:
+        neighbor = ipaddress.ip_address(str(given.get("address")))
+    except ValueError:
+        raise InvalidBgpSetting(f"ovn_bgp_neighbors: address: {given.get('address')!r} is not an IP address.") from None
+    return neighbor, next((one for one in own if neighbor in one.network and one.ip != neighbor), None)
+
+
+def _session(given: Mapping[str, Any], own: Sequence[Interface], host: str) -> dict[str, Any]:
+    """The session with a neighbor, from the host's address in the same network."""
+    neighbor, local = nearby(given, own)
+    if neighbor.is_link_local:
+        raise InvalidBgpSetting(
+            f"ovn_bgp_neighbors: address: {neighbor} is a link-local address. Unnumbered sessions cannot announce the "
+            "addresses of OVN, since BIRD would name itself as the next hop. "
+            "Give the neighbor an address in the network of the router's external port."
+        )
+    if local is None:
+        raise InvalidBgpSetting(
+            f"ovn_bgp_neighbors: address: {host} has no address in a network of {neighbor}. "
+            "Set ovn_bgp_addresses to the one that it gets there, with its prefix length, "
+            "or configure the address yourself."
+        )
+    return {
+        "neighbor": str(neighbor),
+        "as": as_number("ovn_bgp_neighbors: as", given.get("as")),
+        "local": str(local.ip),
+        "family": f"ipv{neighbor.version}",
+        "routers": [],
+    }
+
+
+def _prefixes(router: str, texts: Sequence[Any]) -> dict[str, list[str]]:
+    """The networks that limit what a router announces, by family."""
+    found: dict[str, list[str]] = {}
+    for text in texts:
+        try:
+            network = ipaddress.ip_network(str(text))
+        except ValueError as e:
+            raise InvalidBgpSetting(
+                f"ovn_bgp_routers: {router}: prefixes: {text!r} is not a network ({e}). Write it like 198.51.100.0/24."
+            ) from None
+        found.setdefault(f"ipv{network.version}", []).append(str(network))
+    return found
+
+
+def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapath: Mapping[str, Any]) -> dict[str, Any]:
+    """What the daemon and the Northbound need to know of a router."""
+    unknown = sorted(set(given) - {"announce", "prefixes", "learn"})
+    if unknown:
+        raise InvalidBgpSetting(
+            f"ovn_bgp_routers: {name}: {unknown[0]} is unknown. The settings are announce, prefixes and learn."
+        )
+    wrong = [one for one in given.get("announce", ()) if one not in _ANNOUNCED]
+    if wrong:
+        raise InvalidBgpSetting(
+            f"ovn_bgp_routers: {name}: announce: {wrong[0]!r} must be one of {', '.join(_ANNOUNCED)}."
+        )
+    # Once the number of the router is requested, it also stays if the Southbound is created again. The kernel's table
+    # has the same number, unless the router requests another one, which releases without this option do not copy into
+    # the Southbound.
+    number = int(row["options"].get("requested-tnl-key") or datapath["tunnel_key"])
+    table = int(datapath["external_ids"].get(_VRF) or number)
+    if table in _KERNEL_TABLES:
+        raise InvalidBgpSetting(
+            f"ovn_bgp_routers: {name} has the number {table}, which is the table {_KERNEL_TABLES[table]} of the "
+            f"kernel. Give the router a free number: ovn-nbctl --no-leader-only set Logical_Router {name} "
+            f"options:requested-tnl-key=4000 options:{_VRF}=4000"
+        )
+    announced = ",".join(_ANNOUNCED[one] for one in given.get("announce", ()))
+    learn = boolean(given.get("learn", False))
+    options = {"dynamic-routing": bool(announced or learn), "dynamic-routing-redistribute": announced or None}
+    return {
+        "name": name,
+        "table": table,
+        "learn": learn,
+        "options": {**options, "requested-tnl-key": number, _VRF: table},
+    }
+
+
+def _identifier(sessions: Sequence[Mapping[str, Any]], host: str) -> str:
+    """A number in the form of an IPv4 address, which must differ between the speakers of a network: other addresses of
+    a host may exist on each host.
+    """
+    return next(
+        (one["local"] for one in sessions if one["family"] == "ipv4"),
+        str(ipaddress.IPv4Address(zlib.crc32(host.encode()) | 1)),
+    )
+
+
+def _join(
+    router: dict[str, Any],
+    networks: Sequence[Interface],
+    prefixes: Mapping[str, list[str]],
+    sessions: Sequence[dict[str, Any]],
+) -> bool:
+    """Add a router to the sessions with neighbors in a network of one of its ports. Return whether there is one."""
+    found = False
+    for session in sessions:
+        hop = next((one for one in networks if ipaddress.ip_address(session["neighbor"]) in one.network), None)
+        if hop:
+            entry = {
+                "table": router["table"],
+                "next_hop": str(hop.ip),
+                "network": str(hop.network),
+                "prefixes": prefixes.get(session["family"], []) if prefixes else None,
+            }
+            session["routers"].append(entry)
+            found = True
+    return found
+
+
+def _routers(
+    given: Mapping[str, Any],
+    sessions: Sequence[dict[str, Any]],
+    northbound: Mapping[str, Rows],
+    southbound: Mapping[str, Rows],
+) -> list[dict[str, Any]]:
+    """The routers that the sessions announce."""
+    networks = {
+        row["_uuid"]: [ipaddress.ip_interface(network) for network in row["networks"]]
+        for row in northbound["Logical_Router_Port"]
+    }
+    datapaths = {row["external_ids"].get("logical-router"): row for row in southbound["Datapath_Binding"]}
+    found = []
+    for row in northbound["Logical_Router"]:
+        if row["name"] in given and row["_uuid"] in datapaths:
+            settings = given[row["name"]] or {}
+            router = _router(row["name"], settings, row, datapaths[row["_uuid"]])
+            if _join(
+                router,
+                [one for port in row["ports"] for one in networks[port]],
+                _prefixes(row["name"], settings.get("prefixes", ())),
+                sessions,
+            ):
+                found.append(router)
+    return found
+
+
+def _check_learning(routers: Mapping[str, Any], controlled: bool, permissions: Rows) -> None:
+    learning = [
+        name for name, given in routers.items() if isinstance(given, Mapping) and boolean(given.get("learn", False))
+    ]
+    if learning and controlled and not permissions:
+        raise InvalidBgpSetting(
+            f"ovn_bgp_routers: {learning[0]}: learn: this release of OVN does not let chassis write the routes that "
+            "they learn, if access to the Southbound is controlled. Upgrade to OVN 25.03.2, 25.09.1 or later, "
+            "or set ovn_databases_rbac to false."
+        )
+
+
+def bgp_plan(
+    host: str,
+    facts: Mapping[str, Any],
+    settings: Mapping[str, Any],
+    northbound: Mapping[str, Rows],
+    southbound: Mapping[str, Rows],
+) -> dict[str, Any]:
+    """The configuration of a gateway chassis, and the options of its routers."""
+    try:
+        if "Advertised_Route" not in southbound:
+            raise InvalidBgpSetting(
+                "This release of OVN does not tell chassis which addresses to announce. "
+                "Upgrade to OVN 25.03 or later, or remove ovn_bgp_as."
+            )
+        number = as_number("ovn_bgp_as", settings["as"])
+        own = [*_interfaces("ovn_bgp_addresses", settings["addresses"]), *own_interfaces(facts)]
+        if not settings["neighbors"]:
+            raise InvalidBgpSetting(
+                "ovn_bgp_neighbors is empty. Name at least one fabric switch: [{address: 172.16.0.1, as: 65000}]."
+            )
+        sessions = [_session(given, own, host) for given in settings["neighbors"]]
+        routers = _routers(settings["routers"], sessions, northbound, southbound)
+        _check_learning(settings["routers"], settings["controlled"], southbound["RBAC_Permission"])
+    except InvalidBgpSetting as e:
+        return {"refusals": [str(e)], "notes": []}
+    compiled = {row["external_ids"].get("name") for row in southbound["Datapath_Binding"]}
+    missing = set(settings["routers"]) - compiled
+    notes = [
+        f"{name} is not announced yet, since OVN has no such router. Create it, and run deploy again."
+        for name in sorted(missing)
+    ]
+    if not routers and not notes:
+        notes = [f"{host} announces nothing: no router of ovn_bgp_routers has a port in the network of a neighbor."]
+    return {
+        "refusals": [],
+        "notes": notes,
+        "as": number,
+        "identifier": _identifier(sessions, host),
+        "sessions": sessions,
+        "routers": routers,
+    }

@@ -1,0 +1,92 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Commands that run as root on a host that the controller reaches by ssh.
+
+Only the user's options become arguments of ssh.
+"""
+
+from __future__ import annotations
+
+import json
+import shlex
+import subprocess
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed, InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.schema import Schema
+
+JUMP = "/usr/local/libexec/ovn/jump.py"
+_AS_ROOT = 'test "$(id -u)" = 0 || exec sudo -n "$@"; exec "$@"'
+
+
+def as_root(option: str, host: str, *command: str) -> list[str]:
+    """Return the command of the controller. `host` has the arguments of ssh."""
+    try:
+        arguments = shlex.split(host)
+    except ValueError as e:
+        raise InvalidValue(f"{option}: {host!r} must be arguments of ssh, such as root@192.0.2.1: {e}") from e
+    return ["ssh", "-T", "-o", "BatchMode=yes", *arguments, shlex.join(["sh", "-c", _AS_ROOT, "sh", *command])]
+
+
+def proxy_arguments(option: str, host: str, port: str) -> str:
+    """Return the arguments with which ssh connects from a switch port on a chassis."""
+    command = shlex.join(as_root(option, host, JUMP, port)).replace("%", "%%")
+    return shlex.join(["-o", f"ProxyCommand={command} %h %p"])
+
+
+class RemoteNorthbound:
+    """Reads the Northbound as a `Client` does, with ovsdb-client on a central host."""
+
+    def __init__(self, host: str, remotes: list[str], timeout: int) -> None:
+        if len(remotes) != 1 or not remotes[0].startswith("unix:"):
+            raise InvalidValue(
+                f"remotes: with ssh, it must be one unix socket of this host, but is {', '.join(remotes)}; remove it, "
+                "and unset OVN_NB_DB"
+            )
+        self._host, self._remote, self._timeout = host, remotes[0], timeout
+        self.schema = Schema(json.dumps(self._run("get-schema", "OVN_Northbound")))
+
+    def select(self, *selects: Select) -> list[list[dict[str, Any]]]:
+        """Run selects in one transaction."""
+        results = self._run("query", json.dumps(["OVN_Northbound", *(select.operation() for select in selects)]))[
+            : len(selects)
+        ]
+        if not all(result and "rows" in result for result in results):
+            raise ConnectFailed(f"ssh: the Northbound refused to be read: {printable(json.dumps(results))[:300]}")
+        return [result["rows"] for result in results]
+
+    def _run(self, action: str, argument: str) -> Any:
+        command = as_root(
+            "ssh",
+            self._host,
+            "ovsdb-client",
+            "--no-leader-only",
+            f"--timeout={self._timeout}",
+            action,
+            self._remote,
+            argument,
+        )
+        problem = f"ssh: cannot read the Northbound on {self._host}"
+        try:
+            done = subprocess.run(
+                command,
+                stdin=subprocess.DEVNULL,
+                capture_output=True,
+                text=True,
+                errors="replace",
+                timeout=self._timeout,
+                check=False,
+            )
+        except (OSError, subprocess.TimeoutExpired) as e:
+            raise ConnectFailed(
+                f"{problem}: {e.strerror if isinstance(e, OSError) else f'no answer within {self._timeout} s'}"
+            ) from e
+        if done.returncode:
+            remedy = "it must be a central host that accepts your key, for root or a user with sudo without a password"
+            raise ConnectFailed(f"{problem}; {remedy}: {printable(' '.join(done.stderr.split()))}")
+        try:
+            return json.loads(done.stdout)
+        except ValueError as e:
+            raise ConnectFailed(f"{problem}: the answer is not JSON; check that the login prints nothing") from e

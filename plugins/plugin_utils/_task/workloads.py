@@ -1,0 +1,51 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the ports of workloads from the Northbound."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import ips_of, macs_of
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import native_rows
+
+SWITCHES = Select("Logical_Switch", (), ("name", "ports", "external_ids"))
+GROUPS = Select("Port_Group", (), ("name", "ports"))
+PORTS = Select(
+    "Logical_Switch_Port",
+    (("type", "==", ""),),
+    ("_uuid", "name", "addresses", "dynamic_addresses", "up", "enabled", "options", "external_ids"),
+)
+
+
+def workloads(client: Client) -> list[dict[str, Any]]:
+    """Return the ports of workloads, sorted by name, with their switches, port groups and addresses."""
+    switches, groups, ports = native_rows(client, SWITCHES, GROUPS, PORTS)
+    switch_of = {uuid: switch for switch in switches for uuid in switch["ports"]}
+    groups_of: dict[str, list[str]] = {}
+    for group in sorted(groups, key=lambda row: str(row["name"])):
+        for uuid in group["ports"]:
+            groups_of.setdefault(uuid, []).append(group["name"])
+    return [
+        {
+            "name": port["name"],
+            "switch": switch_of.get(port["_uuid"], {}).get("name"),
+            "switch_external_ids": switch_of.get(port["_uuid"], {}).get("external_ids", {}),
+            **_addresses([*port["addresses"], port["dynamic_addresses"] or ""]),
+            "up": bool(port["up"]),
+            "enabled": port["enabled"] is not False,
+            "port_groups": groups_of.get(port["_uuid"], []),
+            "options": port["options"],
+            "external_ids": port["external_ids"],
+        }
+        for port in sorted(ports, key=lambda row: str(row["name"]))
+    ]
+
+
+def _addresses(entries: list[str]) -> dict[str, list[str]]:
+    """Return the MAC and IP addresses of a port, each once: `dynamic_addresses` repeats the fixed part of
+    `addresses`.
+    """
+    return {"macs": [*dict.fromkeys(macs_of(entries))], "ips": [*dict.fromkeys(ips_of(entries))]}

@@ -1,0 +1,139 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""deployment_info finds what the role ovn_controller would change on a host, and nothing on one that has all its
+settings.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+
+SETTINGS = {"system_id": "h1", "encap_ips": ["127.0.0.1"], "datapath": "netdev"}
+
+
+def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
+    host = Sandbox(directory, sb, "h1")
+    file = directory / "file"
+    file.write_text("wanted")
+    options: dict[str, Any] = {
+        "db": host.ovs.unix,
+        "settings": {**SETTINGS, "sb_remotes": [sb.unix]},
+        "files": {str(file): hashlib.sha256(b"wanted").hexdigest(), str(directory / "none"): ""},
+    }
+
+    def differences() -> dict[str, Any]:
+        return dict(host.module("deployment_info", options)["differences"])
+
+    try:
+        gateway = {
+            **options,
+            "settings": {
+                **options["settings"],
+                "gateway": True,
+                "bridge_mappings": [{"network": "public", "bridge": "br-ex"}],
+            },
+        }
+        found = host.module("deployment_info", gateway)
+        assert "ovn-cms-options is missing" in found["differences"]["chassis"]
+        assert "br-ex is missing" in found["differences"]["chassis"]
+        host.module("chassis", {"db": host.ovs.unix, **host.module("deployment_info", options)["options"]})
+        wait_for(lambda: not differences(), "the chassis has all its settings")
+
+        file.write_text("other")
+        host.ovs.ctl("set", "Open_vSwitch", ".", "external_ids:ovn-encap-ip=127.0.0.2")
+        missing = {
+            **options,
+            "packages": ["northbound-missing"],
+            "files": {**options["files"], str(directory / "new"): "0"},
+        }
+        assert host.module("deployment_info", missing)["differences"]["chassis"][:3] == [
+            "northbound-missing is not installed",
+            f"{file} differs",
+            f"{directory / 'new'} differs",
+        ]
+        assert "ovn-encap-ip changes from 127.0.0.2 to 127.0.0.1" in differences()["chassis"]
+    finally:
+        host.stop()
+
+
+def test_refused_uplinks(directory: Path, sb: Ovsdb) -> None:
+    """A new uplink must not join a port of others, nor replace one through which the host is reached."""
+    host = Sandbox(directory, sb, "h1")
+    mapping = {"network": "public", "bridge": "br-ex", "host": {"addresses": ["192.168.250.1/24"]}}
+    options = {
+        "db": host.ovs.unix,
+        "settings": {**SETTINGS, "sb_remotes": [sb.unix], "address": "192.0.2.21", "bridge_mappings": [mapping]},
+    }
+    try:
+        host.run("ip", "link", "add", "eth2", "type", "veth", "peer", "name", "wire2")
+        host.module("chassis", {"bridges": [{"name": "br-ex", "interfaces": ["eth2"], "datapath_type": "netdev"}]})
+        assert (
+            "Remove the port (ovs-vsctl del-port br-ex eth2)"
+            in host.module("deployment_info", options, fails=True)["msg"]
+        )
+        host.run("ip", "address", "add", "192.0.2.21/24", "dev", "br-ex")
+        assert (
+            "br-ex has this host's ovn_address 192.0.2.21" in host.module("deployment_info", options, fails=True)["msg"]
+        )
+    finally:
+        host.stop()
+
+
+def test_refused_settings(directory: Path, sb: Ovsdb) -> None:
+    host = Sandbox(directory, sb, "h1")
+    wrong = {**SETTINGS, "sb_remotes": [sb.unix], "encap_ips": ["192.0.2.1"]}
+    try:
+        message = host.module("deployment_info", {"db": host.ovs.unix, "settings": wrong}, fails=True)["msg"]
+    finally:
+        host.stop()
+    assert "ovn_controller_encap_ips: no interface of this host has the address 192.0.2.1" in message
+
+
+def test_overridden_setting(directory: Path, sb: Ovsdb) -> None:
+    host = Sandbox(directory, sb, "h1")
+    try:
+        host.ovs.ctl("set", "Open_vSwitch", ".", "external_ids:ovn-encap-ip-h1=127.0.0.9")
+        found = host.module("deployment_info", {"settings": {**SETTINGS, "sb_remotes": [sb.unix]}}, warnings=True)
+        assert "ovn-encap-ip-h1=127.0.0.9 overrides" in str(found["warnings"])
+    finally:
+        host.stop()
+
+
+def test_vlan_device_on_a_port_of_the_linux_bridge(directory: Path, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Some kernels lack 802.1Q, so a wrapper adds the device to the real links."""
+    device = {
+        "ifname": "eno1.100",
+        "link": "eno1",
+        "linkinfo": {"info_kind": "vlan", "info_data": {"protocol": "802.1Q", "id": 100}},
+    }
+    real, wrapper = shutil.which("ip"), directory / "wrapper/ip"
+    wrapper.parent.mkdir()
+    wrapper.write_text(
+        f"""#!/bin/sh\n[ "$*" = "-details -json link show" ] || exec {real} "$@"\n{real} "$@" | sed 's/]$/,{json.dumps(device)}]/'\n"""
+    )
+    wrapper.chmod(0o755)
+    monkeypatch.setenv("PATH", str(wrapper.parent), prepend=":")
+    host = Sandbox(directory, sb, "h1")
+    settings = {
+        **SETTINGS,
+        "sb_remotes": [sb.unix],
+        "bridge_mappings": [{"network": "public", "bridge": "br-ex", "linux_bridge": "vmbr0"}],
+    }
+    try:
+        host.run("ip", "link", "add", "vmbr0", "type", "bridge")
+        host.run("ip", "link", "add", "eno1", "master", "vmbr0", "type", "veth")
+        warnings = str(host.module("deployment_info", {"settings": settings}, warnings=True)["warnings"])
+    finally:
+        host.stop()
+    assert "eno1.100 takes the frames of VLAN 100 from eno1" in warnings
+    assert "Make vmbr0 VLAN-aware" in warnings

@@ -1,0 +1,188 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module process_info finds daemons, also those with mounts of their own, as containers have them."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import shutil
+import socket
+import subprocess
+import threading
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import Process
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import json_rpc, processes
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
+from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
+
+
+def found(control: Path) -> dict[str, Any]:
+    [row] = [row for row in run_module("process_info", {})["processes"] if row["control"] == str(control)]
+    return dict(row)
+
+
+def test_server(nb: Ovsdb) -> None:
+    row = found(nb.control)
+    assert (row["program"], row["database"], row["file"], row["address"]) == (
+        "ovsdb-server",
+        "OVN_Northbound",
+        str(nb.file),
+        None,
+    )
+    assert re.fullmatch(r"\d+\.\d+\.\d+", row["release"])
+
+
+def test_volume(directory: Path) -> None:
+    """The server knows its file by another path than the host."""
+    volume, inside = directory / "volume", directory / "inside"
+    volume.mkdir()
+    inside.mkdir()
+    run(program("ovsdb-tool"), "create-cluster", str(volume / "db"), str(schemas("ovn-sb")[0]), "tcp:127.0.0.1:6644")
+    command = (
+        f"mount --bind {volume} {inside} && exec {program('ovsdb-server')} --remote=punix:{directory}/sock "
+        f"--unixctl={directory}/ctl {inside}/db"
+    )
+    server = Daemon(
+        ["unshare", "--user", "--map-root-user", "--mount", "sh", "-ec", command],
+        directory,
+        "server",
+        (directory / "ctl").exists,
+    )
+    row = found(directory / "ctl")
+    assert (row["database"], row["file"], row["address"]) == (
+        "OVN_Southbound",
+        str(volume / "db"),
+        "tcp:127.0.0.1:6644",
+    )
+    assert row["remotes"] == [f"punix:{directory}/sock"]
+    server.stop()
+
+
+def test_configuration_file(directory: Path) -> None:
+    """The relays of kolla-ansible have one, and other servers can have one."""
+    configured = {
+        "remotes": {"ptcp:16642:10.0.0.1": {}},
+        "databases": {"OVN_Southbound": {"service-model": "relay", "source": {"tcp:10.0.0.1:6642": {}}}},
+    }
+    (directory / "config.json").write_text(json.dumps(configured))
+    process = Process(os.getpid(), 0, ["ovsdb-server", f"--config-file={directory}/config.json"], None)
+    assert processes._configuration(process) == (["ptcp:16642:10.0.0.1"], ["OVN_Southbound"])
+
+
+def test_database_without_its_row(directory: Path) -> None:
+    server = Ovsdb(directory, schemas("vswitch")[0])
+    server.transact({"op": "delete", "table": "Open_vSwitch", "where": []})
+    assert processes.controller_keys([found(server.control)]) == {}
+    server.stop()
+
+
+@pytest.mark.parametrize("remotes", [["punix:/run/x.sock"], ["pfd:3", "db:Open_vSwitch,Open_vSwitch,manager_options"]])
+def test_keys(remotes: list[str], directory: Path) -> None:
+    """systemd opens the socket of Open vSwitch 4, so the command line does not name it."""
+    server = Ovsdb(directory, schemas("vswitch")[0])
+    server.transact(
+        {"op": "update", "table": "Open_vSwitch", "where": [], "row": {"external_ids": ["map", [["system-id", "hv1"]]]}}
+    )
+    (directory / "db.sock").symlink_to(server.socket)
+    row = found(server.control)
+    remotes = [remote.replace("/run/x.sock", str(server.socket)) for remote in remotes]
+    assert processes.controller_keys([{**row, "remotes": remotes}]) == {"system-id": "hv1"}
+    server.stop()
+
+
+def test_names_and_files_of_other_users(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each user can start a program with the name of a daemon.
+
+    Its files can be anything, such as a FIFO without a writer.
+    """
+    os.mkfifo(directory / "fifo")
+    waiting = shutil.which("tail")
+    command = ["ovsdb-server", "--follow", "/dev/null", "--", str(directory / "fifo")]
+
+    def rows() -> list[dict[str, Any]]:
+        return [row for row in run_module("process_info", {})["processes"] if row["pid"] == process.pid]
+
+    with subprocess.Popen(command, executable=waiting, stderr=subprocess.DEVNULL) as process:
+        [row] = rows()
+        assert (row["program"], row["database"], row["release"]) == ("ovsdb-server", None, None)
+        process.kill()
+    other = {"user": 65534} if os.geteuid() == 0 else {}
+    if not other:
+        monkeypatch.setattr(os, "geteuid", lambda: 65534)
+    with subprocess.Popen(command, executable=waiting, stderr=subprocess.DEVNULL, **other) as process:
+        assert rows() == []
+        process.kill()
+
+
+def test_unreadable_database(directory: Path) -> None:
+    """A site is never taken over without a daemon that is running."""
+    (directory / "db").touch()
+    (directory / "link").symlink_to("db")
+    if os.geteuid() == 0:
+        os.lchown(directory / "link", 65534, 65534)
+    else:
+        (directory / "db").chmod(0)
+    command = ["ovsdb-server", "--follow", "/dev/null", "--", str(directory / "link")]
+    with subprocess.Popen(command, executable=shutil.which("tail"), stderr=subprocess.DEVNULL) as process:
+        result = run_module("process_info", {}, fails=True)
+        process.kill()
+    assert result["msg"].startswith(f"ovsdb-server (process {process.pid}) cannot be examined")
+
+
+def test_endless_answer(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A daemon that always sends one more character does not block the module."""
+    monkeypatch.setattr(json_rpc, "_TIMEOUT", 0.5)
+
+    def drip() -> None:
+        connection = listener.accept()[0]
+        with connection, contextlib.suppress(OSError):
+            while True:
+                connection.send(b" ")
+
+    with socket.socket(socket.AF_UNIX) as listener:
+        listener.bind(str(directory / "ctl"))
+        listener.listen()
+        daemon = threading.Thread(target=drip)
+        daemon.start()
+        assert json_rpc.ask(str(directory / "ctl"), "version") is None
+        daemon.join()
+
+
+ID = "0a" * 32
+
+
+@pytest.mark.parametrize(
+    ("group", "engine"),
+    [
+        (f"/system.slice/docker-{ID}.scope", "docker"),
+        (f"/docker/{ID}", "docker"),
+        (f"/machine.slice/libpod-{ID}.scope/container", "podman"),
+        (f"/libpod_parent/libpod-{ID}", "podman"),
+        (f"/system.slice/ovn.service/libpod-payload-{ID}", "podman"),
+        (f"/user.slice/user-1000.slice/user@1000.service/docker-{ID}.scope", None),
+        (f"/lxc.payload.customer/docker/{ID}", None),
+    ],
+)
+def test_unit_of_a_container(group: str, engine: str | None, directory: Path) -> None:
+    """The engine of root tells the name of its containers.
+
+    Users and guests can choose the same cgroups below theirs.
+    """
+    (directory / "cgroup").write_text(f"0::{group}\n")
+    asked = []
+
+    def answer(command: list[str]) -> tuple[int, str, str]:
+        asked.append(command[0])
+        return 0, "/ovn_nb_db \n", ""
+
+    assert processes._unit(answer, str(directory)) == ("kolla-ovn_nb_db-container.service" if engine else None)
+    assert asked == ([engine, "systemctl"] if engine else [])

@@ -1,0 +1,281 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module controller_info on a host with Open vSwitch and ovn-controller.
+
+Each test causes one of the problems that the module reports.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.runner import Result
+from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+
+ADDRESS = "127.0.0.1"
+
+
+@pytest.fixture(name="host")
+def _host(directory: Path, sb: Ovsdb) -> Iterator[Sandbox]:
+    host = Sandbox(directory, sb, "h1")
+    healthy = host.module("controller_info", {"wait": True})
+    assert healthy["problems"] == [], healthy
+    yield host
+    host.stop()
+
+
+def read(host: Sandbox, **args: Any) -> Result:
+    """Run the module without waiting."""
+    return host.module("controller_info", args)
+
+
+def codes(host: Sandbox, **args: Any) -> list[str]:
+    """The codes of the findings."""
+    return [one["code"] for one in read(host, **args)["findings"]]
+
+
+def problem(host: Sandbox) -> str:
+    """The only problem, after the daemons have detected the fault. A second run must report the same one."""
+    seen: list[list[str]] = []
+
+    def settled() -> bool:
+        seen.append(read(host)["problems"])
+        return len(seen) > 2 and len(seen[-1]) == 1 and seen[-1] == seen[-2]
+
+    wait_for(settled, f"there is one problem with {host.name}")
+    return str(seen[-1][0])
+
+
+def recovered(host: Sandbox) -> Result:
+    """Wait with the module until all problems are solved."""
+    done = host.module("controller_info", {"wait": True})
+    assert done["problems"] == [], done
+    assert "msg" not in done
+    return done
+
+
+def test_healthy(host: Sandbox) -> None:
+    """Without problems, the result is the state that the daemons report."""
+    done = read(host)
+    assert not done["changed"]
+    chassis = done["chassis"]
+    assert chassis["external_ids"]["system-id"] == "h1"
+    assert (chassis["connection"], chassis["registered"]) == ("connected", True)
+    assert chassis["encaps"] == [{"type": "geneve", "ip": ADDRESS}]
+    assert chassis["bridges"] == host.run("ovs-vsctl", f"--db={host.ovs.unix}", "list-br").split()
+    assert chassis["release"] in host.run("ovn-controller", "--version")
+    assert chassis["mtu"] == {
+        "underlay": 65536,
+        "encapsulation": 58,
+        "workloads": 65478,
+        "largest": None,
+        "too_large": [],
+    }
+    assert (chassis["hostname"], chassis["peers"], chassis["no_link"]) == (host.run("hostname").strip(), 0, [])
+    assert chassis["controllers"] > 0
+    assert chassis["flows"] > 0
+    assert read(host)["chassis"] == host.module("controller_info", {}, check=True)["chassis"]
+
+
+def test_mapping_without_bridge(host: Sandbox) -> None:
+    """A bridge mapping with a bridge that does not exist."""
+    host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-bridge-mappings=physnet1:br-ex,physnet2:br-int")
+    done = read(host)
+    assert done["problems"][0].startswith("ovn-bridge-mappings: bridge br-ex does not exist.")
+    assert [(one["code"], one["stops"], one["network"]) for one in done["findings"]] == [
+        ("no_bridge", "some", "physnet1")
+    ]
+    assert done["msg"] == done["problems"][0]
+    host.ovs.ctl("add-br", "br-ex")
+    recovered(host)
+
+
+def test_physical_interface(host: Sandbox) -> None:
+    """An interface of a physical network is missing, down, or has no link."""
+    host.run("ip", "link", "add", "eth2", "type", "veth", "peer", "name", "wire2")
+    host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-bridge-mappings=physnet1:br-ex")
+    host.ovs.ctl(
+        "add-br",
+        "br-ex",
+        "--",
+        "set",
+        "bridge",
+        "br-ex",
+        "datapath_type=netdev",
+        "--",
+        "add-port",
+        "br-ex",
+        "eth2",
+        "--",
+        "add-port",
+        "br-ex",
+        "eth9",
+    )
+    assert "Run: ip link set dev eth2 up" in read(host)["msg"]
+    host.run("ip", "link", "set", "dev", "eth2", "up")
+    text = problem(host)
+    assert text.startswith(
+        "Bridge br-ex: Open vSwitch cannot use eth9: could not open network device eth9 (No such device)."
+    )
+    host.ovs.ctl("del-port", "br-ex", "eth9")
+    state = recovered(host)["chassis"]
+    assert (state["no_link"], state["cut_off"]) == (["eth2"], ["physnet1"])
+    assert codes(host) == ["no_link"]
+    host.run("ip", "link", "set", "dev", "wire2", "up")
+    wait_for(lambda: read(host)["chassis"]["no_link"] == [], "eth2 has a link")
+
+
+def test_unreachable_southbound(host: Sandbox, sb: Ovsdb) -> None:
+    """No server listens at the address of the Southbound."""
+    nowhere = f"tcp:{ADDRESS}:6642"  # in the network namespace of the host
+    host.ovs.ctl("set", "open_vswitch", ".", f'external_ids:ovn-remote="{nowhere}"')
+    text = problem(host)
+    assert text.startswith(f"ovn-controller is not connected to the Southbound ({nowhere}), so")
+    assert "Connection refused" in text
+    host.ovs.ctl("set-ssl", "/other/key.pem", "/other/cert.pem", "/other/ca.pem")
+    host.ovs.ctl("set", "open_vswitch", ".", f'external_ids:ovn-remote="{nowhere.replace("tcp", "ssl")}"')
+    text = problem(host)
+    assert "uses /other/key.pem, /other/cert.pem and /other/ca.pem" in text
+    assert "ovs-vsctl del-ssl" in text
+    host.ovs.ctl("set", "open_vswitch", ".", f'external_ids:ovn-remote="{sb.unix}"')
+    recovered(host)
+
+
+def test_no_remote(host: Sandbox) -> None:
+    """The address of the Southbound is not configured."""
+    host.ovs.ctl("remove", "open_vswitch", ".", "external_ids", "ovn-remote")
+    assert problem(host).startswith("ovn-controller is not connected to the Southbound (no ovn-remote), so")
+
+
+def test_controller_hangs(host: Sandbox) -> None:
+    """ovn-controller hangs."""
+    host.controller.pause()
+    (text,) = read(host)["problems"]
+    assert text.startswith("ovn-controller is frozen")
+    host.controller.resume()
+    host.run("ovn-appctl", "-t", f"{host.directory}/ovn-controller.{host.controller.pid}.ctl", "debug/pause")
+    assert read(host)["msg"].startswith("ovn-controller is paused")
+    host.run("ovn-appctl", "-t", f"{host.directory}/ovn-controller.{host.controller.pid}.ctl", "debug/resume")
+    recovered(host)
+
+
+def test_controller_stopped(host: Sandbox) -> None:
+    """ovn-controller is not running."""
+    host.controller.kill()
+    assert problem(host).startswith("ovn-controller is not running")
+    host.controller.start()
+    recovered(host)
+
+
+def test_not_registered(host: Sandbox, sb: Ovsdb) -> None:
+    """Without a tunnel address, the chassis is not registered."""
+    host.ovs.ctl("remove", "open_vswitch", ".", "external_ids", "ovn-encap-ip")
+    wait_for(
+        lambda: sb.ctl("--if-exists", "chassis-del", "h1") == "" and not sb.rows("Chassis"),
+        "h1 has left the Southbound",
+    )
+    text = problem(host)
+    assert text.startswith("The Southbound has no chassis h1, although ovn-controller is connected.")
+    assert "ovn-encap-type and ovn-encap-ip are not both set" in text
+    assert not read(host)["chassis"]["registered"]
+    host.ovs.ctl("set", "open_vswitch", ".", f"external_ids:ovn-encap-ip={ADDRESS}")
+    recovered(host)
+
+
+def test_address_taken(host: Sandbox, sb: Ovsdb) -> None:
+    """Another chassis has the tunnel address."""
+    sb.ctl("chassis-del", "h1", "--", "chassis-add", "h9", "geneve", ADDRESS)
+    assert f"The address {ADDRESS} is registered by chassis h9." in problem(host)
+    sb.ctl("chassis-del", "h9")
+    recovered(host)
+
+
+def test_one_tunnel_missing(host: Sandbox, sb: Ovsdb) -> None:
+    """The chassis is registered, but another one has its second tunnel address."""
+    sb.ctl("chassis-add", "h9", "geneve", "127.0.0.9")
+    host.ovs.ctl("set", "open_vswitch", ".", f'external_ids:ovn-encap-ip="{ADDRESS},127.0.0.9"')
+    assert "127.0.0.9" in problem(host)
+    sb.ctl("chassis-del", "h9")
+    assert recovered(host)["chassis"]["encaps"] == [
+        {"type": "geneve", "ip": ADDRESS},
+        {"type": "geneve", "ip": "127.0.0.9"},
+    ]
+
+
+def test_unknown_tunnel(host: Sandbox) -> None:
+    """A tunnel type that this release of OVN does not support."""
+    host.ovs.ctl("set", "open_vswitch", ".", 'external_ids:ovn-encap-type="geneve,gre"')
+    text = problem(host)
+    assert text.startswith(f"Chassis h1 is registered without gre {ADDRESS}.")
+    assert "may not support the tunnel type" in text
+    host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-encap-type=geneve")
+    recovered(host)
+
+
+def test_vswitchd_stopped(host: Sandbox) -> None:
+    """ovs-vswitchd is not running, so packets without a datapath flow are lost."""
+    host.vswitchd.kill()
+    text = problem(host)
+    assert text.startswith("ovs-vswitchd is not running")
+    host.vswitchd.start()
+    recovered(host)
+
+
+def test_frozen_open_vswitch_and_deleted_flows(host: Sandbox) -> None:
+    """Each fault is one finding, and nothing that depends on it counts as checked."""
+    host.vswitchd.pause()
+    done = read(host, ports=["web-1"], probed=1)
+    host.vswitchd.resume()
+    assert [(one["code"], one["stops"]) for one in done["findings"]] == [("vswitchd_off", "packets")]
+    assert done["msg"].startswith("ovs-vswitchd is frozen")
+    assert done["checked"] == ["Southbound connection"]
+    host.ovs.daemon.pause()
+    done = read(host)
+    host.ovs.daemon.resume()
+    assert ([one["code"] for one in done["findings"]], done["checked"]) == (["ovsdb_off"], ["ovs-vswitchd"])
+    host.run("ovs-ofctl", "del-flows", f"unix:{host.directory}/br-int.mgmt")
+    assert codes(host) == ["no_flows"]
+
+
+def test_open_vswitch_waits_for_flows(host: Sandbox) -> None:
+    """The key stops packets only after a restart, and the remedy needs none."""
+    host.ovs.ctl("set", "open_vswitch", ".", "other_config:flow-restore-wait=true")
+    assert codes(host) == []
+    host.vswitchd.kill()
+    host.vswitchd.start()
+    wait_for(lambda: read(host).get("msg", "").startswith("ovs-vswitchd waits"), "the key is named")
+    done = read(host)
+    assert "flows of OVN" not in done["checked"]
+    host.ovs.ctl(*done["findings"][0]["remedy"].partition("ovs-vsctl ")[2].split())
+    recovered(host)
+
+
+def test_what_a_packet_needs(host: Sandbox, sb: Ovsdb) -> None:
+    """Ports, peers and networks are only missed if they are named."""
+    sb.ctl("chassis-add", "h2", "geneve", "127.0.0.2")
+    host.run("ip", "link", "add", "tap1", "type", "veth", "peer", "name", "wire1")
+    host.ovs.ctl("add-port", "br-int", "tap1", "--", "set", "interface", "tap1", "external_ids:iface-id=web-1")
+    wait_for(lambda: "tunnel port for h2" in read(host, peers=["h2"])["checked"], "the tunnel exists")
+    assert codes(host) == []
+    found = read(host, ports=["web-1", "web-2"], peers=["h2", "h3"], networks=["public"])["findings"]
+    assert [(one["code"], one["port"] or one["peer"] or one["network"]) for one in found] == [
+        ("no_tunnel", "h3"),
+        ("no_bridge", "public"),
+        ("interface_down", "web-1"),
+        ("no_interface", "web-2"),
+    ]
+
+
+def test_several_problems_with_wait(host: Sandbox) -> None:
+    """All problems are reported, and waiting ends at the timeout."""
+    host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-bridge-mappings=physnet1:br-ex")
+    host.controller.kill()
+    done = host.module("controller_info", {"wait": True, "timeout": 2})
+    assert [text.split()[0] for text in done["problems"]] == ["ovn-controller", "ovn-bridge-mappings:"]
+    assert done["msg"] == " ".join(done["problems"])

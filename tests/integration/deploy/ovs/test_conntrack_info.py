@@ -1,0 +1,42 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module conntrack_info returns the connections that Open vSwitch tracks for the workloads of a host."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from ansible_collections.northbound.ovn.tests.support.ovn import northd
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.programs import program
+from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+
+
+def test_ping(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
+    daemon = northd(directory, nb, sb)
+    host = Sandbox(directory, sb, "h1")
+    nb.ctl("ls-add", "web", "--", "acl-add", "web", "from-lport", "1", "ip", "allow-related")
+    for number in (1, 2):
+        name, mac, address = f"web-{number}", f"02:00:00:00:01:1{number}", f"10.1.0.1{number}"
+        nb.ctl("lsp-add", "web", name, "--", "lsp-set-addresses", name, f"{mac} {address}")
+        host.module("vif", {"name": name, "iface_id": name, "netns": name, "mac": mac, "addresses": [f"{address}/24"]})
+    assert host.module("conntrack_info", {}, database=False)["connections"] == []
+
+    host.run("ip", "netns", "exec", "web-1", "ping", "-n", "-c", "3", "-i", "0.2", "-W", "2", "10.1.0.12")
+    found = host.module("conntrack_info", {}, database=False)["connections"]
+    ends = {(row["port"], row["protocol"], row["source"], row["destination"], row["number"]) for row in found}
+    assert ("web-1", "icmp", "10.1.0.11", "10.1.0.12", 8) in ends
+
+    assert "connection tracking" in host.module("controller_info", {})["checked"]
+    host.run(
+        program("ovs-appctl"),
+        "-t",
+        str(host.directory / f"ovs-vswitchd.{host.vswitchd.pid}.ctl"),
+        "dpctl/ct-set-maxconns",
+        "1",
+    )
+    (full,) = host.module("controller_info", {})["findings"]
+    assert (full["code"], full["seen"].partition(" of ")[2]) == ("conntrack_full", "1 entries.")
+    host.stop()
+    daemon.stop()

@@ -1,0 +1,160 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Chassis send a packet through each tunnel, and find those through which none arrives."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import program, suites
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.underlay import Underlay
+
+CHASSIS = ("h1", "h2", "h3")
+
+
+@pytest.fixture(name="site", params=suites())
+def _site(directory: Path, request: pytest.FixtureRequest) -> Iterator[Site]:
+    site = Site(directory, request.param)
+    for name in CHASSIS:
+        site.add(name, suites()[request.param])
+    underlay = Underlay(site)
+    yield site
+    underlay.stop()
+    site.stop()
+
+
+def on(site: Site, name: str, module: str, monkeypatch: pytest.MonkeyPatch, **args: object) -> Result:
+    """Run a module on a chassis."""
+    directory = str(site.chassis[name].directory)
+    monkeypatch.setenv("OVS_RUNDIR", directory)
+    monkeypatch.setenv("OVN_RUNDIR", directory)
+    return run_module(module, {"db": site.chassis[name].ovs.unix, **args})
+
+
+def test_blocked_tunnels(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    def silent() -> dict[str, list[str]]:
+        begin = time.monotonic()
+        assert all(on(site, name, "daemon_info", monkeypatch, probe_tunnels=True)["probed"] for name in CHASSIS)
+        found = {
+            name: on(site, name, "controller_info", monkeypatch, probed=int(time.monotonic() - begin) + 1)
+            for name in CHASSIS
+        }
+        return {name: answer["silent"] for name, answer in found.items() if answer["chassis"]["peers"] == 2}
+
+    wait_for(lambda: silent() == {"h1": [], "h2": [], "h3": []}, "packets cross all tunnels")
+    wire = f"unix:{site.directory}/underlay/wire.mgmt"
+    run(program("ovs-ofctl"), "add-flow", wire, "priority=9,udp,nw_dst=192.168.0.2,tp_dst=6081,actions=drop")
+    time.sleep(3)  # until the packets of the last check are too old
+    assert silent() == {"h1": [], "h2": ["h1", "h3"], "h3": []}
+    run(program("ovs-ofctl"), "del-flows", wire, "udp")
+    assert silent() == {"h1": [], "h2": [], "h3": []}
+
+
+def test_packets_age_while_the_module_runs(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    """It first looks at the rest of the chassis, here until the end of its timeout because of a missing bridge."""
+    run(
+        program("ovs-vsctl"),
+        f"--db={site.chassis['h1'].ovs.unix}",
+        "set",
+        "Open_vSwitch",
+        ".",
+        "external_ids:ovn-bridge-mappings=street:br-none",
+    )
+
+    def check() -> Result:
+        begin = time.monotonic()
+        for name in CHASSIS:
+            on(site, name, "daemon_info", monkeypatch, probe_tunnels=True)
+        return on(
+            site, "h1", "controller_info", monkeypatch, probed=int(time.monotonic() - begin) + 2, wait=True, timeout=5
+        )
+
+    wait_for(lambda: (found := check())["silent"] == [] and found["chassis"]["peers"] == 2, "packets cross all tunnels")
+    assert "br-none does not exist" in check()["msg"]
+
+
+@pytest.mark.parametrize("encapsulation", ["geneve", "vxlan"])
+def test_counts(site: Site, monkeypatch: pytest.MonkeyPatch, encapsulation: str) -> None:
+    """Only the packets of the test count, the large ones are as large as those of workloads, and no flow remains."""
+    for one in site.chassis.values():
+        one.ovs.ctl("set", "Open_vSwitch", ".", f"external_ids:ovn-encap-type={encapsulation}")
+    wait_for(
+        lambda: (
+            sum(
+                row["type"] == encapsulation and row["ofport"] != ["set", []]
+                for one in site.chassis.values()
+                for row in one.ovs.rows("Interface")
+            )
+            == 6
+        ),
+        "tunnels",
+    )
+
+    def step(what: str, number: int = 7, **args: object) -> dict[str, Result]:
+        return {name: on(site, name, "tunnel_test", monkeypatch, step=what, number=number, **args) for name in CHASSIS}
+
+    def test() -> dict[str, Result]:
+        step("listen")
+        step("send", number=8)  # other traffic
+        assert step("send", mtus=[1000, 1400])["h1"]["sent"] == {
+            name: {"small": 100, "large": 20} for name in ("h2", "h3")
+        }
+        return step("read")
+
+    everything = {"small": 100, "large": [20, 20]}
+    wait_for(lambda: test()["h2"]["arrived"] == {"h1": everything, "h3": everything}, "packets cross all tunnels")
+    wire, longer = f"unix:{site.directory}/underlay/wire.mgmt", 14 + 1400 + {"geneve": 58, "vxlan": 50}[encapsulation]
+    ofctl = [program("ovs-ofctl"), "add-flow", wire]
+    run(*ofctl, "priority=9,udp,nw_src=192.168.0.3,nw_dst=192.168.0.2,actions=drop")
+    run(
+        *ofctl,
+        f"priority=9,udp,nw_src=192.168.0.1,nw_dst=192.168.0.2,actions=check_pkt_larger({longer - 1})->NXM_NX_REG0[0],resubmit(,1)",
+    )
+    run(*ofctl, "table=1,reg0=0,actions=normal")
+    wait_for(
+        lambda: (
+            (found := test()["h2"])["silent"] == ["h3"] and found["arrived"]["h1"] == {"small": 100, "large": [20, 0]}
+        ),
+        "the faults are found",
+    )
+    assert step("read")["h2"]["counted"] == 0
+    assert "must be between" in run_module("tunnel_test", {"step": "send", "number": 7, "mtus": [5]}, fails=True)["msg"]
+
+
+def test_round_trip_time(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    """h2 is frozen while h1 and h3 send, so it returns their packets late."""
+
+    def step(name: str, what: str) -> Result:
+        return on(site, name, "tunnel_test", monkeypatch, step=what, number=7)
+
+    def is_measured() -> bool:
+        begin = time.monotonic()
+        for name in CHASSIS:
+            step(name, "listen")
+        site.chassis["h2"].vswitchd.pause()
+        try:
+            step("h1", "send")
+            sent = time.monotonic()
+            step("h3", "send")
+            frozen = time.monotonic() - sent
+        finally:
+            site.chassis["h2"].vswitchd.resume()
+        times = {name: step(name, "read")["round_trip_ms"] for name in CHASSIS}
+        assert times["h2"] == {}, "it has sent nothing"
+        return len(times["h1"]) == 2 and times["h1"]["h3"] < 1000 * frozen <= times["h1"]["h2"] < 1000 * (
+            time.monotonic() - begin
+        )
+
+    wait_for(is_measured, "only the tunnel to h2 is slow")
+    assert "0x6e6f7274" not in run(
+        program("ovs-ofctl"), "dump-flows", f"unix:{site.chassis['h1'].directory}/br-int.mgmt"
+    )
+    step("h1", "send")
+    assert step("h1", "read")["counted"] == 0, "stamps alone are no counters"

@@ -1,0 +1,355 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The examples in the guides about documents, and the playbooks apply, drift and undo with examples/document, on real
+daemons.
+"""
+
+from __future__ import annotations
+
+import getpass
+import json
+import re
+import shutil
+import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
+from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
+from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis, northd
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+
+pytestmark = pytest.mark.slow
+EXAMPLE = ROOT / "examples" / "document"
+GUIDE = "".join((ROOT / "docs" / f"{name}.md").read_text() for name in ("topology", "owners", "undo", "repository"))
+EXPECTED = re.compile(
+    r"\[WARNING\]: (workloads: OVN 23\.03\.\d does not answer DNS queries with EDNS|network \w+: the task )"
+)
+
+
+class Repository:
+    """A copy of the example repository that uses the servers of the test."""
+
+    def __init__(self, directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
+        self.path, self.nb, self.core = directory / "repository", nb, CORES[-1]
+        shutil.copytree(EXAMPLE, self.path)
+        self.northd = northd(directory, nb, sb)
+        sb.ctl("chassis-add", "gw1", "geneve", "127.0.0.1")
+        self.variables: dict[str, Any] = {
+            "ovn_northbound": {"remotes": nb.remotes},
+            "ovn_southbound": {"remotes": sb.remotes},
+            "ovn_documents_backup_dir": str(directory / "backups"),
+            "ovn_apply_answer_by": "simulation",
+            "ansible_connection": "{{ 'ssh' if inventory_hostname in ['unreachable', 'broken'] else 'local' }}",
+            "ansible_become": False,
+            "ansible_python_interpreter": sys.executable,
+        }
+
+    def play(self, name: str, *arguments: str, fails: bool = False, **variables: Any) -> str:
+        """Run a playbook of the example or, without .yml, of the collection.
+
+        Return its output, which may only warn of losses, and of a bug of OVN 23.03.
+        """
+        playbook = name if name.endswith(".yml") else f"northbound.ovn.{name}"
+        done = play(
+            self.core,
+            self.path,
+            "-i",
+            "inventory",
+            playbook,
+            "-e",
+            json.dumps({**self.variables, **variables}),
+            *arguments,
+        )
+        output = done.stdout + done.stderr
+        assert (done.returncode != 0) is fails, output
+        assert fails or "WARNING" not in EXPECTED.sub("", output), output
+        assert "DEPRECAT" not in output, output
+        return output
+
+    def fill(self) -> None:
+        """Apply the documents, without the time for tests."""
+        self.play("apply", ovn_expectations=[])
+
+    def fails_after(self, *command: str) -> str:
+        """Run the playbook apply, which must fail, and an ovn-nbctl command while the playbook waits for its first
+        change.
+        """
+        number = self.nb.row("NB_Global")["nb_cfg"]
+        self.northd.pause()
+        with ThreadPoolExecutor() as pool:
+            run = pool.submit(self.play, "apply", fails=True)
+            try:
+                wait_for(lambda: run.done() or self.nb.row("NB_Global")["nb_cfg"] > number, "the change", 900)
+                self.nb.ctl(*command)
+            finally:
+                self.northd.resume()
+            return run.result()
+
+    def edit(self, name: str, old: str, new: str) -> None:
+        """Replace a text in a file."""
+        path = self.path / name
+        text = path.read_text()
+        assert old in text
+        path.write_text(text.replace(old, new))
+
+    def add(self, owner: str, document: dict[str, Any]) -> None:
+        """Add a file to the document of an owner."""
+        (self.path / "documents" / owner / "added.json").write_text(json.dumps(document))
+
+    def names(self, table: str) -> set[str]:
+        """Return the names of the rows of a table."""
+        return {row["name"] for row in self.nb.rows(table)}
+
+
+@pytest.fixture
+def repository(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> Iterator[Repository]:
+    monkeypatch.setenv("HOME", str(directory))  # for the backups of the examples in the guides
+    made = Repository(directory, nb, sb)
+    yield made
+    made.northd.stop()
+
+
+def _changed(output: str) -> int:
+    return sum(int(number) for number in re.findall(r"changed=(\d+)", output))
+
+
+def _digest(output: str) -> str:
+    return str(re.findall(r"add: -e ovn_\w+_digest=([\w,]+)", output)[0])
+
+
+def test_from_empty_to_drift(repository: Repository, nb: Ovsdb) -> None:
+    """The document of the shop needs that of the provider, also in the copy."""
+    predicted = repository.play("apply", "--check", "--diff")
+    assert '"shop-web-edge"' in predicted
+    assert nb.rows("Logical_Switch") == []
+    repository.edit("documents/provider/public.yml", "network_name: public", "network_name: other")
+    assert "provider: the change is not the reviewed one" in repository.play(
+        "apply", ovn_apply_digest=_digest(predicted), fails=True
+    )
+    repository.edit("documents/provider/public.yml", "network_name: other", "network_name: public")
+    assert _changed(repository.play("apply", ovn_apply_digest=_digest(predicted))) == 2
+    assert repository.names("Logical_Switch_Port") == {"public-world", "shop-web-edge", "web-1", "web-2", "public-shop"}
+    nb.ctl("lsp-set-enabled", "web-1", "disabled", "--", "acl-add", "public", "to-lport", "7", "udp", "drop")
+    drifted = repository.play("drift", fails=True)
+    assert "shop: northbound.ovn.apply would make this change: changed 1 Logical_Switch_Port" in drifted
+    assert "provider: its rows contain rows without an owner" in drifted
+    assert '"enabled": false' in drifted
+    assert nb.row("Logical_Switch_Port", ["name", "==", "web-1"])["enabled"] is False, "drift writes nothing"
+    nb.ctl("acl-del", "public")
+    repository.play("drift", ovn_managed_elsewhere=["Logical_Switch_Port.enabled"])
+
+
+def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
+    repository.fill()
+    assert "No connection opens or closes." in repository.play("preview.yml")
+    repository.edit("documents/shop/rules.yml.j2", "443", "22")
+    assert "opens shop-web, public-world -> shop-web, tcp 22: ACL" in repository.play("preview.yml")
+    number = nb.row("NB_Global")["nb_cfg"]
+    assert "Nothing was changed. The test in a copy of the network failed: 2 of 2" in repository.play(
+        "apply", fails=True
+    )
+    assert nb.row("NB_Global")["nb_cfg"] == number
+    assert [row["match"] for row in nb.rows("ACL") if "tcp" in row["match"]] == [
+        "outport == @shop_web && tcp.dst == 443"
+    ]
+
+
+@pytest.mark.parametrize("core", CORES, ids=["oldest", "newest"][-len(CORES) :])
+def test_rollback_and_undo(repository: Repository, directory: Path, core: Path) -> None:
+    """An ACL of another team breaks an expectation after the test in the copy.
+
+    Texts of documents, rows and backups are never evaluated.
+    """
+    trap, repository.core = Trap(directory), core
+    others = (
+        "unreachable: {ansible_ssh_common_args: -o ProxyCommand=/bin/false}\n        broken: "
+        "{ansible_ssh_executable: /bin/false}"
+    )
+    repository.edit("inventory/hosts.yml", "central1:", f"{others}\n        central1:")
+    repository.add("provider", {"logical_switches": [{"name": trap.text}]})
+    repository.fill()
+    repository.add("provider", {"logical_switches": [{"name": trap.text, "external_ids": {"note": trap.text}}]})
+    repository.add("shop", {"address_sets": [{"name": "new"}]})
+    failed = repository.fails_after(
+        "pg-add", "other", "web-2", "--", "acl-add", "other", "to-lport", "2000", "tcp", "drop"
+    )
+    assert "The test on the site failed: 1 of 2" in failed
+    assert "provider: the change was rolled back" in failed
+    assert "shop: the change was rolled back" in failed
+    assert (repository.names("Address_Set"), repository.names("Port_Group")) == (set(), {"shop_web", "other"})
+    assert "note" not in str(repository.nb.rows("Logical_Switch"))
+    shown = repository.play("undo", "--check", ovn_owner="provider")
+    assert f"by {getpass.getuser()} (Automatic rollback): changed 1 Logical_Switch" in shown
+    assert '"note"' in shown
+    assert "note" not in str(repository.nb.rows("Logical_Switch"))
+    repository.play("undo", ovn_owner="provider", ovn_undo_digest=_digest(shown))
+    assert "note" in str(repository.nb.rows("Logical_Switch"))
+    trap.check(failed + shown)
+    assert sorted(path.name for path in (directory / "backups").iterdir()) == ["provider", "shop"]
+
+
+def test_rollback_keeps_changes_of_others(repository: Repository, nb: Ovsdb) -> None:
+    """Somebody disables a port of the shop during the run."""
+    repository.fill()
+    repository.variables["ovn_owner"] = "shop"
+    repository.edit("documents/shop/rules.yml.j2", "priority: 1002", "priority: 1003")
+    failed = repository.fails_after("lsp-set-enabled", "web-2", "disabled")
+    assert "shop: NOT rolled back" in failed
+    assert "northbound.ovn.undo -e ovn_owner=shop --check" in failed
+    assert nb.row("Logical_Switch_Port", ["name", "==", "web-2"])["enabled"] is False
+
+
+def test_failed_change_is_rolled_back(repository: Repository, sb: Ovsdb) -> None:
+    repository.variables["ovn_expectations"] = []
+    repository.add("provider", {"load_balancers": [{"name": "shared"}]})
+    repository.play("apply")
+    repository.add("provider", {})
+    repository.add("shop", {"logical_switches": [{"name": "new", "load_balancer": ["shared"]}]})
+    failed = repository.play("apply", ovn_apply_prune_limit="50%", fails=True)
+    assert "The change of shop failed" in failed
+    assert "provider: the change was rolled back" in failed
+    assert repository.names("Load_Balancer") == {"shared"}
+    late_chassis(sb, "late")
+    failed = repository.play("apply", ovn_owner="shop", ovn_apply_timeout=5, fails=True)
+    assert "The change of shop failed: wait: some chassis did not install the flows" in failed
+    assert "shop: the change was rolled back" in failed
+    assert "The rollback is in the Northbound, but not confirmed" in failed
+    assert "new" not in repository.names("Logical_Switch")
+
+
+def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
+    """The network has two files, and runs beside a document.
+
+    Its texts are never evaluated, which only old versions of Ansible would do.
+    """
+    trap, repository.core = Trap(directory), CORES[0]
+    expectation = {"from": {"workloads": ["lab-1"]}, "to": {"subnets": ["lab"]}, "expect": "allow"}
+    repository.variables |= {"ovn_owners": ["provider", "lab"], "ovn_expectations": [expectation]}
+    (repository.path / "documents/lab").mkdir()
+    (repository.path / "documents/lab/network.yml").write_text(
+        "name: lab\nsubnets: {lab: {cidr: 10.9.0.0/24}}\nworkloads: {lab-1: {}}\n"
+    )
+    repository.add(
+        "lab",
+        {
+            "workloads": {"lab-2": {}},
+            "document": {"address_sets": [{"name": "note", "external_ids": {"note": trap.text}}]},
+        },
+    )
+    trap.check(repository.play("apply"))
+    assert {"lab-1", "lab-2", "public-world"} <= repository.names("Logical_Switch_Port")
+    nb.ctl("lsp-set-enabled", "lab-1", "disabled")
+    assert "lab: northbound.ovn.apply would make this change: changed 1 Logical_Switch_Port" in repository.play(
+        "drift", fails=True
+    )
+    failed = repository.fails_after(
+        "pg-add", "other", "lab-2", "--", "acl-add", "other", "to-lport", "2000", "ip", "drop"
+    )
+    assert "lab: the change was rolled back" in failed
+
+
+def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
+    repository.variables |= {
+        "ovn_owners": [],
+        "ovn_expectations": [],
+        "ovn_apply_wait": "none",
+        "ovn_undo_wait": "none",
+    }
+    crm = repository.path / "documents/crm"
+    crm.mkdir()
+    repository.add("crm", {"name": "crm", "subnets": {"data": {"cidr": "10.7.0.0/24"}}})
+    assert "ovn_apply_digest: is defined but empty" in repository.play("apply", "-e", "ovn_apply_digest=", fails=True)
+    repository.play("apply", awx_job_id=7, ovn_apply_digest="", ovn_apply_prune_limit=None)  # a survey without answers
+    repository.add(
+        "shop",
+        {
+            "logical_switches": [
+                {
+                    "name": "crm-data",
+                    "acls": [{"direction": "to-lport", "priority": 7, "match": "ip", "action": "allow"}],
+                }
+            ]
+        },
+    )
+    assert "only_own refuses that shop adds the ACL" in repository.play("apply", fails=True)
+    repository.add("shop", {})
+    shutil.rmtree(crm)
+    nb.ctl("pg-add", "debug", "web-1", "--", "acl-add", "debug", "to-lport", "2000", "ip", "allow")
+    drifted = repository.play("drift", fails=True)
+    assert "crm: apply has written this owner, and its rows remain, but it has no directory here" in drifted
+    assert "shop: rules of others apply to its ports" in drifted
+    crm.mkdir()
+    repository.add("crm", {"name": "crm", "state": "absent"})
+    assert "removes subnets: data" in " ".join(
+        repository.play("apply", ovn_owner="crm", ovn_apply_prune_limit="100%").split()
+    )
+    shutil.rmtree(crm)
+    repository.play("drift", ovn_drift_trusted=["debug"])
+
+
+def test_adoption(repository: Repository, nb: Ovsdb) -> None:
+    repository.variables |= {"ovn_owner": "legacy", "ovn_expectations": []}
+    nb.ctl(
+        "ls-add",
+        "old",
+        "--",
+        "lsp-add",
+        "old",
+        "old-1",
+        "--",
+        "lsp-add",
+        "old",
+        "old-2",
+        "--",
+        "lr-add",
+        "{{ braces }}",
+    )
+    repository.play("adopt.yml")
+    assert _changed(repository.play("apply")) == 0, "the exported document equals the content of the database"
+    repository.edit("documents/legacy/adopted.yml", "  - name: old-2\n", "")
+    assert "prune_limit: 20% of" in repository.play("apply", fails=True)
+    repository.play("apply", ovn_apply_prune_limit="50%")
+    assert repository.names("Logical_Switch_Port") == {"old-1"}
+
+
+def _blocks() -> list[Any]:
+    return [yaml.safe_load(text) for text in re.findall(r"^```yaml\n(.*?)^```", GUIDE, re.MULTILINE | re.DOTALL)]
+
+
+def test_examples_of_the_guide(repository: Repository) -> None:
+    """All documents are valid. The tasks run in the order of the guides, on an empty database."""
+    tasks = [task for block in _blocks() if isinstance(block, list) for task in block]
+    documents = [block for block in _blocks() if isinstance(block, dict)]
+    assert len(tasks) > 5
+    assert documents
+    for document in documents:
+        assert set(document) <= set(ROOTS), document
+        problems = Problems()
+        nodes(document, problems)
+        problems.raise_if_any()
+    defaults = {"group/northbound.ovn.nb": "{{ ovn_northbound }}"}
+    play = {
+        "name": "Guide",
+        "hosts": "ovn_central[0]",
+        "gather_facts": False,
+        "module_defaults": defaults,
+        "tasks": tasks,
+    }
+    (repository.path / "guide.yml").write_text(yaml.safe_dump([play]))
+    repository.play("guide.yml")
+
+
+def test_files_and_links_of_the_guide() -> None:
+    for name in re.findall(r"`(examples/[\w/.*-]+)`", GUIDE):
+        assert list(ROOT.glob(name)), name
+    for target in re.findall(r"\]\(([^)#:]+)\)", GUIDE):
+        assert (ROOT / "docs" / target).exists(), target

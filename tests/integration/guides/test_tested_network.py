@@ -1,0 +1,44 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The pipelines in examples/tested-network test the network of a document, and fail if it does not do what is
+expected.
+"""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.northbound.ovn.tests.support.pipelines import run
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.twin import install
+
+pytestmark = pytest.mark.slow
+EXAMPLE = ROOT / "examples" / "tested-network"
+
+
+@pytest.fixture(name="repository")
+def _repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """A copy of the example on a machine with the packages of OVN."""
+    install(list(suites())[-1], monkeypatch)
+    return Path(shutil.copytree(EXAMPLE, tmp_path / "repository"))
+
+
+def test_gitlab(repository: Path) -> None:
+    run(repository, "\n".join(yaml.safe_load((repository / "gitlab-ci.yml").read_text())["test"]["script"]))
+    assert 'tests="3" failures="0"' in (repository / "network-test.xml").read_text()
+
+
+def test_github(repository: Path) -> None:
+    """The ACL for the database is too strict."""
+    network = repository / "network.yml"
+    network.write_text(network.read_text().replace("tcp.dst == 5432", "tcp.dst == 3306"))
+    (_checkout, step) = yaml.safe_load((repository / "github.yml").read_text())["jobs"]["test"]["steps"]
+    with pytest.raises(
+        AssertionError,
+        match="the website reaches its database: allow expected, but web-1 to db-1: dropped in switch db",
+    ):
+        run(repository, step["run"])

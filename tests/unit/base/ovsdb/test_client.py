@@ -1,0 +1,436 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The OVSDB client with a scripted server: slow, incomplete and missing replies, elections and errors."""
+
+from __future__ import annotations
+
+import json
+import socket
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._base import errors
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import connection
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import PATIENCE, Client, Select
+from ansible_collections.northbound.ovn.tests.support.scripted_server import DATABASE, ScriptedServer, Session, reply
+
+NAMES = Select("Logical_Switch", (), ("name",))
+# Braces, quotes and backslashes within strings, and characters of several bytes, all need a real decoder.
+ROWS = [{"name": 'we{"b}\\'}, {"name": "größe }{ 網路"}, {"name": ""}]
+
+
+_clients: list[Client] = []
+
+
+@pytest.fixture(autouse=True)
+def _closed() -> Iterator[None]:
+    yield
+    while _clients:
+        _clients.pop().close()
+
+
+def client(*remotes: str, timeout: float = 60.0, **options: Any) -> Client:
+    ours = Client(DATABASE, list(remotes), timeout=timeout, **options)
+    _clients.append(ours)
+    return ours
+
+
+@contextmanager
+def promptly() -> Iterator[None]:
+    """Check that a client did not wait for its deadline, which is a minute away."""
+    started = time.monotonic()
+    yield
+    assert time.monotonic() - started < 30, "the client waited for its deadline"
+
+
+def select_names(peer: ScriptedServer, **options: Any) -> list[dict[str, Any]]:
+    return client(peer.remote, **options).select(NAMES)[0]
+
+
+def responding(handle: Callable[[Session, dict[str, Any]], None]) -> Callable[[Session], None]:
+    """Return a script that introduces the server, and handles the next request with `handle`."""
+
+    def script(session: Session) -> None:
+        session.send_status()
+        handle(session, session.receive())
+        session.receive()  # until the client hangs up
+
+    return script
+
+
+def healthy(session: Session) -> None:
+    session.send_status()
+    while True:
+        session.respond(session.receive(), {"rows": ROWS})
+
+
+def follower(session: Session) -> None:
+    session.send_status(leader=False)
+    session.receive()
+
+
+def silent_server(session: Session) -> None:
+    while True:
+        session.receive()
+
+
+def test_reply_in_single_bytes() -> None:
+    def byte_by_byte(session: Session, request: dict[str, Any]) -> None:
+        for byte in reply(request, {"rows": ROWS}):
+            session.send(bytes([byte]))
+
+    with ScriptedServer(responding(byte_by_byte)) as peer:
+        assert select_names(peer) == ROWS
+
+
+@pytest.mark.parametrize("cut", [1, 30, 60, -10, -1])
+def test_reply_in_two_parts_with_a_pause(cut: int) -> None:
+    def pause(session: Session, request: dict[str, Any]) -> None:
+        data = reply(request, {"rows": ROWS})
+        session.send(data[:cut])
+        time.sleep(0.1)
+        session.send(data[cut:])
+
+    with ScriptedServer(responding(pause)) as peer:
+        assert select_names(peer) == ROWS
+
+
+@pytest.mark.parametrize("name", ["{", "}", "{{{", "}}}", '"{', "\\}", "{" * 1000])
+def test_braces_in_strings(name: str) -> None:
+    """Counting braces does not always find the end of a message."""
+    with (
+        ScriptedServer(
+            responding(lambda session, request: session.respond(request, {"rows": [{"name": name}]}))
+        ) as peer,
+        promptly(),
+    ):
+        assert select_names(peer) == [{"name": name}]
+
+
+def test_several_messages_at_once() -> None:
+    def echo(number: int) -> bytes:
+        return json.dumps({"method": "echo", "params": ["are you", number], "id": f"e{number}"}).encode()
+
+    def script(session: Session) -> None:
+        session.send_status()
+        # the client ignores a notification and a reply to another request, and answers echo requests before and after
+        # its own reply
+        strangers = b'{"method": "update", "params": [], "id": null}\n {"id": 99, "result": [], "error": null}'
+        session.send(strangers + echo(1) + reply(session.receive(), {"rows": ROWS}) + echo(2))
+        answers = [session.receive() for dummy in range(3)]
+        echoes = [message for message in answers if message.get("id") in ("e1", "e2")]
+        assert [message["result"] for message in echoes] == [["are you", 1], ["are you", 2]]
+        (request,) = [message for message in answers if message not in echoes]
+        session.respond(request, {"rows": []})
+
+    with ScriptedServer(script) as peer:
+        ours = client(peer.remote)
+        assert ours.select(NAMES) == [ROWS]
+        assert ours.select(NAMES) == [[]]
+
+
+def test_broken_reply_and_reconnection() -> None:
+    def cut(session: Session) -> None:
+        session.send_status()
+        session.send(reply(session.receive(), {"rows": ROWS})[:40])
+        session.close_connection()
+
+    with ScriptedServer(cut, healthy) as peer:
+        ours = client(peer.remote)
+        with pytest.raises(errors.ConnectionLost) as caught:
+            ours.select(NAMES)
+        assert caught.value.remote == peer.remote
+        assert ours.select(NAMES) == [ROWS]
+        assert peer.connections == 2
+
+
+def test_follower_is_skipped() -> None:
+    for dummy in range(5):  # the order is random
+        with ScriptedServer(follower) as first, ScriptedServer(follower) as second, ScriptedServer(healthy) as leader:
+            ours = client(first.remote, second.remote, leader.remote)
+            assert ours.select(NAMES) == [ROWS]
+            assert ours.remote == leader.remote
+
+
+def test_follower_without_leader_only() -> None:
+    def script(session: Session) -> None:
+        session.send_status(leader=False)
+        session.respond(session.receive(), {"rows": ROWS})
+
+    with ScriptedServer(script) as peer:
+        assert select_names(peer, leader_only=False) == ROWS
+
+
+def test_wait_for_an_election() -> None:
+    with ScriptedServer(follower, follower, healthy) as peer:
+        assert select_names(peer) == ROWS
+        assert peer.connections == 3
+
+
+def test_change_of_the_leader() -> None:
+    def former_leader(session: Session) -> None:
+        session.send_status()
+        session.respond(session.receive(), None, {"error": "not leader", "details": ""})
+        session.receive()
+
+    with ScriptedServer(former_leader, follower) as old, ScriptedServer(follower, healthy) as new:
+        ours = client(old.remote, new.remote)
+        with pytest.raises(errors.ConnectionLost):
+            ours.transact([{"op": "comment", "comment": "x"}])
+        assert ours.select(NAMES) == [ROWS]
+        assert ours.remote == new.remote
+
+
+def test_disconnected_leader() -> None:
+    """A leader with a full disk keeps its connections, but replies to no request."""
+
+    def disconnected(session: Session) -> None:
+        session.send_status()
+        session.receive()
+        session.report_disconnection()
+        session.receive()
+
+    with ScriptedServer(disconnected, follower) as old, ScriptedServer(follower, healthy) as new, promptly():
+        ours = client(old.remote, new.remote)
+        with pytest.raises(errors.ConnectionLost, match="was disconnected from its cluster"):
+            ours.transact([{"op": "comment", "comment": "x"}])
+        assert ours.select(NAMES) == [ROWS]
+        assert ours.remote == new.remote
+
+
+@pytest.mark.parametrize(
+    ("status", "words"),
+    [
+        ({"leader": False}, "not the leader"),
+        ({"connected": False}, "is not connected to its cluster"),
+        ({"model": "relay"}, "relay"),
+    ],
+)
+def test_no_suitable_member(status: dict[str, Any], words: str) -> None:
+    with ScriptedServer(lambda session: session.send_status(**status)) as peer:
+        with pytest.raises(errors.NotLeader, match=words) as caught:
+            select_names(peer, timeout=0.5)
+        assert caught.value.code == "not_leader"
+
+
+def test_wrong_database_name() -> None:
+    """Waiting does not help with a wrong port."""
+
+    def script(session: Session) -> None:
+        session.send_tables(session.receive(), {})
+
+    with (
+        ScriptedServer(script) as peer,
+        promptly(),
+        pytest.raises(errors.ConnectFailed, match=f"{peer.remote} has no database {DATABASE}"),
+    ):
+        select_names(peer)
+
+
+@pytest.fixture(name="refusing")
+def _refusing() -> Iterator[list[str]]:
+    """Return two remotes whose ports belong to this test and refuse connections."""
+    with socket.socket() as one, socket.socket() as other:
+        for sock in (one, other):
+            sock.bind(("127.0.0.1", 0))
+        yield [f"tcp:127.0.0.1:{sock.getsockname()[1]}" for sock in (one, other)]
+
+
+def test_connection_refused(refusing: list[str]) -> None:
+    remote = refusing[0]
+    with pytest.raises(errors.ConnectFailed, match="refused") as caught:
+        client(remote).select(NAMES)
+    assert caught.value.remote == remote
+
+
+def test_one_of_two_servers_is_running(refusing: list[str]) -> None:
+    with ScriptedServer(healthy) as peer:
+        assert client(refusing[0], peer.remote).select(NAMES) == [ROWS]
+
+
+def test_neither_server_is_running(refusing: list[str]) -> None:
+    with pytest.raises(errors.ConnectFailed) as caught:
+        client(*refusing, timeout=0.5).select(NAMES)
+    for remote in refusing:
+        assert remote in caught.value.message
+
+
+def test_silent_server() -> None:
+    with ScriptedServer(silent_server) as peer:
+        started = time.monotonic()
+        with pytest.raises(errors.ConnectFailed, match="does not respond"):
+            select_names(peer, timeout=0.5)
+        assert time.monotonic() - started > 0.4
+
+
+def test_hanging_servers_are_skipped() -> None:
+    with (
+        ScriptedServer(silent_server) as one,
+        ScriptedServer(silent_server) as other,
+        ScriptedServer(silent_server) as third,
+        ScriptedServer(healthy) as peer,
+    ):
+        for dummy in range(2):  # the order is random
+            assert client(one.remote, other.remote, third.remote, peer.remote).select(NAMES) == [ROWS]
+
+
+def test_slow_server() -> None:
+    def slow(session: Session) -> None:
+        time.sleep(2.5 * PATIENCE)  # too long for the first two rounds, and not for the third
+        healthy(session)
+
+    with ScriptedServer(silent_server) as silent, ScriptedServer(slow) as peer:
+        assert client(silent.remote, peer.remote).select(NAMES) == [ROWS]
+
+
+def test_server_stops_responding() -> None:
+    with ScriptedServer(responding(lambda session, request: None)) as peer:
+        started = time.monotonic()
+        with pytest.raises(errors.Timeout) as caught:
+            select_names(peer, timeout=0.5)
+        assert caught.value.code == "timeout"
+        assert time.monotonic() - started > 0.4
+
+
+@pytest.mark.parametrize(
+    "garbage", [b"HTTP/1.1 400 Bad Request\r\n\r\n", b"\xff\xfe\x00{}", b"{{{{", b'[1] "x" 7 null {}']
+)
+def test_invalid_replies(garbage: bytes) -> None:
+    def script(session: Session) -> None:
+        session.receive()
+        session.send(garbage)
+        session.receive()
+
+    with ScriptedServer(script) as peer, pytest.raises(errors.OvsdbError):
+        select_names(peer, timeout=0.5)
+
+
+@pytest.mark.parametrize(
+    ("error", "kind"),
+    [
+        ("constraint violation", errors.ConstraintViolation),
+        ("referential integrity violation", errors.ReferentialViolation),
+        ("timed out", errors.GuardFailed),
+        ("permission error", errors.PermissionDenied),
+        ("unknown column", errors.SchemaMismatch),
+        ("cluster error", errors.ConnectionLost),
+        ("something new", errors.TransactionFailed),
+    ],
+)
+def test_error_classes(error: str, kind: type[errors.OvsdbError]) -> None:
+    def refuse(session: Session, request: dict[str, Any]) -> None:
+        session.respond(request, {"error": error, "details": "because"}, None)
+
+    with ScriptedServer(responding(refuse)) as peer, pytest.raises(kind) as caught:
+        client(peer.remote).transact([{"op": "delete", "table": "Logical_Switch", "where": []}, {"op": "assert"}])
+    assert caught.type is kind
+    assert caught.value.table == "Logical_Switch"
+    assert caught.value.remote == peer.remote
+    assert "because" in caught.value.message
+
+
+def test_schema_of_the_server() -> None:
+    with ScriptedServer(healthy) as peer:
+        schema = client(peer.remote).schema
+        assert schema.version == "7.0.0"
+        with pytest.raises(errors.SchemaMismatch, match="no column copp"):
+            schema.column("Logical_Switch", "copp")
+        with pytest.raises(errors.SchemaMismatch, match="no table Copp"):
+            schema.column("Copp", "name")
+
+
+@pytest.mark.parametrize("text", ["\0", "a\0b", "\ud800", "\udc00\ud800"])
+def test_invalid_text_is_not_sent(text: str) -> None:
+    with ScriptedServer(healthy) as peer, pytest.raises(errors.InvalidValue, match="is not valid in OVSDB"):
+        client(peer.remote).select(NAMES._replace(where=(("name", "==", text),)))
+    with ScriptedServer(healthy) as peer:
+        assert client(peer.remote).select(NAMES._replace(where=(("name", "==", "\\u0000 \U0001f600"),)))[0] == ROWS
+
+
+@pytest.mark.parametrize("remote", ["", "6641", "tcp:localhost", "tcp:::1:6641", "unix:nb.sock", "udp:127.0.0.1:1"])
+def test_malformed_remote(remote: str) -> None:
+    with pytest.raises(errors.InvalidValue, match="remotes"):
+        client(remote)
+
+
+def nested(depth: int) -> bytes:
+    return b'{"id":1,"error":null,"result":' + b'{"a":' * depth + b"0" + b"}" * (depth + 1)
+
+
+@pytest.mark.parametrize(
+    ("first", "said"),
+    [
+        (b"HTTP/1.1 400 Bad Request\r\n\r\n", "it sent b'HTTP/1.1 400"),
+        (b"[" * 200000, "it sent b'["),
+        (nested(200000), "recursion"),
+        (b'{"id":1,"error":null,"result":null}', "NoneType"),
+        (b'{"id":1,"error":null,"result":[1]}', "list"),
+        (b'{"method":"echo"}', "KeyError"),
+        (b'{"method":"update2","params":[]}', "IndexError"),
+        (
+            json.dumps(
+                {
+                    "id": 1,
+                    "error": None,
+                    "result": {"Database": {"1": {"initial": {"connected": True, "schema": "{}"}}}},
+                }
+            ).encode(),
+            "schema",
+        ),
+    ],
+)
+def test_server_that_is_no_database_server(first: bytes, said: str) -> None:
+    def speak(session: Session) -> None:
+        session.receive()
+        session.send(first)
+        session.receive()
+
+    with (
+        ScriptedServer(speak) as peer,
+        promptly(),
+        pytest.raises(errors.OvsdbError, match="does not respond like an OVSDB server") as caught,
+    ):
+        client(peer.remote).select(NAMES)
+    assert said in caught.value.message
+    assert caught.value.remote == peer.remote
+
+
+@pytest.mark.parametrize("results", [[], [5], [{"rows": 5}], [{}], 5])
+def test_results_that_are_no_rows(results: Any) -> None:
+    def speak(session: Session, request: dict[str, Any]) -> None:
+        session.send(json.dumps({"id": request["id"], "error": None, "result": results}).encode())
+
+    with (
+        ScriptedServer(responding(speak)) as peer,
+        pytest.raises(errors.OvsdbError, match="does not respond like an OVSDB server"),
+    ):
+        select_names(peer)
+
+
+def test_endless_message(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(connection, "LONGEST", 1 << 20)
+
+    def speak(session: Session) -> None:
+        session.send(b'{"id":1,"result":"')
+        while True:
+            session.send(b"y" * 65536)
+
+    with ScriptedServer(speak) as peer, promptly(), pytest.raises(errors.OvsdbError, match="more than 1 MiB"):
+        select_names(peer)
+
+
+def test_endless_messages_end_at_the_deadline() -> None:
+    def speak(session: Session) -> None:
+        while True:
+            session.send(b'{"method":"echo","params":[],"id":"echo"}' * 100)
+
+    with (
+        ScriptedServer(speak) as peer,
+        promptly(),
+        pytest.raises(errors.ConnectFailed, match="accepts connections but"),
+    ):
+        select_names(peer, timeout=1)

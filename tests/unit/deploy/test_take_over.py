@@ -1,0 +1,211 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plan for a site whose daemons another system has started."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans import take_over
+
+KEYS = {"system-id": "hv1", "ovn-encap-ip": "10.1.0.11", "ovn-encap-type": "geneve", "ovn-remote": "tcp:10.0.0.1:6642"}
+
+
+def take_over_plan(found: dict[str, Any], recorded: dict[str, str] | None = None, **options: Any) -> dict[str, Any]:
+    return take_over.take_over_plan(found, {host: (recorded or {}).get(host, "") for host in found}, **options)
+
+
+def daemon(program: str, unit: str | None, **more: Any) -> dict[str, Any]:
+    empty = {
+        "pid": 7,
+        "release": "25.03.0",
+        "database": None,
+        "file": None,
+        "address": None,
+        "remotes": [],
+        "control": f"/run/{program}.ctl",
+    }
+    return {**empty, "program": program, "unit": unit, **more}
+
+
+def kolla() -> dict[str, Any]:
+    databases = [
+        daemon(
+            "ovsdb-server",
+            f"kolla-{name}-container.service",
+            database=database,
+            file=f"/volumes/{name}/db",
+            address=f"tcp:10.0.0.1:{port}",
+        )
+        for name, database, port in (("ovn_nb_db", "OVN_Northbound", 6643), ("ovn_sb_db", "OVN_Southbound", 6644))
+    ]
+    switch = daemon(
+        "ovsdb-server",
+        "kolla-openvswitch_db-container.service",
+        database="Open_vSwitch",
+        file="/volumes/openvswitch_db/conf.db",
+    )
+    switch["remotes"] = [
+        "punix:/run/openvswitch/db.sock",
+        "ptcp:6640:127.0.0.1",
+        "db:Open_vSwitch,Open_vSwitch,manager_options",
+    ]
+    chassis = [
+        switch,
+        daemon("ovs-vswitchd", "vswitchd.service", control="/run/openvswitch/x.ctl"),
+        daemon("ovn-controller", "controller.service"),
+    ]
+    return {
+        "c1": {"processes": [*databases, daemon("ovn-northd", "northd.service")], "external_ids": {}},
+        "hv1": {"processes": chassis, "external_ids": KEYS},
+    }
+
+
+def test_kolla() -> None:
+    plan = take_over_plan(kolla())
+    assert plan["refusals"] == []
+    assert plan["notes"][0] == (
+        "c1: OVN_Northbound 25.03.0 runs in kolla-ovn_nb_db-container.service, "
+        "and continues in ovn-ovsdb-server-nb.service"
+    )
+    chassis = {
+        "ovn_system_id": "hv1",
+        "ovn_controller_encap_ips": ["10.1.0.11"],
+        "ovn_controller_encap_types": ["geneve"],
+        "ovn_controller_datapath": "system",
+    }
+    assert plan["inventory"]["all"] == {
+        "vars": {"ovn_tls": False, "ovn_firewall_refuse": "nobody"},
+        "children": {
+            "ovn_central": {"hosts": {"c1": {"ovn_address": "10.0.0.1"}}},
+            "ovn_chassis": {"hosts": {"hv1": chassis}},
+        },
+    }
+    assert [(row["file"], row["to"]["file"], row["to"]["unit"]) for row in plan["moves"]["c1"]["databases"]] == [
+        ("/volumes/ovn_nb_db/db", "/var/lib/ovn/ovnnb_db.db", "ovn-ovsdb-server-nb.service"),
+        ("/volumes/ovn_sb_db/db", "/var/lib/ovn/ovnsb_db.db", "ovn-ovsdb-server-sb.service"),
+    ]
+    switch = plan["moves"]["hv1"]["switch"]
+    assert (switch["OLD_SWITCH"], switch["NEW_SWITCH"], switch["OLD_RUN"]) == (
+        "vswitchd.service",
+        "ovs-vswitchd.service",
+        "/run/openvswitch",
+    )
+    assert (switch["OLD_FILE"], switch["REMOTES"]) == ("/volumes/openvswitch_db/conf.db", "ptcp:6640:127.0.0.1")
+
+
+def test_back() -> None:
+    """Each daemon returns to the unit and file where it was, also if a first run moved only some of them."""
+    site = kolla()
+    records = {host: moves["record"] for host, moves in take_over_plan(site)["moves"].items()}
+    for result in site.values():
+        for row in result["processes"]:
+            own = take_over._OWN[row["database"] or row["program"]]
+            row.update(unit=own["unit"], file=own.get("file"), control="/run/openvswitch/new.ctl")
+    assert take_over_plan(site, records)["moves"]["hv1"] == {
+        "databases": [],
+        "northd": {},
+        "switch": {},
+        "moved": {},
+        "manager": "",
+        "record": records["hv1"],
+    }
+    back = take_over_plan(site, records, back=True)["moves"]
+    assert next((row["file"], row["to"]["file"]) for row in back["c1"]["databases"]) == (
+        "/var/lib/ovn/ovnnb_db.db",
+        "/volumes/ovn_nb_db/db",
+    )
+    assert back["c1"]["northd"] == {"from": "ovn-northd.service", "to": "northd.service"}
+    switch = back["hv1"]["switch"]
+    assert (switch["NEW_SWITCH"], switch["NEW_FILE"], switch["NEW_RUN"]) == (
+        "vswitchd.service",
+        "/volumes/openvswitch_db/conf.db",
+        "/run/openvswitch",
+    )
+
+
+def test_packages() -> None:
+    """Daemons that already run in the units of the packages stay."""
+    units = {"OVN_Northbound": "ovn-ovsdb-server-nb", "OVN_Southbound": "ovn-ovsdb-server-sb"}
+    processes = [
+        daemon("ovsdb-server", f"{unit}.service", database=name, file="/var/lib/ovn/x.db")
+        for name, unit in units.items()
+    ]
+    plan = take_over_plan(
+        {"c1": {"processes": [*processes, daemon("ovn-northd", "ovn-northd.service")], "external_ids": {}}, "hv2": {}}
+    )
+    assert (plan["refusals"], plan["moves"]["c1"]["moved"], plan["moves"]["c1"]["databases"]) == ([], {}, [])
+    assert plan["inventory"]["all"]["vars"]["ovn_databases_mode"] == "standalone"
+
+
+@pytest.mark.parametrize(
+    ("host", "number", "change", "refusal"),
+    [
+        ("c1", 0, {"unit": None}, "c1: OVN_Northbound .process 7. was not started by a systemd unit"),
+        ("c1", 1, {"file": None}, "c1: the database OVN_Southbound is in a container without a volume"),
+        ("c1", 0, {"address": "tcp:10.0.0.1:7000"}, "its port must be 6643"),
+        ("c1", 1, {"database": "Open_vSwitch"}, "only one of the databases"),
+        (
+            "c1",
+            2,
+            {"program": "ovsdb-server", "remotes": ["ptcp:16642:10.0.0.1"]},
+            "northd.service uses port 16642, which the databases need",
+        ),
+        (
+            "c1",
+            2,
+            {"program": "ovsdb-server", "database": "OVN_Northbound", "file": "/mine.db", "pid": 8},
+            "OVN_Northbound runs in process 7 and in process 8",
+        ),
+    ],
+)
+def test_refusals(host: str, number: int, change: dict[str, Any], refusal: str) -> None:
+    site = kolla()
+    site[host]["processes"][number].update(change)
+    [text] = take_over_plan(site)["refusals"]
+    assert re.search(refusal, text)
+
+
+def test_missing_name_of_a_chassis() -> None:
+    site = kolla()
+    site["hv1"]["external_ids"] = {}
+    assert (
+        "hv1: the Open vSwitch database does not respond, or its external_ids have no system-id"
+        in take_over_plan(site)["refusals"][0]
+    )
+
+
+def test_microovn() -> None:
+    """The daemon of MicroOVN would start the other ones again.
+
+    It returns with them, also if nothing else is left to return.
+    """
+    site = kolla()
+    for row in site["hv1"]["processes"]:
+        row["unit"] = (
+            "snap.microovn.chassis.service" if row["program"] == "ovn-controller" else "snap.microovn.switch.service"
+        )
+    moves = take_over_plan(site)["moves"]
+    assert (moves["c1"]["manager"], moves["hv1"]["manager"]) == ("", "snap.microovn.daemon.service")
+    returned = take_over_plan(site, {"hv1": moves["hv1"]["record"]}, back=True)["moves"]["hv1"]
+    assert (returned["moved"], returned["manager"]) == ({}, "snap.microovn.daemon.service")
+
+
+def test_texts_of_hosts() -> None:
+    """An inventory is read as templates, so no value of a host may be one."""
+    site = kolla()
+    evil = "{{ lookup('pipe', 'id') }}"
+    site["hv1"]["external_ids"] = {**KEYS, "system-id": evil, "ovn-bridge-datapath-type": evil}
+    site["c1"]["processes"][0]["address"] = f"tcp:{evil}:6643"
+    refusals = take_over_plan(site)["refusals"]
+    assert [text.partition(" would be ")[0] for text in refusals] == [
+        "c1: ovn_address",
+        "hv1: ovn_system_id",
+        "hv1: ovn_controller_datapath",
+    ]
+    assert take_over_plan({"hv1": {}})["refusals"] == [
+        "No host runs the databases of OVN. Add the central hosts to the inventory."
+    ]

@@ -1,0 +1,266 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rules of docs/architecture.md that a program can check."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
+
+MODULES = sorted(path.stem for path in (ROOT / "plugins/modules").glob("[a-z]*.py"))
+# only other roles use them, so they have no variables and no tags
+INTERNAL_ROLES = {"ovn_daemon", "ovn_names", "ovn_packages"}
+ROLES = sorted({path.name for path in (ROOT / "roles").glob("[a-z]*") if path.is_dir()} - INTERNAL_ROLES)
+PYTHON = sorted(path.relative_to(ROOT) for path in (ROOT / "plugins").rglob("*.py"))
+
+
+def _yaml(path: str) -> Any:
+    return yaml.safe_load((ROOT / path).read_text())
+
+
+@pytest.fixture(scope="module", name="documentation")
+def _documentation() -> dict[str, Any]:
+    """Return the documentation of every module, merged with its fragments."""
+    names = [f"northbound.ovn.{name}" for name in MODULES]
+    environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".cache")}
+    out = subprocess.run(
+        ["ansible-doc", "-t", "module", "-j", *names], capture_output=True, text=True, check=True, env=environment
+    ).stdout
+    return {name.rpartition(".")[2]: found["doc"] for name, found in json.loads(out).items()}
+
+
+def test_action_groups(documentation: dict[str, Any]) -> None:
+    groups = _yaml("meta/runtime.yml")["action_groups"]
+    listed = {name: {entry for entry in entries if isinstance(entry, str)} for name, entries in groups.items()}
+    listed["all"] |= listed["nb"] | listed["sb"] | listed["ic"]
+    documented: dict[str, set[str]] = {name: set() for name in listed}
+    for module, doc in documentation.items():
+        for group in doc.get("attributes", {}).get("action_group", {}).get("membership", []):
+            documented[group.removeprefix("northbound.ovn.")].add(module)
+    assert listed == documented
+    assert listed["all"] == {module for module, doc in documentation.items() if "leader_only" in doc["options"]}
+
+
+def test_modules_are_documented(documentation: dict[str, Any]) -> None:
+    assert sorted(documentation) == MODULES
+    for module, doc in documentation.items():
+        assert {"check_mode", "diff_mode", "idempotent"} <= set(doc["attributes"]), module
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_role_documents_its_variables(role: str) -> None:
+    defaults = _yaml(f"roles/{role}/defaults/main.yml")
+    options = _yaml(f"roles/{role}/meta/argument_specs.yml")["argument_specs"]["main"]["options"]
+    assert set(defaults) == set(options)
+    assert all(name.startswith(f"{role}_") for name in defaults)
+    for name, option in options.items():
+        assert option.get("description"), name
+        # Computed defaults are described as text. Plain defaults must be equal.
+        if "default" in option:
+            assert option["default"] == defaults[name], name
+        assert not option.get("required"), f"{name} is required and has a default"
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_role_is_complete(role: str) -> None:
+    directory = ROOT / "roles" / role
+    readme = (directory / "README.md").read_text()
+    assert "```yaml" in readme, "an example"
+    assert f"northbound.ovn.{role}" in readme, "an example that uses the role"
+    assert _yaml(f"roles/{role}/meta/main.yml")["galaxy_info"]["description"]
+    main = (directory / "tasks/main.yml").read_text()
+    present = [path.stem for path in (directory / "tasks").glob("*.yml")]
+    steps = [step for step in ("preflight", "install", "configure", "service", "verify") if step in present]
+    positions = [main.find(f"{step}.yml") for step in steps]
+    assert "verify" in steps, "the last step of a role checks the running system"
+    assert -1 not in positions, "tasks/main.yml runs every step"
+    assert positions == sorted(positions), "the steps have this order"
+
+
+@pytest.mark.parametrize("path", PYTHON, ids=str)
+def test_python_file(path: Path) -> None:
+    text = (ROOT / path).read_text()
+    if text.strip():
+        assert "# GNU General Public License v3.0 or later" in text
+        assert "# SPDX-License-Identifier: GPL-3.0-or-later" in text
+    if "module_utils" in path.parts:
+        private = path.relative_to("plugins/module_utils").parts[0]
+        assert private.startswith("_"), "files in module_utils are private to this collection"
+
+
+@pytest.mark.parametrize("directory", ["plugins", "roles", "playbooks", "tools", "molecule", "examples", "tests"])
+def test_no_open_tasks(directory: str) -> None:
+    """The tree contains no notes about missing work and no skipped tests."""
+    pattern = re.compile(r"\b(TOD[O]|FIXM[E]|XX[X])\b|pytest\.mark\.(skip|xfail)|pytest\.(skip|xfail)\(")
+    for path in (ROOT / directory).rglob("*"):
+        if path.is_file() and path.suffix in ("", ".py", ".yml", ".md", ".j2") and "__pycache__" not in path.parts:
+            found = pattern.search(path.read_text(errors="replace"))
+            assert not found, f"{path.relative_to(ROOT)}: {found and found.group()}"
+
+
+def test_versions_agree() -> None:
+    """`version_added` names a release of the changelog, or the next one, whose version galaxy.yml has."""
+    releases = {*_yaml("changelogs/changelog.yaml")["releases"], _yaml("galaxy.yml")["version"]}
+    documented = [
+        path for pattern in ("plugins/**/*.py", "roles/*/meta/argument_specs.yml") for path in ROOT.glob(pattern)
+    ]
+    added = {version for path in documented for version in re.findall(r"\bversion_added: ([\w.]+)", path.read_text())}
+    assert added
+    assert added <= releases
+
+
+def test_requirements_agree() -> None:
+    wanted = {entry["name"]: entry["version"] for entry in _yaml("requirements.yml")["collections"]}
+    assert wanted == _yaml("galaxy.yml")["dependencies"]
+
+
+def test_manual_names_everything() -> None:
+    readme, contents = (ROOT / "README.md").read_text(), (ROOT / "docs/contents.md").read_text()
+    missing = [name for name in [*MODULES, *ROLES] if f"`{name}`" not in contents]
+    missing += [
+        path.name
+        for path in (ROOT / "docs").glob("*.md")
+        if f"(docs/{path.name})" not in readme and path.stem != "architecture"
+    ]
+    assert not missing
+    named = set(re.findall(r"northbound\.ovn\.([a-z_]+):", readme + contents))
+    assert named <= {*MODULES, "nb"}
+    assert readme.count("\nmake ") == 2, "a new user needs two commands"
+
+
+class _AnyTag(yaml.SafeLoader):
+    """A loader for files with tags of Ansible, such as `!unsafe`."""
+
+
+_AnyTag.add_multi_constructor("!", lambda loader, suffix, node: suffix)
+
+
+def _conditions(data: Any) -> Iterator[Any]:
+    for key, value in data.items() if isinstance(data, dict) else enumerate(data) if isinstance(data, list) else ():
+        if key in ("when", "that", "until", "failed_when", "changed_when"):
+            yield from value if isinstance(value, list) else [value]
+        yield from _conditions(value)
+
+
+def test_conditions_are_text() -> None:
+    """YAML reads a condition with ': ' and without quotes as a mapping, and Ansible notices it only when the task
+    runs.
+    """
+    assert list(_conditions(yaml.safe_load("that: [a, b == 'c: d']"))) == ["a", {"b == 'c": "d'"}]
+    files = subprocess.run(
+        ["git", "ls-files", "-co", "--exclude-standard", "*.yml"], cwd=ROOT, capture_output=True, text=True, check=True
+    ).stdout.splitlines()
+    wrong = {
+        file: entry
+        for file in files
+        for entry in _conditions(list(yaml.load_all((ROOT / file).read_text(), _AnyTag)))
+        if not isinstance(entry, (str, bool))
+    }
+    assert not wrong
+
+
+def test_every_role_has_a_readme() -> None:
+    # Galaxy refuses a collection with a role that has none.
+    assert [path.name for path in (ROOT / "roles").iterdir() if not (path / "README.md").exists()] == []
+
+
+def test_calls_of_internal_roles() -> None:
+    """These roles have no argument specs, which would cost a task for each call.
+
+    Their READMEs list what a call must and can set.
+    """
+    keys, names = (
+        dict(re.findall(r"^\| `(\w+)` \| ([^|]*)", (ROOT / f"roles/{role}/README.md").read_text(), re.MULTILINE))
+        for role in ("ovn_daemon", "ovn_packages")
+    )
+    variables = {
+        name: value
+        for path in ROOT.glob("roles/*/vars/main.yml")
+        for name, value in yaml.safe_load(path.read_text()).items()
+    }
+    calls = 0
+    for task, entry in named_tasks().items():
+        role = entry.get("ansible.builtin.import_role", entry.get("ansible.builtin.include_role", {}))
+        if role.get("name") == "northbound.ovn.ovn_packages":
+            assert "tasks_from" in role or set(entry["vars"]) - {"__ovn_packages_without_daemons"} == set(names), task
+            calls += 1
+        elif role.get("name") == "northbound.ovn.ovn_daemon":
+            (given,) = entry["vars"].values()
+            daemon = given if isinstance(given, dict) else variables[given.strip("{} ")]
+            needed = {"name"} if role["tasks_from"] in ("restart", "verify") else {"name", "command", "template"}
+            assert needed <= set(daemon) <= set(keys), task
+            calls += 1
+    assert calls > 20
+
+
+def test_no_task_file_is_empty() -> None:
+    """Ansible and its linters accept an empty file, and run nothing."""
+    files = [path for pattern in ("roles/*/tasks/*.yml", "playbooks/**/*.yml") for path in ROOT.glob(pattern)]
+    assert len(files) > 100
+    assert [str(path) for path in files if not yaml.load(path.read_text(), _AnyTag)] == []
+
+
+def test_private_variables_exist() -> None:
+    """Ansible finds a missing variable only when a task needs it."""
+    files = [path for pattern in ("roles/*/[dhtv]*/**/*.*", "playbooks/**/*.yml") for path in ROOT.glob(pattern)]
+    text = re.sub(r"(?m)(^| )#.*", "", "\n".join(path.read_text() for path in files))
+    defined = set(re.findall(r"\b(__ovn_\w+)\"?:|(?:register: |loop_var: |set )(__ovn_\w+)", text))
+    assert set(re.findall(r"\b__ovn_\w*[a-z]\b", text)) <= {name for names in defined for name in names}
+
+
+@pytest.mark.parametrize("directory", sorted((ROOT / "roles").iterdir()), ids=lambda path: path.name)
+def test_results_do_not_replace_variables(directory: Path) -> None:
+    """A registered result would replace the variable when the role runs for the second time in a playbook."""
+    variables = {
+        name
+        for part in ("defaults", "vars")
+        for path in directory.glob(f"{part}/**/*.yml")
+        for name in yaml.safe_load(path.read_text()) or {}
+    }
+    results = {
+        name
+        for path in directory.glob("tasks/**/*.yml")
+        for name in re.findall(r"^ *register: (\w+)", path.read_text(), re.MULTILINE)
+    }
+    assert not variables & results
+
+
+@pytest.mark.parametrize("directory", sorted((ROOT / "roles").iterdir()), ids=lambda path: path.name)
+def test_skipped_imports_do_not_replace_results(directory: Path) -> None:
+    """A skipped task also registers a result.
+
+    If the tasks of a file have run before, only `include_tasks` keeps their results.
+    """
+    imports: dict[str, set[bool]] = {}
+    for path in directory.glob("tasks/*.yml"):
+        for task in yaml.load(path.read_text(), _AnyTag):
+            if "ansible.builtin.import_tasks" in task:
+                imports.setdefault(task["ansible.builtin.import_tasks"], set()).add("when" in task)
+    assert [
+        name
+        for name, conditions in imports.items()
+        if len(conditions) == 2 and "register:" in (directory / "tasks" / name).read_text()
+    ] == []
+
+
+def test_guides_call_no_internal_module(documentation: dict[str, Any]) -> None:
+    """The short description of a module that is only a step of a role or playbook begins with "Internal:"."""
+    internal = {module for module, doc in documentation.items() if doc["short_description"].startswith("Internal: ")}
+    guides = "\n".join(
+        path.read_text()
+        for pattern in ("README.md", "docs/*.md", "roles/*/README.md", "examples/**/*.yml")
+        for path in ROOT.glob(pattern)
+    )
+    assert "plan" in internal
+    assert not internal & set(re.findall(r"northbound\.ovn\.(\w+)", guides))
