@@ -26,7 +26,7 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         try:
             if not self._task.args.get("dest"):
-                raise InvalidValue("dest: missing; name a file on the controller")
+                raise InvalidValue("missing", option="dest", remedy="name a file on the controller")
             dest = destination("dest", self._task.args["dest"])
             result.update(self._execute_module(task_vars=task_vars), dest=dest)
             content = result.pop("content", "")

@@ -244,7 +244,7 @@ def ahead(now: str) -> float:
     try:
         other = datetime.datetime.fromisoformat(now)
     except ValueError as error:
-        raise InvalidValue(f"now: {error}; write it as 2026-12-17T06:02:10") from error
+        raise InvalidValue(str(error), option="now", remedy="write it as 2026-12-17T06:02:10") from error
     return round(
         (
             datetime.datetime.now(datetime.timezone.utc).replace(tzinfo=None) - other.replace(tzinfo=None)

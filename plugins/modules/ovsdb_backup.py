@@ -205,7 +205,7 @@ def work_beside(module: AnsibleModule) -> dict[str, Any]:
     """Back up, with a working directory that is removed afterwards."""
     params = module.params
     if params["keep"] < 0:
-        raise InvalidValue(f"keep: {params['keep']} must not be negative; 0 keeps all backups")
+        raise InvalidValue(f"{params['keep']} must not be negative; 0 keeps all backups", option="keep")
     db = database(params["database"], run_directory=params["run_directory"])
     directory = module.tmpdir if module.check_mode else params["directory"]
     try:

@@ -101,13 +101,14 @@ def search(module: AnsibleModule) -> dict[str, Any]:
     until = module.params["not_after"]
     if until and not re.fullmatch(r"\d{8}(T\d\d(\d\d(\d\dZ?)?)?)?", until):
         raise InvalidValue(
-            f"not_after: {until} is not a valid time; write it as in the names of the backups, 20260102T030405Z, "
-            "or the beginning of it"
+            f"{until} is not a valid time",
+            option="not_after",
+            remedy="write it as in the names of the backups, 20260102T030405Z, or the beginning of it",
         )
     try:
         return {name: newest(module, name) for name in module.params["databases"]}
     except OSError as error:
-        raise ClusterError(f"directory: the backups cannot be read: {error}") from error
+        raise ClusterError(f"the backups cannot be read: {error}", option="directory") from error
 
 
 def main() -> None:

@@ -299,7 +299,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
     db = database(params["database"], params["data_directory"], params["run_directory"])
     if params["schema"] and not os.path.exists(params["schema"]):
-        raise InvalidValue(f"schema: the file {params['schema']} does not exist")
+        raise InvalidValue(f"the file {params['schema']} does not exist", option="schema")
     cluster: dict[str, Any]
     alive = liveness.at_socket(
         module.run_command, f"{db.run_directory}/{db.stem}_db.pid", db.control, params["timeout"]

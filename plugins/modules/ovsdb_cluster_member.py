@@ -201,8 +201,8 @@ def assert_other(db: Database, server: Any) -> None:
     """Refuse to remove the member on this host, which can leave instead."""
     if server["self"]:
         raise ClusterError(
-            f"{db.name}: {server['sid']} at {server['address']} is the member on this host; to let it leave, "
-            "set leave: true instead of sid or address"
+            f"{db.name}: {server['sid']} at {server['address']} is the member on this host",
+            remedy="to let it leave, set leave: true instead of sid or address",
         )
 
 
@@ -212,16 +212,18 @@ def remove_or_leave(module: AnsibleModule) -> dict[str, Any]:
     remedy = "name the server to remove with sid or address, or set leave: true to let the member on this host leave"
     named = [option for option in ("sid", "address") if params[option] is not None]
     if named and params["leave"]:
-        raise InvalidValue(f"{named[0]} and leave: only one of them can be given; {remedy}")
+        raise InvalidValue(f"{named[0]} and leave: only one of them can be given", remedy=remedy)
     if not named and not params["leave"]:
-        raise InvalidValue(f"sid, address, leave: one of them is required; {remedy}")
+        raise InvalidValue("one of them is required", option="sid, address, leave", remedy=remedy)
     if "" in (params["sid"], params["address"]):
-        raise InvalidValue(f"{named[0]}: must not be empty; {remedy}")
+        raise InvalidValue(f"{named[0]}: must not be empty", remedy=remedy)
     if params["sid"] and not re.fullmatch(
         r"[0-9a-fA-F]{4}([0-9a-fA-F]{4})?|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}", params["sid"]
     ):
         raise InvalidValue(
-            f"sid: {params['sid']} is not a valid server id; give its UUID, or the first four or eight digits"
+            f"{params['sid']} is not a valid server id",
+            option="sid",
+            remedy="give its UUID, or the first four or eight digits",
         )
     db = database(params["database"], params["data_directory"], params["run_directory"])
     return let_leave(module, db) if params["leave"] else remove(module, db)

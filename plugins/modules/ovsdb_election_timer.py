@@ -75,7 +75,7 @@ def change(module: AnsibleModule) -> dict[str, Any]:
     """Change the timer in the steps that a server accepts."""
     params, wanted = module.params, module.params["election_timer"]
     if not 100 <= wanted <= 600000:
-        raise InvalidValue(f"election_timer: {wanted} must be between 100 and 600000 milliseconds")
+        raise InvalidValue(f"{wanted} must be between 100 and 600000 milliseconds", option="election_timer")
     db = database(params["database"], run_directory=params["run_directory"])
     before = member_status(module.run_command, db)["election_timer"]
     steps = reach_election_timer(module.run_command, db, wanted, params["timeout"], module.check_mode)

@@ -104,7 +104,7 @@ def is_there(db: Database, member: dict[str, Any], contents: str) -> bool:
     if is_member(contents):
         name = read_log(contents).database
         if name != db.name:
-            raise ClusterError(f"contents: {contents} is the file of a member of {name}, not of {db.name}.")
+            raise ClusterError(f"{contents} is the file of a member of {name}, not of {db.name}.", option="contents")
         return False
     digest = read_backup(contents, db.name).digest
     return bool(member["storage"] == "standalone" and read_content(db.file).digest == digest)

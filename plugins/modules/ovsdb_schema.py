@@ -157,11 +157,11 @@ def read_schema(db: Database, file: str) -> dict[str, Any]:
         schema: dict[str, Any] = json.loads(read_text(file))
         name = schema["name"]
     except FileNotFoundError as error:
-        raise InvalidValue(f"schema: the file {file} does not exist.") from error
+        raise InvalidValue(f"the file {file} does not exist.", option="schema") from error
     except (ValueError, KeyError, TypeError) as error:
-        raise InvalidValue(f"schema: {file} is not a valid database schema: {error}.") from error
+        raise InvalidValue(f"{file} is not a valid database schema: {error}.", option="schema") from error
     if name != db.name:
-        raise InvalidValue(f"schema: {file} is the schema of {name}, not of {db.name}.")
+        raise InvalidValue(f"{file} is the schema of {name}, not of {db.name}.", option="schema")
     return schema
 
 

@@ -76,12 +76,14 @@ def swap(module: AnsibleModule) -> dict[str, Any]:
         change = dnf.resolve(base, {name: str(new) for name, new in module.params["packages"].items()})
         if change.removed:
             raise PackageError(
-                f"packages: dnf would also remove {', '.join(change.removed)}; update or remove these packages first"
+                f"dnf would also remove {', '.join(change.removed)}; update or remove these packages first",
+                option="packages",
             )
         if change.dependencies:
             raise PackageError(
-                f"packages: the new packages need {', '.join(change.dependencies)}; install these first, "
-                "so that their scriptlets run"
+                f"the new packages need {', '.join(change.dependencies)}",
+                option="packages",
+                remedy="install these first, so that their scriptlets run",
             )
         changed = bool(change.old or change.new)
         if changed and not module.check_mode:

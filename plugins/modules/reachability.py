@@ -491,7 +491,7 @@ def main() -> None:
             try:
                 write_file(params["junit"], junit(checks))
             except OSError as e:
-                raise InvalidValue(f"junit: {params['junit']} cannot be written: {e.strerror}") from e
+                raise InvalidValue(f"{params['junit']} cannot be written: {e.strerror}", option="junit") from e
         failures = [entry for entry in checks if not entry["passed"]]
         result = {"changed": False, "total": len(checks), "failures": failures, **result}
         if failures:

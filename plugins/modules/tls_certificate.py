@@ -137,8 +137,8 @@ def alternative_name(text: str) -> Any:
         return NAMES[kind](value)
     except (KeyError, ValueError) as e:
         raise InvalidValue(
-            f"subject_alt_names: {text!r} is not valid. Write DNS:NAME, IP:ADDRESS, "
-            "URI:ADDRESS or email:ADDRESS in ASCII."
+            f"{text!r} is not valid. Write DNS:NAME, IP:ADDRESS, URI:ADDRESS or email:ADDRESS in ASCII.",
+            option="subject_alt_names",
         ) from e
 
 

@@ -109,7 +109,7 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         if params["limit"] < 1:
-            raise InvalidValue(f"limit: {params['limit']} must be at least 1")
+            raise InvalidValue(f"{params['limit']} must be at least 1", option="limit")
         with closing(northbound(params)) as client:
             entries = Journal(client).entries()
         changes = [

@@ -101,10 +101,10 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         if params["owner"] == "":
-            raise InvalidValue("owner: must not be empty; omit it to export the rows of all owners")
+            raise InvalidValue("must not be empty", option="owner", remedy="omit it to export the rows of all owners")
         for table, names in (params["roots"] or {}).items():
             if not isinstance(names, list):
-                raise InvalidValue(f"roots: {table}: {names!r} is not a list of names")
+                raise InvalidValue(f"{table}: {names!r} is not a list of names", option="roots")
         with closing(northbound(params)) as client:
             return {"changed": False, "document": export(client, params["owner"], params["roots"])}
 

@@ -274,7 +274,7 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         if params["limit"] < 1:
-            raise InvalidValue(f"limit: {params['limit']} must be at least 1")
+            raise InvalidValue(f"{params['limit']} must be at least 1", option="limit")
         document = read(module, params["src"]) if params["src"] else params["document"]
         change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
         found, networks = compare_copies(module, change, deadline)

@@ -123,9 +123,9 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     ]
     for option, value, least, most in ranges:
         if not least <= value <= most:
-            raise InvalidValue(f"{option}: {value} must be between {least} and {most}")
+            raise InvalidValue(f"{value} must be between {least} and {most}", option=option)
     if len(params["mtus"]) > SIZES:
-        raise InvalidValue(f"mtus: {params['mtus']} must have at most {SIZES} values")
+        raise InvalidValue(f"{params['mtus']} must have at most {SIZES} values", option="mtus")
     test = TunnelTest(module.run_command, params["db"], params["number"])
     if params["step"] == "read":
         return {"changed": False, **test.read()}

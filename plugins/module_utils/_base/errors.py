@@ -1,10 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The errors of OVSDB servers and clients.
+"""The errors of tasks, OVSDB servers and clients.
 
-Every error has fields for programs (`code`, `table`, `column`, `object`, `remote`, `details`) and a message for people,
-which names the failure, the object and the remedy.
+An error is a record. Programs read its fields, and never its message, which is made from them last:
+
+    CONTEXT: OPTION: PROBLEM; REMEDY; NOTE
 """
 
 from __future__ import annotations
@@ -32,22 +33,33 @@ def printable(text: str) -> str:
 
 
 class OvsdbError(Exception):
-    """Base of all errors; `code` never changes and is in snake case."""
+    """Base of all errors; `code` never changes and is in snake case.
+
+    :param problem: what is wrong.
+    :param option: where the user has written the wrong value, such as `switch` or `subnets.web.cidr`.
+    :param remedy: what the user can do.
+    """
 
     code = "ovsdb_error"
 
     def __init__(
         self,
-        message: str,
+        problem: str,
         *,
+        option: str | None = None,
+        remedy: str | None = None,
         table: str | None = None,
         column: str | None = None,
         object: str | None = None,
         remote: str | None = None,
         details: str | None = None,
     ) -> None:
-        self.message = printable(message)
-        super().__init__(self.message)
+        super().__init__(problem)
+        self.contexts: list[str] = []  # what callers know about the place, the outermost first
+        self.option = option
+        self.problem = problem
+        self.remedy = remedy
+        self.notes: list[str] = []  # what callers know about the consequences
         self.table = table
         self.column = column
         self.object = object
@@ -56,6 +68,23 @@ class OvsdbError(Exception):
         self.warnings: list[str] = []  # what the task has found before the error
         self.results: dict[str, str | bool] = {}  # what the task returns in spite of the error
         self.written = False  # whether the task has changed the database before the error
+
+    def __str__(self) -> str:
+        return self.message
+
+    @property
+    def explanation(self) -> str:
+        """The problem with its remedy, for a caller that names the place in its own words."""
+        return printable("; ".join(filter(None, [self.problem, self.remedy, *self.notes])))
+
+    @property
+    def message(self) -> str:
+        """The whole text for people."""
+        return printable(": ".join(filter(None, [*self.contexts, self.option, self.explanation])))
+
+    def add_context(self, context: str) -> None:
+        """Begin the message with something that the caller knows, such as the row that it was writing."""
+        self.contexts.insert(0, context)
 
     def failure(self) -> dict[str, str | None]:
         """Return the fields for programs: `failure` in a module's result."""
@@ -169,7 +198,8 @@ def reading_from(remote: str) -> Iterator[None]:
     except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as e:
         problem = f"{type(e).__name__}: {e}" if isinstance(e, (AttributeError, LookupError, TypeError)) else str(e)
         raise OvsdbError(
-            f"{remote} does not respond like an OVSDB server; check the address and port: {problem}",
+            f"{remote} does not respond like an OVSDB server",
+            remedy=f"check the address and port: {problem}",
             remote=remote,
             details=problem,
         ) from e

@@ -55,7 +55,7 @@ def usage(run: Run, params: Mapping[str, Any], tls: Tls | None) -> dict[str, Cou
     keys = rows[0]["external_ids"] if rows else {}
     remotes = southbound_remotes(keys)
     if not remotes:
-        raise NotFound("this host has no ovn-remote; run the module on a chassis", table="Open_vSwitch")
+        raise NotFound("this host has no ovn-remote", remedy="run the module on a chassis", table="Open_vSwitch")
     selects = [
         Select(
             "Logical_Flow", (("external_ids", "includes", ["map", [["stage-name", stage]]]),), ("_uuid", "external_ids")

@@ -93,8 +93,8 @@ class _Copy:
                 ports = len(northbound.select(_PORTS)[0])
             if ports > _MANY:
                 raise InvalidValue(
-                    f"a copy of a network with {ports} ports needs much time and memory; set answer_by to packets, "
-                    "and raise timeout"
+                    f"a copy of a network with {ports} ports needs much time and memory",
+                    remedy="set answer_by to packets, and raise timeout",
                 )
 
 
@@ -121,7 +121,9 @@ def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], o
     """
     params = module.params
     if params["without"] and params["answer_by"] == SIMULATION:
-        raise InvalidValue("without: a simulation has no chassis that can fail; set answer_by to packets")
+        raise InvalidValue(
+            "a simulation has no chassis that can fail", option="without", remedy="set answer_by to packets"
+        )
     if obstacle and (params["without"] or params["answer_by"] == PACKETS):
         raise InvalidValue(obstacle)
     is_copy, knows_learned = (

@@ -83,12 +83,12 @@ def find_programs(module: AnsibleModule, names: Iterable[str], northd: Optional[
     found["ovn-northd"] = northd or found["ovn-northd"]
     for name, path in found.items():
         if path and not os.access(path, os.X_OK):
-            raise ProgramMissing(f"northd: {path} is not a program", object=path)
+            raise ProgramMissing(f"{path} is not a program", option="northd", object=path)
         if not path:
             remedy = f"install the package {_PACKAGES.get(name, 'ovn-central')} there" + (
                 _BY_DEPLOY if name in _PACKAGES else ""
             )
-            raise ProgramMissing(f"{name} is not installed on the host that runs this task; {remedy}", object=name)
+            raise ProgramMissing(f"{name} is not installed on the host that runs this task", remedy=remedy, object=name)
     return found
 
 
@@ -98,13 +98,17 @@ def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
     for option in ("src", "document", "placement"):
         if params[option] is not None:
             raise InvalidValue(
-                f"archive: replaces {option}; remove one of them, "
-                "or use with for a change of the network in the archive"
+                f"replaces {option}",
+                option="archive",
+                remedy="remove one of them, or use with for a change of the network in the archive",
             )
     if not server:
         remedy = f"install the package {_PACKAGES['ovs-vswitchd']} there"
         raise ProgramMissing(
-            f"archive: ovsdb-server is not installed on the host that runs this task; {remedy}", object="ovsdb-server"
+            "ovsdb-server is not installed on the host that runs this task",
+            option="archive",
+            remedy=remedy,
+            object="ovsdb-server",
         )
     daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + params["timeout"]))
     remote, warnings = serve(daemons, server, params["archive"])
@@ -143,10 +147,8 @@ def run_copy(
     vswitch = schema(paths, "ovs-vswitchd", "vswitch")
     if not os.path.exists(vswitch):
         raise ProgramMissing(
-            (
-                f"{vswitch} does not exist on the host that runs this task; "
-                f"install the package {_PACKAGES['ovs-vswitchd']} there"
-            ),
+            f"{vswitch} does not exist on the host that runs this task",
+            remedy=f"install the package {_PACKAGES['ovs-vswitchd']} there",
             object=vswitch,
         )
     daemons = stack.enter_context(Daemons(module.run_command, deadline))
@@ -197,8 +199,11 @@ def copy_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str])
         )
     elif not params["nb_remotes"]:
         raise InvalidValue(
-            "nb_remotes: missing; a copy of the network needs the Northbound: set nb_remotes, "
-            "or src or document to test without a site"
+            (
+                "missing; a copy of the network needs the Northbound: set nb_remotes, "
+                "or src or document to test without a site"
+            ),
+            option="nb_remotes",
         )
     else:
         copy_northbound(module, paths, params["nb_remotes"], f"{source}/northbound.db")
@@ -328,10 +333,11 @@ def _is_database(path: str, option: str) -> bool:
         with open_file(path) as file:
             start = file.read(6)
     except OSError as e:
-        raise InvalidValue(f"{option}: cannot read {path}: {e.strerror}") from e
+        raise InvalidValue(f"cannot read {path}: {e.strerror}", option=option) from e
     if start.startswith(b"PK\x03\x04"):
         raise InvalidValue(
-            f"{option}: {path} is an archive; use the option archive of reachability, path_info or trace_info, "
-            "or unpack its Northbound"
+            f"{path} is an archive",
+            option=option,
+            remedy="use the option archive of reachability, path_info or trace_info, or unpack its Northbound",
         )
     return start.startswith((b"OVSDB ", b"\x1f\x8b"))

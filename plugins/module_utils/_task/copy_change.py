@@ -56,7 +56,9 @@ class CopyChange:
             self._elsewhere = document.get("managed_elsewhere") or options["managed_elsewhere"] or ()
             if options["owner"] not in (None, self._network.name):
                 raise InvalidValue(
-                    f'owner: the network in {option} is its own owner, "{self._network.name}"; remove owner'
+                    f'the network in {option} is its own owner, "{self._network.name}"',
+                    option="owner",
+                    remedy="remove owner",
                 )
         else:
             problems = Problems(matches)
@@ -87,7 +89,7 @@ class CopyChange:
         try:
             yield
         except OvsdbError as e:
-            e.message = f"{self._option}: {e.message}"
+            e.add_context(self._option)
             raise
 
 
@@ -99,6 +101,8 @@ def changes(params: Mapping[str, Any]) -> list[CopyChange]:
     found = []
     for number, entry in enumerate(params.get("with_earlier") or ()):
         if entry["owner"] is None and not is_network(entry["document"]):
-            raise InvalidValue(f"with_earlier[{number}].owner: missing; only the short form of a network needs none")
+            raise InvalidValue(
+                "missing; only the short form of a network needs none", option=f"with_earlier[{number}].owner"
+            )
         found.append(CopyChange(f"with_earlier[{number}]", entry["document"], {**params, "owner": entry["owner"]}))
     return [*found, CopyChange("with", params["with"], params)]

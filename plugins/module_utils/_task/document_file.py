@@ -31,20 +31,20 @@ def read(module: AnsibleModule, path: str, option: str = "src") -> Any:
         text = decoded(read_file(path, _LIMIT), f"{option}: {path}")
     except FileNotFoundError as e:
         remedy = "the host that runs this task reads the file; copy it there, or run the task on the host that has it"
-        raise InvalidValue(f"{option}: {path} does not exist on this host: {remedy}") from e
+        raise InvalidValue(f"{path} does not exist on this host: {remedy}", option=option) from e
     except OSError as e:
-        raise InvalidValue(f"{option}: cannot read {path}: {e}") from e
+        raise InvalidValue(f"cannot read {path}: {e}", option=option) from e
     if not text.strip():
-        raise InvalidValue(f"{option}: {path} is empty")
+        raise InvalidValue(f"{path} is empty", option=option)
     if text.lstrip().startswith("{"):
         try:
             return json_load(text)
         except RepeatedKey as e:
-            raise InvalidValue(f"{option}: {path}: {e}") from e
+            raise InvalidValue(f"{path}: {e}", option=option) from e
         except json.JSONDecodeError as e:  # YAML in flow style, or an error that the YAML parser describes better
             if e.msg == "Extra data" and text.startswith("{", e.pos):
                 raise InvalidValue(
-                    f"{option}: {path} has a second document in line {e.lineno}; merge the documents into one"
+                    f"{path} has a second document in line {e.lineno}; merge the documents into one", option=option
                 ) from e
         except (ValueError, RecursionError):
             pass

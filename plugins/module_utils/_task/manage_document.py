@@ -70,7 +70,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         if record.is_written:
             e.results["changed"] = True
         if record.is_written and isinstance(e, ConnectFailed):
-            e.message = f"the change was written, but then the task failed: {e.message}"
+            e.add_context("the change was written, but then the task failed")
         raise
 
 
@@ -78,7 +78,9 @@ def _refuse_empty_guards(module: AnsibleModule) -> None:
     for option in _GUARDS:
         if option in module.written and module.params[option] in (None, ""):
             raise InvalidValue(
-                f"{option}: has no value, as after an empty variable, so it would guard nothing; set it, or omit it"
+                "has no value, as after an empty variable, so it would guard nothing",
+                option=option,
+                remedy="set it, or omit it",
             )
 
 
@@ -112,12 +114,16 @@ def how_to_undo(record: Record) -> str:
 def _check_options(params: dict[str, Any]) -> None:
     has_document = params["document"] is not None or bool(params["src"])
     if has_document and params["undo"]:
-        raise InvalidValue("undo: takes the document from the backup of the last change; remove document and src")
+        raise InvalidValue(
+            "takes the document from the backup of the last change", option="undo", remedy="remove document and src"
+        )
     if not has_document and not params["undo"]:
         raise InvalidValue("one of the following is required: document, src, undo")
     if params["batch"] is not None and params["batch"] < 1:
         raise InvalidValue(
-            f"batch: {params['batch']} must be at least 1; omit it to write everything in one transaction"
+            f"{params['batch']} must be at least 1",
+            option="batch",
+            remedy="omit it to write everything in one transaction",
         )
 
 

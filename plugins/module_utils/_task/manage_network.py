@@ -58,6 +58,8 @@ def chassis_of_site(params: dict[str, Any], network: DesiredNetwork) -> Optional
             return None
         remedy = "set sb_remotes, or set mtu of each subnet and uplink.chassis"
         raise ConnectFailed(
-            f"sb_remotes: the Southbound has the gateways and tunnels of the site; {remedy}: {e.message}",
+            "the Southbound has the gateways and tunnels of the site",
+            option="sb_remotes",
+            remedy=f"{remedy}: {e.message}",
             remote=e.remote,
         ) from e

@@ -107,7 +107,11 @@ UUID_SPEC: dict[str, Any] = {"uuid": {"type": "str"}}
 def has_no_site(params: Mapping[str, Any]) -> bool:
     """Whether the option `src` or `document` has the network of the copy."""
     if params["src"] and params["document"] is not None:
-        raise InvalidValue("document: replaces src; remove one of them, or use with for a change of the network in src")
+        raise InvalidValue(
+            "replaces src",
+            option="document",
+            remedy="remove one of them, or use with for a change of the network in src",
+        )
     return bool(params["src"]) or params["document"] is not None
 
 
@@ -115,7 +119,9 @@ def has_change(params: Mapping[str, Any]) -> bool:
     """Whether the option `with` changes the copy. An empty document does so if it removes the rows of an owner."""
     removes = params["prune"] or params["exact"]
     if removes and params["with"] is None:
-        raise InvalidValue("with: needed for prune and exact, which say how this document is applied to the copy")
+        raise InvalidValue(
+            "needed for prune and exact, which say how this document is applied to the copy", option="with"
+        )
     return bool(params["with"] or removes)
 
 

@@ -23,10 +23,12 @@ def joined(path: Path, text: Callable[[Path], str]) -> dict[str, Any]:
     :param text: returns the content of a file, or the output of a template.
     """
     if not path.exists():
-        raise InvalidValue(f"{path} does not exist on the controller; create it, or check the spelling")
+        raise InvalidValue(f"{path} does not exist on the controller", remedy="create it, or check the spelling")
     files = sorted(filter(_is_part, path.iterdir())) if path.is_dir() else [path]
     if not files:
-        raise InvalidValue(f"{path} has no files that end in .yml, .yaml or .json, with or without .j2; add one")
+        raise InvalidValue(
+            f"{path} has no files that end in .yml, .yaml or .json, with or without .j2", remedy="add one"
+        )
     document: dict[str, Any] = {}
     for file in files:
         _add(document, _part(file, text), f"{file}: ")
@@ -42,8 +44,8 @@ def _is_part(path: Path) -> bool:
         return False
     if path.is_dir() or not path.name.removesuffix(".j2").endswith(_ENDINGS):
         raise InvalidValue(
-            f"{path} is not a file that ends in .yml, .yaml or .json, with or without .j2; rename it, "
-            "or move it out of the directory"
+            f"{path} is not a file that ends in .yml, .yaml or .json, with or without .j2",
+            remedy="rename it, or move it out of the directory",
         )
     return True
 
@@ -83,5 +85,5 @@ def _add(whole: dict[str, Any], part: dict[str, Any], place: str) -> None:
             _add(known, value, f"{place}{key}.")
         elif known != value:
             raise InvalidValue(
-                f"{place}{key} has another value in an earlier file of the directory; remove one of them"
+                f"{place}{key} has another value in an earlier file of the directory", remedy="remove one of them"
             )

@@ -38,12 +38,15 @@ def logins(rows: Iterable[Row], network: str, jump: str | None) -> dict[str, Log
     }
     if not own:
         raise NotFound(
-            f"network: the Northbound has no workloads of a network {network!r}; "
-            "run its task of northbound.ovn.network, or check the spelling"
+            f"the Northbound has no workloads of a network {network!r}",
+            option="network",
+            remedy="run its task of northbound.ovn.network, or check the spelling",
         )
     if jump and jump not in own:
         raise NotFound(
-            f"jump: the network {network} has no workload with the port {jump!r}; add one for this purpose alone"
+            f"the network {network} has no workload with the port {jump!r}",
+            option="jump",
+            remedy="add one for this purpose alone",
         )
     holders = Counter(address for row in own.values() for address in _addresses(row["ips"]))
     origin = own.pop(jump) if jump else None

@@ -26,7 +26,7 @@ def as_root(option: str, host: str, *command: str) -> list[str]:
     try:
         arguments = shlex.split(host)
     except ValueError as e:
-        raise InvalidValue(f"{option}: {host!r} must be arguments of ssh, such as root@192.0.2.1: {e}") from e
+        raise InvalidValue(f"{host!r} must be arguments of ssh, such as root@192.0.2.1: {e}", option=option) from e
     return ["ssh", "-T", "-o", "BatchMode=yes", *arguments, shlex.join(["sh", "-c", _AS_ROOT, "sh", *command])]
 
 
@@ -42,8 +42,9 @@ class RemoteNorthbound:
     def __init__(self, host: str, remotes: list[str], timeout: int) -> None:
         if len(remotes) != 1 or not remotes[0].startswith("unix:"):
             raise InvalidValue(
-                f"remotes: with ssh, it must be one unix socket of this host, but is {', '.join(remotes)}; remove it, "
-                "and unset OVN_NB_DB"
+                f"with ssh, it must be one unix socket of this host, but is {', '.join(remotes)}",
+                option="remotes",
+                remedy="remove it, and unset OVN_NB_DB",
             )
         self._host, self._remote, self._timeout = host, remotes[0], timeout
         self.schema = Schema(json.dumps(self._run("get-schema", "OVN_Northbound")))
@@ -54,7 +55,9 @@ class RemoteNorthbound:
             : len(selects)
         ]
         if not all(result and "rows" in result for result in results):
-            raise ConnectFailed(f"ssh: the Northbound refused to be read: {printable(json.dumps(results))[:300]}")
+            raise ConnectFailed(
+                f"the Northbound refused to be read: {printable(json.dumps(results))[:300]}", option="ssh"
+            )
         return [result["rows"] for result in results]
 
     def _run(self, action: str, argument: str) -> Any:
@@ -85,8 +88,10 @@ class RemoteNorthbound:
             ) from e
         if done.returncode:
             remedy = "it must be a central host that accepts your key, for root or a user with sudo without a password"
-            raise ConnectFailed(f"{problem}; {remedy}: {printable(' '.join(done.stderr.split()))}")
+            raise ConnectFailed(problem, remedy=f"{remedy}: {printable(' '.join(done.stderr.split()))}")
         try:
             return json.loads(done.stdout)
         except ValueError as e:
-            raise ConnectFailed(f"{problem}: the answer is not JSON; check that the login prints nothing") from e
+            raise ConnectFailed(
+                f"{problem}: the answer is not JSON", remedy="check that the login prints nothing"
+            ) from e

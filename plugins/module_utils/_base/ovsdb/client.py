@@ -172,18 +172,21 @@ class Client:
         self._connection: Connection | None = None
         self._schema: Schema  # set by _inspect
         if not remotes:
-            raise InvalidValue("remotes: must not be empty; set at least one, such as ssl:192.0.2.1:6641")
+            raise InvalidValue(
+                "must not be empty", option="remotes", remedy="set at least one, such as ssl:192.0.2.1:6641"
+            )
         for remote in remotes:
             if not REMOTE.fullmatch(remote):
                 raise InvalidValue(
-                    (
-                        f"remotes: {remote!r} is not valid; use unix:/PATH, tcp:HOST:PORT or ssl:HOST:PORT, "
-                        "with brackets around an IPv6 address"
-                    ),
+                    f"{remote!r} is not valid",
+                    option="remotes",
+                    remedy="use unix:/PATH, tcp:HOST:PORT or ssl:HOST:PORT, with brackets around an IPv6 address",
                     remote=remote,
                 )
             if remote.startswith("ssl:") and tls is None:
-                raise InvalidValue(f"remotes: {remote} needs private_key, certificate and ca_cert", remote=remote)
+                raise InvalidValue(
+                    f"{remote} needs private_key, certificate and ca_cert", option="remotes", remote=remote
+                )
         if any(remote.startswith("ssl:") for remote in remotes) and tls:
             tls.install()
         random.shuffle(self._remotes)
@@ -303,16 +306,19 @@ class Client:
         row = connection.monitor_database(self.database, ("model", "leader", "schema"), deadline)
         remote = connection.remote
         if not row:
-            raise _permanent(ConnectFailed(f"{remote} has no database {self.database}; check the port", remote=remote))
+            raise _permanent(
+                ConnectFailed(f"{remote} has no database {self.database}", remedy="check the port", remote=remote)
+            )
         if not row.get("connected") or not isinstance(row.get("schema"), str):
             raise NotLeader(f"{remote} is not connected to its cluster", remote=remote)
         if self._leader_only and row.get("model") == "clustered" and not row.get("leader"):
             raise NotLeader(
-                f"{remote} is not the leader of its cluster; list all members in remotes, or set leader_only to false",
+                f"{remote} is not the leader of its cluster",
+                remedy="list all members in remotes, or set leader_only to false",
                 remote=remote,
             )
         if self._leader_only and row.get("model") == "relay":
-            raise _permanent(NotLeader(f"{remote} is a relay; set leader_only to false", remote=remote))
+            raise _permanent(NotLeader(f"{remote} is a relay", remedy="set leader_only to false", remote=remote))
         with reading_from(remote):
             self._schema = _parsed(row["schema"])
 
@@ -331,9 +337,7 @@ def _permanent(error: ConnectFailed) -> ConnectFailed:
 def _on_central_hosts(error: ConnectFailed, database: str) -> ConnectFailed:
     """Begin with the remedy if this host has no socket of a database that runs on the central hosts."""
     if database == "OVN_Northbound" and error.details == os.strerror(errno.ENOENT):
-        error.message = (
-            f"run the task on a host of ovn_central, as with `hosts: ovn_central[0]`, or set remotes: {error.message}"
-        )
+        error.add_context("run the task on a host of ovn_central, as with `hosts: ovn_central[0]`, or set remotes")
     return error
 
 

@@ -68,7 +68,8 @@ def commit(
             except GuardFailed:
                 raise
             except OvsdbError as e:
-                e.message, e.object = f"{what}: {e.message}", what
+                e.add_context(what)
+                e.object = what
                 raise
         except (GuardFailed, ConnectFailed, Timeout) as e:
             tries += 1

@@ -45,15 +45,16 @@ class Tls(NamedTuple):
         for option, path in self._asdict().items():
             if not os.access(path, os.R_OK):
                 raise TlsFailed(
-                    f"{option}: cannot read {path!r}; set the path of a PEM file that the user who runs the module "
-                    "can read"
+                    f"cannot read {path!r}",
+                    option=option,
+                    remedy="set the path of a PEM file that the user who runs the module can read",
                 )
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         try:
             context.load_verify_locations(self.ca_cert)
         except ssl.SSLError as e:
             raise TlsFailed(
-                f"ca_cert: {self.ca_cert} contains no certificate in PEM format: {e}", details=str(e)
+                f"{self.ca_cert} contains no certificate in PEM format: {e}", option="ca_cert", details=str(e)
             ) from e
         try:
             context.load_cert_chain(self.certificate, self.private_key)
@@ -211,7 +212,9 @@ class Connection:
                 "check that private_key, certificate and ca_cert belong together and that ca_cert signed the "
                 "server's certificate"
             )
-        return TlsFailed(f"TLS with {self.remote} failed: {error}; {remedy}", remote=self.remote, details=str(error))
+        return TlsFailed(
+            f"TLS with {self.remote} failed: {error}", remedy=remedy, remote=self.remote, details=str(error)
+        )
 
     def close(self) -> None:
         """Close the stream. The object cannot be used afterwards."""

@@ -54,7 +54,8 @@ class Poll:
             return e if isinstance(e, ConnectFailed) else ConnectFailed(e.message, remote=remote)
         if not isinstance(row.get("schema"), str):
             return NotLeader(
-                f"{remote} has no data of {self._database}; check the port, and whether it has joined its cluster",
+                f"{remote} has no data of {self._database}",
+                remedy="check the port, and whether it has joined its cluster",
                 remote=remote,
             )
         index = row.get("index")

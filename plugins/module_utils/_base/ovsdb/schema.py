@@ -67,7 +67,8 @@ def check_text(value: Any) -> None:
             check_text(item)
     elif isinstance(value, str) and not _is_text(value):
         raise InvalidValue(
-            f"{value!r} is not valid in OVSDB; remove the null character or the incomplete surrogate pair",
+            f"{value!r} is not valid in OVSDB",
+            remedy="remove the null character or the incomplete surrogate pair",
             details=repr(value),
         )
 

@@ -38,7 +38,7 @@ _LATE = "does not respond in time; raise timeout"
 _NICE = 5  # the real daemons of the host get the CPU first, and the OOM killer takes those of the copy first
 _PATH = 80  # characters: a socket can have 107
 _LOG = 1000  # characters of a log in an error
-_COPY = "in the copy of the network: "
+_COPY = "in the copy of the network"
 PATIENCE = 0.1  # seconds between two checks of the daemons during a wait
 
 
@@ -68,15 +68,17 @@ class Daemons:
         if self._shell.ask('echo "$OVN_NOT_ISOLATED"\n'):
             self.close()
             raise NotIsolated(
-                "a copy of the network could change the routes of this host, which allows it neither to create a "
-                "network namespace nor to drop its capabilities; install unshare and setpriv (util-linux), "
-                "or run the task without root privileges"
+                (
+                    "a copy of the network could change the routes of this host, "
+                    "which allows it neither to create a network namespace nor to drop its capabilities"
+                ),
+                remedy="install unshare and setpriv (util-linux), or run the task without root privileges",
             )
         if len(self.folder) > _PATH:
             self.close()
             raise DaemonFailed(
-                f"{_COPY}the path {self.folder} is too long for sockets; "
-                "set the environment variable TMPDIR to a shorter one"
+                f"{_COPY}: the path {self.folder} is too long for sockets",
+                remedy="set the environment variable TMPDIR to a shorter one",
             )
 
     def __enter__(self) -> Daemons:
@@ -112,7 +114,8 @@ class Daemons:
         elif self.folder in (error.remote or "") or (isinstance(error, Timeout) and not error.remote):
             self._check_daemons()
             if isinstance(error, ConnectFailed) and self.left <= 0:
-                error.message = f"a daemon {_LATE}"
+                error.contexts, error.option, error.remedy = [], None, None
+                error.problem = f"a daemon {_LATE}"
             _mark(error)
 
     @contextmanager
@@ -186,7 +189,7 @@ class Daemons:
         """Return the error for a program that has ended or does not respond."""
         log = self._logs[pid]
         what = _LATE if is_running(pid) else "has ended"
-        return DaemonFailed(f"{_COPY}{os.path.basename(log)[:-4]} {what}: {_end(log)}".removesuffix(": "), object=log)
+        return DaemonFailed(f"{_COPY}: {os.path.basename(log)[:-4]} {what}: {_end(log)}".removesuffix(": "), object=log)
 
     def are_busy(self) -> bool:
         """Return whether a program has work: one of its threads runs, or waits for a CPU or a disk.
@@ -209,8 +212,8 @@ class Daemons:
 
 def _mark(error: OvsdbError) -> None:
     """Begin a message with the copy, so that it is not taken for one about the site."""
-    error.message = _COPY + error.message.removeprefix(_COPY)
-    error.args = (error.message,)
+    if _COPY not in error.contexts:
+        error.add_context(_COPY)
 
 
 def _end(log: str) -> str:

@@ -65,10 +65,8 @@ class Shell:
         except DaemonFailed:
             self.close()
             raise DaemonFailed(
-                (
-                    f"cannot create a temporary directory in {self._parent}; "
-                    "set the environment variable TMPDIR to one with free space"
-                ),
+                f"cannot create a temporary directory in {self._parent}",
+                remedy="set the environment variable TMPDIR to one with free space",
                 object=self._parent,
             ) from None
 
@@ -95,7 +93,7 @@ class Shell:
         if is_full:
             remedy = "free some, or set the environment variable TMPDIR to another directory"
             raise DaemonFailed(
-                f"the temporary directory {self._parent} has too little space; {remedy}", object=self._parent
+                f"the temporary directory {self._parent} has too little space", remedy=remedy, object=self._parent
             )
 
     def close(self) -> None:

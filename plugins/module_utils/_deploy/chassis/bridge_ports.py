@@ -86,7 +86,7 @@ def is_added(port: Row) -> bool:
 
 
 def _conflict(bridge: str, text: str) -> Conflict:
-    return Conflict(f"bridges: {text}", table="Bridge", column="ports", object=bridge)
+    return Conflict(text, option="bridges", table="Bridge", column="ports", object=bridge)
 
 
 def kind(port: Row) -> str:

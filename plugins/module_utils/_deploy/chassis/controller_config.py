@@ -151,10 +151,12 @@ def _refuse_new_system_id(keys: Keys, current: Mapping[str, str]) -> None:
     old, new = current.get("system-id"), keys.get("system-id")
     if new and old and new != old:
         raise Conflict(
-            f'system_id: ovn-controller runs as {old}; changing it to "{new}" could leave the rows of {old} in the '
-            f"Southbound. If {new} is the right name,"
-            " remove the chassis first (ovn-appctl -t ovn-controller exit; with the role ovn_controller: "
-            "ovn_controller_state: absent), and run this again",
+            (
+                f'ovn-controller runs as {old}; changing it to "{new}" could leave the rows of {old} in the '
+                f"Southbound. If {new} is the right name, remove the chassis first (ovn-appctl -t ovn-controller "
+                "exit; with the role ovn_controller: ovn_controller_state: absent), and run this again"
+            ),
+            option="system_id",
             table="Open_vSwitch",
             column="external_ids",
             object="system_id",

@@ -63,7 +63,7 @@ def _free_key(name: str, value: Any, chassis: str) -> str | None:
 
 
 def _invalid(option: str, reason: str) -> InvalidValue:
-    return InvalidValue(f"{option}: {reason}", table="Open_vSwitch", column="external_ids", object=option)
+    return InvalidValue(reason, option=option, table="Open_vSwitch", column="external_ids", object=option)
 
 
 def validate(bridges: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
@@ -86,7 +86,7 @@ def validate(bridges: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
                     raise ValueError(f'"{interface}" is given twice, in bridge {seen[interface]} and in bridge {name}')
                 seen[interface] = name
         except ValueError as e:
-            raise InvalidValue(f"bridges: {e}", table="Bridge", object=bridge["name"]) from e
+            raise InvalidValue(str(e), option="bridges", table="Bridge", object=bridge["name"]) from e
         result.append({**bridge, "interfaces": interfaces, "mac": mac, "devices": devices})
     return result
 

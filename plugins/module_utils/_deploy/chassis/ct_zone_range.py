@@ -38,7 +38,11 @@ def default_keys(client: Client, now: OvsSnapshot, params: Mapping[str, Any], ve
         zone_range = RANGE_KEY.canonical(params["default_ct_zone_range"])
     except ValueError as e:
         raise InvalidValue(
-            f"default_ct_zone_range: {e}", table="Open_vSwitch", column="external_ids", object="default_ct_zone_range"
+            str(e),
+            option="default_ct_zone_range",
+            table="Open_vSwitch",
+            column="external_ids",
+            object="default_ct_zone_range",
         ) from e
     current = now.root["external_ids"]
     if params["state"] == "absent" or RANGE_KEY.key in current:

@@ -44,7 +44,8 @@ def _make_file(run: Run, db: Database, member: dict[str, Any], params: Row, chec
     if params["backup"] and not params["join"]:
         if member["storage"] == "standalone":
             raise ClusterError(
-                f"backup: {db.file} already exists. Move away the database that the new cluster should not use."
+                f"{db.file} already exists. Move away the database that the new cluster should not use.",
+                option="backup",
             )
         read_backup(params["backup"], db.name)
     if check_mode:

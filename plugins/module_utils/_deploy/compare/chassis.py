@@ -123,15 +123,18 @@ def _refuse_uplink(bridge: Mapping[str, Any], now: snapshot.OvsSnapshot, needed:
     own = [needed[one] for port in now.ports_of.get(name, []) for one in port["members"] if one in needed]
     if own and (is_new or ports.removed or [*bridge_ports.change_bond(bridge, ports)]):
         raise Conflict(
-            f"ovn_controller_bridge_mappings: {name} has {own[0]}, so another uplink could cut off the host. "
-            "Keep its interfaces and bond."
+            f"{name} has {own[0]}, so another uplink could cut off the host. Keep its interfaces and bond.",
+            option="ovn_controller_bridge_mappings",
         )
     for port in now.ports_of.get(name, []) if is_new else ():
         if port not in ports.removed and any(one["type"] in ("", "system", "dpdk") for one in port["members"].values()):
             raise Conflict(
-                f"ovn_controller_bridge_mappings: {name} has the port {port['name']}, which the role has no record of "
-                "adding. A second uplink could form a loop. "
-                f"Remove the port (ovs-vsctl del-port {name} {port['name']}), or name another bridge."
+                (
+                    f"{name} has the port {port['name']}, which the role has no record of adding. "
+                    f"A second uplink could form a loop. Remove the port (ovs-vsctl del-port {name} {port['name']}), "
+                    "or name another bridge."
+                ),
+                option="ovn_controller_bridge_mappings",
             )
 
 

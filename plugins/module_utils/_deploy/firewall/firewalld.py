@@ -123,7 +123,8 @@ def change(run: Run, after: Rules) -> None:
         # With several options, firewall-cmd reports success although some fail.
         if _own(_blocks(run, [*store, "--list-all-policies"])) != after:
             raise FirewallError(
-                f"firewalld: the policy {POLICY} does not have all rules. Its log in the journal has the reason."
+                f"the policy {POLICY} does not have all rules. Its log in the journal has the reason.",
+                option="firewalld",
             )
 
 

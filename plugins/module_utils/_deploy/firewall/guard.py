@@ -37,7 +37,7 @@ def wanted(ports: Iterable[Mapping[str, Any]], refused: Iterable[str]) -> Guard:
     ports = list(ports)
     for number in (port["port"] for port in ports):
         if not 1 <= number <= 65535:
-            raise InvalidValue(f"ports: port {number} must be between 1 and 65535")
+            raise InvalidValue(f"port {number} must be between 1 and 65535", option="ports")
     admitted = {port["port"]: _normal(port["admitted"], "ports: admitted") for port in ports}
     return Guard(admitted, _normal(refused, "refused"), {port["port"] for port in ports if not port["others"]})
 
@@ -47,7 +47,9 @@ def _normal(sources: Iterable[str], option: str) -> set[str]:
         networks = {ipaddress.ip_network(source) for source in sources}
         return {str(network.network_address if network.num_addresses == 1 else network) for network in networks}
     except ValueError as e:
-        raise InvalidValue(f"{option}: {e}. List addresses such as 192.0.2.1 and networks such as 192.0.2.0/24") from e
+        raise InvalidValue(
+            f"{e}. List addresses such as 192.0.2.1 and networks such as 192.0.2.0/24", option=option
+        ) from e
 
 
 def extended(before: Guard, after: Guard) -> Guard:

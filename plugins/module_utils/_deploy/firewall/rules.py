@@ -41,9 +41,9 @@ def desired(options: Iterable[Mapping[str, Any]]) -> Rules:
     for option in options:
         port = option.get("port")
         if option["protocol"] == "esp" and port is not None:
-            raise InvalidValue(f"rules: port {port}: the protocol esp has no ports. Remove the port")
+            raise InvalidValue(f"port {port}: the protocol esp has no ports. Remove the port", option="rules")
         if option["protocol"] != "esp" and not 1 <= (port or 0) <= 65535:
-            raise InvalidValue(f"rules: port {port} must be between 1 and 65535")
+            raise InvalidValue(f"port {port} must be between 1 and 65535", option="rules")
         for source in merged(source for source in option["sources"] if not _is_own(_network(source))):
             rules.setdefault((option["protocol"], source), set()).add(port or 0)
     return rules
@@ -67,7 +67,7 @@ def _network(source: str) -> Network:
     try:
         return ipaddress.ip_network(source)
     except ValueError as e:
-        raise InvalidValue(f"rules: {source} is not a valid address or network: {e}") from e
+        raise InvalidValue(f"{source} is not a valid address or network: {e}", option="rules") from e
 
 
 def _is_own(network: Network) -> bool:

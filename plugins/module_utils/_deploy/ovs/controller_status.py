@@ -27,7 +27,9 @@ def local_status(client: Client) -> Status:
     )
     if not rows:
         raise NotFound(
-            "the database Open_vSwitch is empty; start Open vSwitch, which initializes it", table="Open_vSwitch"
+            "the database Open_vSwitch is empty",
+            remedy="start Open vSwitch, which initializes it",
+            table="Open_vSwitch",
         )
     keys = client.schema.column("Open_vSwitch", "external_ids").to_native(rows[0]["external_ids"])
     datapaths = {row["name"]: row["datapath_type"] for row in bridges}

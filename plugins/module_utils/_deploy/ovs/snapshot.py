@@ -49,7 +49,9 @@ def read(client: Client, bridges: Iterable[str] = (), ports: Iterable[str] = ())
     found = client.select(*selects)
     if not found[0]:
         raise NotFound(
-            "the database Open_vSwitch is empty; start Open vSwitch, or run ovs-vsctl init", table="Open_vSwitch"
+            "the database Open_vSwitch is empty",
+            remedy="start Open vSwitch, or run ovs-vsctl init",
+            table="Open_vSwitch",
         )
     snapshot = OvsSnapshot(_native(client, "Open_vSwitch", found[0][0]))
     snapshot.guards = [guard(select, rows) for select, rows in zip(selects, found)]
@@ -140,10 +142,8 @@ def wait_applied(client: Client) -> None:
 
     def timed_out() -> OvsdbError:
         return Timeout(
-            (
-                "ovs-vswitchd did not apply the new configuration in time; "
-                "check that it is running (systemctl status ovs-vswitchd)"
-            ),
+            "ovs-vswitchd did not apply the new configuration in time",
+            remedy="check that it is running (systemctl status ovs-vswitchd)",
             table="Open_vSwitch",
             column="cur_cfg",
         )

@@ -36,7 +36,7 @@ def read(ca_cert: str, ca_key: str) -> tuple[Any, Any]:
         if _identifier(key) == _identifier(certificate):
             return certificate, key
     raise InvalidValue(
-        f"ca_key: {ca_key} does not exist, or does not belong to {ca_cert}. Restore the directory of the CA."
+        f"{ca_key} does not exist, or does not belong to {ca_cert}. Restore the directory of the CA.", option="ca_key"
     )
 
 

@@ -117,8 +117,8 @@ def resolve(base: Any, successors: Mapping[str, str]) -> PackageChange:
     for label in new:
         if label not in map(_label, available.filter(name=label.rsplit("-", 2)[0])):
             raise PackageError(
-                f"{label}: the package sources do not have this package, or dnf excludes it; "
-                "check 'dnf list --showduplicates'"
+                f"{label}: the package sources do not have this package, or dnf excludes it",
+                remedy="check 'dnf list --showduplicates'",
             )
         base.install(label)
     updated = {label.rsplit("-", 2)[0] for label in new}
@@ -153,9 +153,11 @@ def consequences(base: Any, successors: Mapping[str, str]) -> PackageChange:
             *change.new,
         }:
             raise PackageError(
-                f"{', '.join(change.dependencies)}: dnf can only install this together with {', '.join(change.new)}, "
-                "whose scriptlets would stop the daemons; "
-                "remove the packages that require a certain release of OVN or Open vSwitch"
+                (
+                    f"{', '.join(change.dependencies)}: dnf can only install this together with "
+                    f"{', '.join(change.new)}, whose scriptlets would stop the daemons"
+                ),
+                remedy="remove the packages that require a certain release of OVN or Open vSwitch",
             )
     return change
 
@@ -171,7 +173,7 @@ def commit(base: Any) -> None:
         if result == 1:  # the key that the package source names is not imported yet
             base.package_import_key(package, askcb=lambda *_key: True)
         elif result:
-            raise PackageError(f"{message}; check gpgkey in the settings of the package source {package.reponame}")
+            raise PackageError(message, remedy=f"check gpgkey in the settings of the package source {package.reponame}")
     base.do_transaction()
 
 

@@ -28,7 +28,9 @@ def find_container(run: Run, client: Client, name: str) -> dict[str, Any]:
     """
     if not _NAME.fullmatch(name):
         raise InvalidValue(
-            f"names: {name!r} is not a valid name of a container; use letters, digits, dots, hyphens and underscores",
+            f"{name!r} is not a valid name of a container",
+            option="names",
+            remedy="use letters, digits, dots, hyphens and underscores",
             object=name,
         )
     found, errors = list[dict[str, Any]](), list[OvsdbError]()

@@ -61,6 +61,8 @@ def write(interface: str, now: Files, wanted: Files) -> None:
             path.chmod(0o644)
     except OSError as e:
         raise OvsdbError(
-            f"netns: cannot write the DNS settings: {e}; run the task as root, or make {_DIRECTORY} writable",
+            f"cannot write the DNS settings: {e}",
+            option="netns",
+            remedy=f"run the task as root, or make {_DIRECTORY} writable",
             object=interface,
         ) from e

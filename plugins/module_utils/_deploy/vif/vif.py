@@ -145,7 +145,9 @@ def find(client: Client, vif: Vif) -> VifRows:
     other = snapshot.bridge_of.get(vif.name)
     if other not in (None, bridge):
         raise Conflict(
-            f"name: {vif.name} is a port of bridge {other}, not of {bridge}; choose another name",
+            f"{vif.name} is a port of bridge {other}, not of {bridge}",
+            option="name",
+            remedy="choose another name",
             table="Port",
             object=vif.name,
         )
@@ -156,10 +158,9 @@ def find(client: Client, vif: Vif) -> VifRows:
         others = sorted(row["name"] for row in rows if row["name"] != vif.name)
         if others:
             raise Conflict(
-                (
-                    f"iface_id: {vif.iface_id} is already used by interface {others[0]}; remove that interface first, "
-                    "or set another iface_id"
-                ),
+                f"{vif.iface_id} is already used by interface {others[0]}",
+                option="iface_id",
+                remedy="remove that interface first, or set another iface_id",
                 table="Interface",
                 object=vif.name,
             )
@@ -180,19 +181,17 @@ def present(vif: Vif, found: VifRows) -> Attempt:
     names = {stored: name for name, stored in KINDS.items()}
     if found.bridge not in found.snapshot.rows["Bridge"]:
         raise NotFound(
-            (
-                f"bridge: {found.bridge} does not exist; check that ovn-controller is running on this host, "
-                "since it creates the integration bridge"
-            ),
+            f"{found.bridge} does not exist",
+            option="bridge",
+            remedy="check that ovn-controller is running on this host, since it creates the integration bridge",
             table="Bridge",
             object=found.bridge,
         )
     if row and row["type"] != vif.kind:
         raise Conflict(
-            (
-                f"type: {vif.name} already exists with type {names.get(row['type'], row['type'])}; "
-                "remove it first (state: absent)"
-            ),
+            f"{vif.name} already exists with type {names.get(row['type'], row['type'])}",
+            option="type",
+            remedy="remove it first (state: absent)",
             table="Interface",
             object=vif.name,
         )
@@ -246,4 +245,4 @@ def absent(found: VifRows) -> Attempt:
 
 
 def _invalid(option: str, reason: str) -> InvalidValue:
-    return InvalidValue(f"{option}: {reason}", table="Interface", object=option)
+    return InvalidValue(reason, option=option, table="Interface", object=option)

@@ -34,10 +34,15 @@ def with_names(params: Mapping[str, Any]) -> dict[str, Any]:
     if port is None:
         return dict(params)
     if not port:
-        raise InvalidValue("port: empty; set it to the name of the logical switch port", object="port")
+        raise InvalidValue(
+            "empty", option="port", remedy="set it to the name of the logical switch port", object="port"
+        )
     if params["iface_id"] not in (None, port):
         raise InvalidValue(
-            f"iface_id: {params['iface_id']} differs from port ({port}); set only one of them", object="iface_id"
+            f"{params['iface_id']} differs from port ({port})",
+            option="iface_id",
+            remedy="set only one of them",
+            object="iface_id",
         )
     short = "vif" + hashlib.sha256(port.encode()).hexdigest()[:12]
     name = port if _NAME.fullmatch(port) else short
@@ -59,13 +64,17 @@ def find_port(run: Run, status: Mapping[str, Any], name: str, tls: Optional[Tls]
     remotes = controller_status.southbound_remotes(status["external_ids"])
     if not remotes:
         raise InvalidValue(
-            "port: this host has no Southbound (external_ids:ovn-remote); deploy it as a chassis first", object=name
+            "this host has no Southbound (external_ids:ovn-remote); deploy it as a chassis first",
+            option="port",
+            object=name,
         )
     if not tls and any(remote.startswith("ssl:") for remote in remotes):
         tls = _tls_of_controller(run)
     found: list[Port] = []
     missing = NotFound(
-        f"port: the Southbound has no switch port for workloads named {name}; create it first, or check the spelling",
+        f"the Southbound has no switch port for workloads named {name}",
+        option="port",
+        remedy="create it first, or check the spelling",
         object=name,
     )
     with closing(Client("OVN_Southbound", remotes, tls, timeout, leader_only=False)) as client:
@@ -79,7 +88,7 @@ def find_port(run: Run, status: Mapping[str, Any], name: str, tls: Optional[Tls]
                 found.append(read_port(bindings, name))
             except Problem as problem:
                 if problem.about != "port":
-                    raise InvalidValue(f"port: {problem}", object=name) from problem
+                    raise InvalidValue(str(problem), option="port", object=name) from problem
             return bool(found)
 
         if not exists():  # outside of the wait, which would report a silent server as a missing port
@@ -106,8 +115,9 @@ def _tls_of_controller(run: Run) -> Tls:
     ]
     if not all(files):
         raise OvsdbError(
-            "port: the service ovn-controller is not running with a certificate; start it, or set private_key, "
-            "certificate and ca_cert"
+            "the service ovn-controller is not running with a certificate",
+            option="port",
+            remedy="start it, or set private_key, certificate and ca_cert",
         )
     return Tls(*files)
 
@@ -125,7 +135,7 @@ def complete(given: Device, port: Port, name: str) -> Device:
     try:
         mac, ips = ("", ()) if given.mac and given.addresses is not None else choose_addresses(port.entries, Wanted())
     except Problem as problem:
-        raise InvalidValue(f"port: {name}: {problem}, or set mac and addresses", object=name) from problem
+        raise InvalidValue(f"{name}: {problem}, or set mac and addresses", option="port", object=name) from problem
     addresses, gateways = given.addresses, given.gateways
     if given.up:  # a device that is down has no routes, and loses its IPv6 addresses
         if addresses is None and ips:
@@ -153,4 +163,4 @@ def _subnet(ip: str, port: Port, name: str, internal: bool, remedy: str) -> Row:
     try:
         return with_gateway(ip, Wanted(internal=internal), port)
     except Problem as problem:
-        raise InvalidValue(f"port: {name}: {problem}; set {remedy}", object=name) from problem
+        raise InvalidValue(f"{name}: {problem}", option="port", remedy=f"set {remedy}", object=name) from problem

@@ -38,9 +38,12 @@ def _wait_installed(client: Client, vif: _vif.Vif, before: str | None) -> dict[s
 
     def timed_out() -> OvsdbError:
         return Timeout(
-            f"iface_id: ovn-controller did not install the flows of {vif.iface_id} in time. "
-            "Check that a logical switch port of this name exists, that requested-chassis allows this chassis, "
-            "and that ovn-controller is connected (ovn-appctl -t ovn-controller connection-status).",
+            (
+                f"ovn-controller did not install the flows of {vif.iface_id} in time. Check that a logical switch "
+                "port of this name exists, that requested-chassis allows this chassis, "
+                "and that ovn-controller is connected (ovn-appctl -t ovn-controller connection-status)."
+            ),
+            option="iface_id",
             table="Interface",
             column="external_ids",
             object=vif.name,
@@ -93,7 +96,10 @@ class VifTask:
         installed_before: list[str | None] = []
         if not vif.kind and self.devices.read("", vif.name) is None:
             raise NotFound(
-                f"name: this host has no device {vif.name}; create it first, or use type internal", object=vif.name
+                f"this host has no device {vif.name}",
+                option="name",
+                remedy="create it first, or use type internal",
+                object=vif.name,
             )
 
         stale = _has_lost_device(self.client, vif, self.devices)
@@ -129,7 +135,9 @@ class VifTask:
         now, stale = self.devices.find(vif.name, vif.link.netns)
         if now is None and not self.check_mode:
             raise NotFound(
-                f"name: Open vSwitch did not create the device {vif.name}; see /var/log/openvswitch/ovs-vswitchd.log",
+                f"Open vSwitch did not create the device {vif.name}",
+                option="name",
+                remedy="see /var/log/openvswitch/ovs-vswitchd.log",
                 object=vif.name,
             )
         commands, then = _link.plan(vif.name, vif.link, now or _link.Device(), self.devices.namespaces())

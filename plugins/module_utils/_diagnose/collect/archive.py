@@ -57,7 +57,7 @@ def _opened(path: str) -> Iterator[tuple[zipfile.ZipFile, int]]:
         with open_file(path) as file, zipfile.ZipFile(file) as archive:
             yield archive, os.fstat(file.fileno()).st_size
     except OSError as e:
-        raise InvalidValue(f"archive: cannot unpack {path}: {e.strerror or e}", object=path) from e
+        raise InvalidValue(f"cannot unpack {path}: {e.strerror or e}", option="archive", object=path) from e
     except _DAMAGE as e:
         text = (
             f"archive: {path} is damaged, or is not an archive of northbound.ovn.collect ({e!s:.200}); copy it again, "
@@ -87,13 +87,16 @@ def _check_contents(path: str, archive: zipfile.ZipFile, size: int) -> list[str]
         contents: Any = json.loads(file.read(_SMALL))
     if contents["format"] != FORMAT:
         raise InvalidValue(
-            f"archive: {path} has the format {contents['format']!s:.20}, not {FORMAT}; "
-            "use the release of northbound.ovn that has written it"
+            f"{path} has the format {contents['format']!s:.20}, not {FORMAT}",
+            option="archive",
+            remedy="use the release of northbound.ovn that has written it",
         )
     for entry in contents["missing"]:
         if entry["name"] in DATABASES.values():
             raise InvalidValue(
-                f"archive: {path} lacks {entry['name']}; collect a new one. The reason was: {entry['why']!s:.500}",
+                f"{path} lacks {entry['name']}",
+                option="archive",
+                remedy=f"collect a new one. The reason was: {entry['why']!s:.500}",
                 object=path,
             )
     notes = {entry["name"]: str(entry["note"]) for entry in contents["files"] if entry["name"] in DATABASES.values()}

@@ -48,7 +48,9 @@ def devices(interfaces: Sequence[Row], place: Row) -> list[CaptureDevice]:
     if place["port"]:
         return [CaptureDevice(row["name"], _namespace(row), vlan) for row in _of_port(interfaces, place["port"])]
     if not _MAC.fullmatch(mac or ""):
-        raise InvalidValue(f"place.mac: {mac} is not a valid MAC address; set that of the router port")
+        raise InvalidValue(
+            f"{mac} is not a valid MAC address", option="place.mac", remedy="set that of the router port"
+        )
     rows = _of_bridge(interfaces, place["bridge"])
     has_wire = any(row["type"] != "internal" for row in rows)  # a broadcast passes all interfaces, and is needed once
     return [
@@ -62,10 +64,8 @@ def _of_port(interfaces: Sequence[Row], port: str) -> list[Row]:
     rows = [row for row in interfaces if row["external_ids"].get("iface-id") == port]
     if not rows:
         raise NotFound(
-            (
-                f"Open vSwitch has no interface for the port {port}; start the workload, "
-                "or check the chassis with northbound.ovn.health"
-            ),
+            f"Open vSwitch has no interface for the port {port}",
+            remedy="start the workload, or check the chassis with northbound.ovn.health",
             object=port,
         )
     return [row for row in rows if not row["error"]] or rows
@@ -91,10 +91,8 @@ def _of_bridge(interfaces: Sequence[Row], bridge: str) -> list[Row]:
     found = [row for row in rows if row["admin_state"] == "up" and not row["error"]]
     if not wires and not found:
         raise NotFound(
-            (
-                f"the bridge {bridge} has no interface that is up, so the gateway reaches no physical network; "
-                "add one to the bridge"
-            ),
+            f"the bridge {bridge} has no interface that is up, so the gateway reaches no physical network",
+            remedy="add one to the bridge",
             object=bridge,
         )
     # the error then names the interface
@@ -110,13 +108,16 @@ def _namespace(row: Row) -> str:
             else "capture at a workload"
         )
         raise CaptureFailed(
-            f"the interface {name} has the type {row['type']}, whose packets do not pass the kernel; {remedy}",
+            f"the interface {name} has the type {row['type']}, whose packets do not pass the kernel",
+            remedy=remedy,
             object=name,
         )
     namespace: Optional[str] = None if row["error"] else namespace_of(name, row["mac_in_use"] or "")
     if namespace is None:
         why = row["error"] or "no network namespace has a device with this name"
         raise CaptureFailed(
-            f"the interface {name} has no device ({why}); check the chassis with northbound.ovn.health", object=name
+            f"the interface {name} has no device ({why})",
+            remedy="check the chassis with northbound.ovn.health",
+            object=name,
         )
     return namespace

@@ -65,8 +65,9 @@ def _of_gateway(device: CaptureDevice) -> Program:
 def _translated(run: Run, tcpdump: Optional[str], device: CaptureDevice, wanted: str) -> Program:
     if not tcpdump:
         raise CaptureFailed(
-            "filter: needs tcpdump, which is not installed on this chassis; install the package tcpdump there, "
-            "or capture without a filter"
+            "needs tcpdump, which is not installed on this chassis",
+            option="filter",
+            remedy="install the package tcpdump there, or capture without a filter",
         )
     output = ""
     # the word vlan moves the offsets of all that follows
@@ -76,7 +77,8 @@ def _translated(run: Run, tcpdump: Optional[str], device: CaptureDevice, wanted:
         )
         if code:
             raise InvalidValue(
-                f"filter: tcpdump refuses '{wanted}' ({error.strip()}); use the syntax of pcap-filter(7), "
-                "such as 'tcp port 443'"
+                f"tcpdump refuses '{wanted}' ({error.strip()})",
+                option="filter",
+                remedy="use the syntax of pcap-filter(7), such as 'tcp port 443'",
             )
     return [tuple(map(int, line.split())) for line in output.splitlines()[1:]]

@@ -76,7 +76,7 @@ def capture(programs: Mapping[CaptureDevice, Program], seconds: int, size: int, 
         dropped = sum(struct.unpack("II", ear.getsockopt(_PACKET, _STATISTICS, 8))[1] for ear, dummy in ears.values())
     if error and not count:
         raise CaptureFailed(
-            f"nothing was captured, since the interface {error}; check the chassis with northbound.ovn.health"
+            f"nothing was captured, since the interface {error}", remedy="check the chassis with northbound.ovn.health"
         )
     return {"content": content, "packets": count, "dropped": dropped, "ended_by": ended_by or "seconds", "error": error}
 

@@ -32,10 +32,8 @@ def capture_point(southbound: Client, network: Network, name: str, hosts: Hosts)
     if port["type"] in _OF_ROUTERS:
         return _of_gateway(southbound, network, port)
     raise InvalidValue(
-        (
-            f"port: {port['logical_port']} has the type {port['type']}, so no single chassis has its interface; "
-            f"{_NO_INTERFACE}"
-        ),
+        f"{port['logical_port']} has the type {port['type']}, so no single chassis has its interface; {_NO_INTERFACE}",
+        option="port",
         object=name,
     )
 
@@ -50,10 +48,10 @@ def _port(southbound: Client, network: Network, name: str, hosts: Hosts) -> Row:
     try:
         workload = sender(southbound, network, port_of(hosts, network, "from", name)).port
     except (Ambiguous, NotFound) as e:
-        e.message = "port: " + e.message.removeprefix("from: ")
+        e.option = "port"
         raise
     if not workload:
-        raise NotFound(f"port: {name} is not a workload or a router port of OVN; {_NO_INTERFACE}", object=name)
+        raise NotFound(f"{name} is not a workload or a router port of OVN; {_NO_INTERFACE}", option="port", object=name)
     return network.port(workload, "port")
 
 
@@ -71,12 +69,17 @@ def _of_router(network: Network, name: str) -> Optional[Row]:
         found = [row for row in own if _bound_part(network, row) and _uplink(network, row)]
         if own and not found:
             raise NotFound(
-                f"port: the router {name} has no gateway to a physical network; name one of its workloads", object=name
+                f"the router {name} has no gateway to a physical network",
+                option="port",
+                remedy="name one of its workloads",
+                object=name,
             )
     if len(found) > 1:
         names = sorted(row["logical_port"] for row in found)
         raise Ambiguous(
-            f"port: {len(names)} router ports belong to {name}: {few(names)}; use the name of one of them",
+            f"{len(names)} router ports belong to {name}: {few(names)}",
+            option="port",
+            remedy="use the name of one of them",
             object=name,
             details=", ".join(names),
         )
@@ -100,9 +103,10 @@ def _chassis(southbound: Client, port: Row) -> Row:
     if not rows:
         raise NotFound(
             (
-                f"port: {name} is not bound to a chassis, so no interface has its packets; "
+                f"{name} is not bound to a chassis, so no interface has its packets; "
                 "find the reason with northbound.ovn.health"
             ),
+            option="port",
             object=name,
         )
     return rows[0]
@@ -132,10 +136,8 @@ def _of_gateway(southbound: Client, network: Network, port: Row) -> dict[str, An
     name, bound, uplink = port["logical_port"], _bound_part(network, port), _uplink(network, port)
     if not bound or not uplink:
         raise InvalidValue(
-            (
-                f"port: the router port {name} is not a gateway to a physical network, so it has no interface; "
-                f"{_NO_INTERFACE}"
-            ),
+            f"the router port {name} is not a gateway to a physical network, so it has no interface; {_NO_INTERFACE}",
+            option="port",
             object=name,
         )
     chassis, physical = _chassis(southbound, bound), uplink["options"].get("network_name")

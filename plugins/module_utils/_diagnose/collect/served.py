@@ -35,6 +35,9 @@ def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[str]]:
         if daemons.left < 0:
             raise
         raise InvalidValue(
-            f"archive: {path} has a database that is empty or damaged; collect a new one: {e.message}", object=path
+            f"{path} has a database that is empty or damaged",
+            option="archive",
+            remedy=f"collect a new one: {e.message}",
+            object=path,
         ) from e
     return f"unix:{socket}", warnings

@@ -61,7 +61,9 @@ def port_of_object(southbound: Client, option: str, title: str) -> dict[str, Any
     :raises InvalidValue: it has none, although it can exist and work.
     """
     if title.startswith("Service "):
-        raise InvalidValue(f"{option}: {name_of(title)} sends no packets; use one of its pods", object=name_of(title))
+        raise InvalidValue(
+            f"{name_of(title)} sends no packets", option=option, remedy="use one of its pods", object=name_of(title)
+        )
     return _marked(southbound, _PORTS, option, title, "port")[0]
 
 
@@ -87,7 +89,9 @@ def _service_address(network: Network, title: str, request: Request, is_outside:
     """
     name = name_of(title)
     if network.northbound is None:
-        raise InvalidValue("to: only the Northbound has the names of Services; set nb_remotes", object=name)
+        raise InvalidValue(
+            "only the Northbound has the names of Services", option="to", remedy="set nb_remotes", object=name
+        )
     rows = _marked(network.northbound, _BALANCERS, "to", title, "load balancer")
     fronts = sorted(
         (
@@ -103,7 +107,7 @@ def _service_address(network: Network, title: str, request: Request, is_outside:
         subnets = [own for row in network.load() if row["options"].get("peer") for own in network.addresses(row)]
         fronts = [front for front in fronts if not front[0] and any(own.is_neighbor(front[2]) for own in subnets)]
     if not fronts:
-        raise NoAddress(f"to: {name} has no address outside OVN; {PUBLISH}", object=name)
+        raise NoAddress(f"{name} has no address outside OVN; {PUBLISH}", option="to", object=name)
     for *dummy, address, number, protocol in fronts:
         if (protocol, number) == (request.protocol, str(request.destination_port)):
             return str(address)
@@ -112,7 +116,7 @@ def _service_address(network: Network, title: str, request: Request, is_outside:
         f"{protocol} {number} at {address}" for is_node, dummy, address, number, protocol in fronts if not is_node
     )
     remedy = f"use one of its ports: {known}. If a LoadBalancer lacks its address, kubectl describe shows why"
-    raise NoService(f"to: {name} does not have {asked} for this sender; {remedy}", object=name)
+    raise NoService(f"{name} does not have {asked} for this sender", option="to", remedy=remedy, object=name)
 
 
 def _marked(client: Client, select: Select, option: str, title: str, what: str) -> list[dict[str, Any]]:
@@ -128,7 +132,7 @@ def _marked(client: Client, select: Select, option: str, title: str, what: str) 
         if title.count("/") != (kind != "Node")
         else [f"{_ABSENT[kind]}.", "northbound.ovn.health checks the controller."]
     )
-    raise InvalidValue(f"{option}: OVN has no {what} for {name}; {' '.join(advice)}", object=name)
+    raise InvalidValue(f"OVN has no {what} for {name}; {' '.join(advice)}", option=option, object=name)
 
 
 def with_names(lines: list[str], ports: Iterable[Mapping[str, Any]]) -> list[str]:

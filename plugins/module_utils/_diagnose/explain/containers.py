@@ -32,7 +32,9 @@ def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
     if "containers" not in hosts[host]:
         why = str(hosts[host].get("msg") or "The run does not include this host.")
         raise HostFailed(
-            f"{option}: {host} does not show its container {container}; check whether the host is reachable",
+            f"{host} does not show its container {container}",
+            option=option,
+            remedy="check whether the host is reachable",
             object=host,
             details=why,
         )
@@ -40,7 +42,9 @@ def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
     ports = row["ports"]
     if len(ports) > 1:
         raise Ambiguous(
-            f"{option}: {name} has {len(ports)} ports: {few(ports)}; use the name of one of them",
+            f"{name} has {len(ports)} ports: {few(ports)}",
+            option=option,
+            remedy="use the name of one of them",
             object=name,
             details=", ".join(ports),
         )
@@ -48,19 +52,19 @@ def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
         return str(ports[0])
     if not row["exists"]:
         raise NotFound(
-            (
-                f"{option}: {host} has no container {container}; "
-                "list its containers with podman ps --all or docker ps --all"
-            ),
+            f"{host} has no container {container}",
+            option=option,
+            remedy="list its containers with podman ps --all or docker ps --all",
             object=host,
         )
     if not row["pid"]:
         raise NotFound(
-            (
-                f"{option}: the container {container} is not running on {host}; "
-                f"start it with {row['runtime']} start {container}"
-            ),
+            f"the container {container} is not running on {host}",
+            option=option,
+            remedy=f"start it with {row['runtime']} start {container}",
             object=name,
         )
     remedy = "start it with --network ovn, or connect it with northbound.ovn.vif"
-    raise NotFound(f"{option}: the container {container} on {host} is not connected to OVN; {remedy}", object=name)
+    raise NotFound(
+        f"the container {container} on {host} is not connected to OVN", option=option, remedy=remedy, object=name
+    )

@@ -117,7 +117,9 @@ def receiver(client: Client, network: Network, name: str, start: Sender, request
     ):
         return addresses[0], faults
     if port["type"] != "virtual" and not any(address.ip for address in network.addresses(port)):
-        raise InvalidValue(f"to: OVN does not know the address of {name}; use its IP address instead", object=name)
+        raise InvalidValue(
+            f"OVN does not know the address of {name}", option="to", remedy="use its IP address instead", object=name
+        )
     return str(port["logical_port"]), faults
 
 
@@ -179,7 +181,9 @@ def _only(network: Network, option: str, name: str, ports: Collection[str]) -> s
     if len(ports) > 1:
         names = sorted(ports)
         raise Ambiguous(
-            f"{option}: {len(names)} ports belong to {name}: {few(names)}; use the name of one of them",
+            f"{len(names)} ports belong to {name}: {few(names)}",
+            option=option,
+            remedy="use the name of one of them",
             object=name,
             details=", ".join(names),
         )
@@ -191,5 +195,7 @@ def _only(network: Network, option: str, name: str, ports: Collection[str]) -> s
             else hint(name, known)
         )
         remedy = f"; {FORMS}" if "/" in name and not is_address(name.partition("/")[0]) else remedy
-        raise NotFound(f"{option}: no port has the name or address {name}{remedy}", table="Port_Binding", object=name)
+        raise NotFound(
+            f"no port has the name or address {name}{remedy}", option=option, table="Port_Binding", object=name
+        )
     return next(iter(ports))

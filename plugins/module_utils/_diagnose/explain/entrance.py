@@ -70,7 +70,9 @@ def enter(network: Network, to: str, name: str, source: Optional[str], gateway: 
     if len(direct) > 1:
         names = few(sorted(port["logical_port"] for port, dummy in direct))
         raise Ambiguous(
-            f"to: several ports in physical networks have the address {name}: {names}; use the name of one of them",
+            f"several ports in physical networks have the address {name}: {names}",
+            option="to",
+            remedy="use the name of one of them",
             object=name,
         )
     for port, row in direct:
@@ -91,7 +93,10 @@ def _address(network: Network, port: Row, name: str, source: Optional[str]) -> s
     ]
     if not found:
         raise NoAddress(
-            f"to: {name} has no address with the IP version of {source}; add one, or use another sender", object=name
+            f"{name} has no address with the IP version of {source}",
+            option="to",
+            remedy="add one, or use another sender",
+            object=name,
         )
     return found[0]
 
@@ -128,7 +133,9 @@ class _ThroughRouters:
         if own:
             return self._through(own, address)
         if self._network.northbound is None:
-            raise InvalidValue("nb_remotes: missing; the Northbound has the addresses that hosts outside OVN use")
+            raise InvalidValue(
+                "missing; the Northbound has the addresses that hosts outside OVN use", option="nb_remotes"
+            )
         owners = [router for router in self._routers if router.serves(address)]
         if owners:
             return self._through(
@@ -147,16 +154,22 @@ class _ThroughRouters:
         for router in (row for rows in native_rows(northbound, *selects) for row in rows):
             if router["enabled"] is False:
                 return RouterDisabled(
-                    f"to: the router {router['name']} is disabled; enable it with northbound.ovn.logical_router",
+                    f"the router {router['name']} is disabled",
+                    option="to",
+                    remedy="enable it with northbound.ovn.logical_router",
                     object=address,
                 )
             return NoAddress(
-                f"to: the router {router['name']} has {address}, but is connected to no switch; check its ports",
+                f"the router {router['name']} has {address}, but is connected to no switch",
+                option="to",
+                remedy="check its ports",
                 object=address,
             )
         if why := unannounced(northbound, address):
             return NoAddress(
-                f"to: {why}; add it to the router in the physical network with northbound.ovn.load_balancer",
+                why,
+                option="to",
+                remedy="add it to the router in the physical network with northbound.ovn.load_balancer",
                 object=self._name,
             )
         text = (
@@ -181,7 +194,7 @@ class _ThroughRouters:
                 self._uplinks([router for router in on_way if nat in router.nat]), nat["external_ip"], [nat]
             )
         if title_of(self._name):
-            raise NoAddress(f"to: {self._name} has no address outside OVN; {PUBLISH}", object=self._name)
+            raise NoAddress(f"{self._name} has no address outside OVN; {PUBLISH}", option="to", object=self._name)
         hidden = next(
             (
                 nat
@@ -196,7 +209,9 @@ class _ThroughRouters:
                 "add a floating IP with northbound.ovn.nat. Without SNAT, "
                 f"a route to {address} in the physical network is enough"
             )
-            raise NoAddress(f"to: {self._name} has no address outside OVN: {why}; {remedy}", object=self._name)
+            raise NoAddress(
+                f"{self._name} has no address outside OVN: {why}", option="to", remedy=remedy, object=self._name
+            )
         return self._through(self._uplinks(on_way), address)
 
     def _uplinks(self, routers: Sequence[Router]) -> list[UplinkPort]:
@@ -220,10 +235,8 @@ class _ThroughRouters:
             ]
             if not uplinks:
                 raise NotFound(
-                    (
-                        f"gateway: {self._gateway} is not a router port through which {self._name} is reachable from "
-                        "outside"
-                    ),
+                    f"{self._gateway} is not a router port through which {self._name} is reachable from outside",
+                    option="gateway",
                     object=self._gateway,
                 )
         for ip in filter(None, (address, self._source)):
@@ -231,7 +244,9 @@ class _ThroughRouters:
         if not uplinks:
             why = "none of its routers is connected to a physical network"
             raise NoAddress(
-                f"to: {self._name} has no address outside OVN: {why}; connect one through a port of type localnet",
+                f"{self._name} has no address outside OVN: {why}",
+                option="to",
+                remedy="connect one through a port of type localnet",
                 object=self._name,
             )
         if len(uplinks) > 1:

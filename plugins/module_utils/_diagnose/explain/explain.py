@@ -164,7 +164,10 @@ def _ask(southbound: Client, network: Network, request: Request, hosts: Hosts) -
     if node_with(southbound, to):
         remedy = "for a node port, ask for its Service with this port, which uses the address of the uplink"
         raise InvalidValue(
-            f"to: {request.to} is a Kubernetes node, which hosts outside reach without OVN; {remedy}", object=to
+            f"{request.to} is a Kubernetes node, which hosts outside reach without OVN",
+            option="to",
+            remedy=remedy,
+            object=to,
         )
     forwarded = None
     try:

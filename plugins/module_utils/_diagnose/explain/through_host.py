@@ -76,7 +76,8 @@ def unused_target(asked: Forwarded) -> NotFound:
         "load balancer or router has this address"
     )
     return NotFound(
-        f"{text}; give it to the workload as its floating IP, or correct {_OPTION} and run northbound.ovn.deploy",
+        text,
+        remedy=f"give it to the workload as its floating IP, or correct {_OPTION} and run northbound.ovn.deploy",
         object=asked.chassis,
     )
 

@@ -106,7 +106,10 @@ class OverviewScope:
                 else "the Northbound has no switch and no router"
             )
             raise NotFound(
-                f'network: no network, owner, router or switch is named "{network}"; {remedy}', object=network
+                f'no network, owner, router or switch is named "{network}"',
+                option="network",
+                remedy=remedy,
+                object=network,
             )
         behind = [switch for router in routers for switch in site.switches_at(router)]
         return [*dict.fromkeys([*switches, *behind])], [

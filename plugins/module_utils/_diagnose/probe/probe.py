@@ -229,7 +229,9 @@ def of_options(number: int, packet: Mapping[str, Any]) -> Probe:
             vlan=None if vlan is None else int(vlan) & 0xFFF,
         )
     except ValueError as e:
-        raise InvalidValue(f"packet: {e}; use the packet in the result of northbound.ovn.path_info") from e
+        raise InvalidValue(
+            str(e), option="packet", remedy="use the packet in the result of northbound.ovn.path_info"
+        ) from e
 
 
 def _mtu(packet: IpPacket) -> int:

@@ -51,7 +51,9 @@ def take(number: int) -> tuple[list[socket.socket], Any]:
         if _is_own(keeper):
             notes, descriptors, _flags, _address_of_keeper = socket.recv_fds(keeper, 1 << 18, _MOST)
             return [socket.socket(fileno=one) for one in descriptors], json.loads(notes)
-    raise NotFound(f"number: this host does not observe the test {number}; run the module with step=listen first")
+    raise NotFound(
+        f"this host does not observe the test {number}", option="number", remedy="run the module with step=listen first"
+    )
 
 
 def _address(number: int) -> str:

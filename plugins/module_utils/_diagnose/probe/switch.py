@@ -66,8 +66,8 @@ class Bridges(ExitStack):
                     raise OSError(f"OpenFlow error {body[:4].hex()}")
         except OSError as e:
             raise NotFound(
-                f"Open vSwitch does not accept packets for {bridge}: {e}; check ovs-vswitchd, "
-                "and that the bridge allows OpenFlow13"
+                f"Open vSwitch does not accept packets for {bridge}: {e}",
+                remedy="check ovs-vswitchd, and that the bridge allows OpenFlow13",
             ) from e
 
 

@@ -52,7 +52,7 @@ def desired_row(
     columns = wanted.columns or {}
     schema.columns(table)  # raises SchemaMismatch if there is no such table
     if not present and schema.is_root(table) and schema.has_one_row(table):
-        raise InvalidValue(f"state: the row of {table} cannot be removed", table=table)
+        raise InvalidValue(f"the row of {table} cannot be removed", option="state", table=table)
     _check_columns(schema, wanted)
     try:
         location = location_of(client, table, wanted.parent, expected)
@@ -111,7 +111,8 @@ def _check_columns(schema: Schema, wanted: RowOptions) -> None:
         maps = isinstance(value, dict) and isinstance(where.get(name), dict)
         if name in where and not (maps and value and not set(value) & set(where[name])):
             raise InvalidValue(
-                f"columns: {name} identifies the row in where; to change it, identify the row with uuid instead",
+                f"{name} identifies the row in where; to change it, identify the row with uuid instead",
+                option="columns",
                 table=table,
                 column=name,
             )
@@ -122,12 +123,16 @@ def _check_columns(schema: Schema, wanted: RowOptions) -> None:
 def _check_identity(schema: Schema, wanted: RowOptions, location: Optional[Location]) -> None:
     table, placed = wanted.table, location is not None and location.holds_one
     if wanted.uuid is not None and not is_uuid(wanted.uuid):
-        raise InvalidValue(f"uuid: {wanted.uuid!r} is not a valid uuid; use where for names", table=table)
+        raise InvalidValue(
+            f"{wanted.uuid!r} is not a valid uuid", option="uuid", remedy="use where for names", table=table
+        )
     if wanted.where and wanted.uuid:
-        raise InvalidValue("where: cannot be combined with uuid; set one of them", table=table)
+        raise InvalidValue("cannot be combined with uuid", option="where", remedy="set one of them", table=table)
     if location and placed and wanted.where:
-        raise InvalidValue(f"where: there is only one row {location.label}; omit where", table=table)
+        raise InvalidValue(f"there is only one row {location.label}", option="where", remedy="omit where", table=table)
     if wanted.where and schema.has_one_row(table):
-        raise InvalidValue(f"where: {table} has only one row; omit where", table=table)
+        raise InvalidValue(f"{table} has only one row", option="where", remedy="omit where", table=table)
     if not wanted.where and not wanted.uuid and not placed and not schema.has_one_row(table):
-        raise InvalidValue(f"where: required to identify the row of {table}; set where or uuid", table=table)
+        raise InvalidValue(
+            f"required to identify the row of {table}", option="where", remedy="set where or uuid", table=table
+        )

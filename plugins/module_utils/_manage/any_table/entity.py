@@ -137,10 +137,8 @@ def inline_rows(
     items = value if isinstance(value, list) else [value]
     if not column.is_strong or schema.is_root(table):
         raise InvalidValue(
-            (
-                f"{where}rows of {table} are independent of the column; create them first, "
-                "and set their names or uuids here"
-            ),
+            f"{where}rows of {table} are independent of the column",
+            remedy="create them first, and set their names or uuids here",
             **about,
         )
     if not all(isinstance(item, dict) for item in items):

@@ -20,8 +20,9 @@ def refuse_database(database: str) -> None:
     """Refuse to write a database that belongs to daemons."""
     if database in OWNERS:
         raise InvalidValue(
-            f"database: {OWNERS[database]} write the rows of {database}, and overwrite or misinterpret other changes;"
-            " to write them anyway, set overrule_daemons: true"
+            f"{OWNERS[database]} write the rows of {database}, and overwrite or misinterpret other changes",
+            option="database",
+            remedy="to write them anyway, set overrule_daemons: true",
         )
 
 
@@ -30,7 +31,8 @@ def refuse_system(table: str, columns: Mapping[str, Any], where: str) -> None:
     for name in ("_uuid", "_version"):
         if name in columns:
             raise InvalidValue(
-                f"{where}{name} is written by the server and cannot be set; remove it from the task",
+                f"{where}{name} is written by the server and cannot be set",
+                remedy="remove it from the task",
                 table=table,
                 column=name,
             )
@@ -50,7 +52,8 @@ def refuse_owned(schema: Schema, table: str, columns: Mapping[str, Any], where: 
         owned = sorted(set(value) & declared.daemon_keys) if declared and isinstance(value, dict) else []
         if owned:
             raise InvalidValue(
-                f"{where}{name}: {', '.join(owned)} is written by daemons and cannot be set; {HINT}",
+                f"{', '.join(owned)} is written by daemons and cannot be set; {HINT}",
+                option=f"{where}{name}",
                 table=table,
                 column=name,
             )

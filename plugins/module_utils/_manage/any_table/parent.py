@@ -55,7 +55,10 @@ def location_of(
         return _location(schema, _place(schema, *only[0]), "", None) if len(holders) == 1 and only else None
     if not holders:
         raise InvalidValue(
-            f"parent: not supported for {table}, since no column can hold its rows; omit it", table=table
+            f"not supported for {table}, since no column can hold its rows",
+            option="parent",
+            remedy="omit it",
+            table=table,
         )
     place = _place(schema, *_holder(table, given, holders))
     return _location(schema, place, _name(client, place, given, expected), given.get("key"))
@@ -69,7 +72,7 @@ def _holder(table: str, given: dict[str, Any], holders: list[tuple[str, str]]) -
         known = ", ".join(".".join(holder) for holder in holders)
         problem = "is ambiguous" if fitting else "does not hold such rows"
         raise InvalidValue(
-            f"parent: {requested} {problem}; for rows of {table}, it must be one of {known}", table=table
+            f"{requested} {problem}; for rows of {table}, it must be one of {known}", option="parent", table=table
         )
     return fitting[0]
 
@@ -85,16 +88,23 @@ def _name(client: Client, place: Parent, given: dict[str, Any], expected: Option
     """Return the parent's name, if the task gives it, or its uuid."""
     where, uuid = given.get("where"), given.get("uuid")
     if where and uuid:
-        raise InvalidValue("parent: where: cannot be combined with uuid; set one of them", table=place.table)
+        raise InvalidValue(
+            "where: cannot be combined with uuid", option="parent", remedy="set one of them", table=place.table
+        )
     if uuid:
         if not is_uuid(uuid):
-            raise InvalidValue(f"parent: uuid: {uuid!r} is not a valid uuid; use where for names", table=place.table)
+            raise InvalidValue(
+                f"uuid: {uuid!r} is not a valid uuid", option="parent", remedy="use where for names", table=place.table
+            )
         return str(uuid)
     if not place.option:
         return ""
     if not where:
         raise InvalidValue(
-            f"parent: where: required to identify the {place.table}; set where or uuid", table=place.table
+            f"where: required to identify the {place.table}",
+            option="parent",
+            remedy="set where or uuid",
+            table=place.table,
         )
     if list(where) == [place.key]:
         name = native(client.schema.column(place.table, place.key), where[place.key], "parent: where: ")
@@ -109,7 +119,8 @@ def _location(schema: Schema, place: Parent, name: str, key: Any) -> Location:
     if column.is_map:
         if key is None:
             raise InvalidValue(
-                f"parent: key: required, since {place.column} of {place.table} is a map",
+                f"key: required, since {place.column} of {place.table} is a map",
+                option="parent",
                 table=place.table,
                 column=place.column,
             )
@@ -119,7 +130,9 @@ def _location(schema: Schema, place: Parent, name: str, key: Any) -> Location:
         where += f":{at}"
     elif key is not None:
         raise InvalidValue(
-            f"parent: key: not supported, since {place.column} of {place.table} is not a map; omit it",
+            f"key: not supported, since {place.column} of {place.table} is not a map",
+            option="parent",
+            remedy="omit it",
             table=place.table,
             column=place.column,
         )

@@ -47,7 +47,9 @@ def _select(schema: Schema, table: str, wanted: dict[str, Any]) -> Select:
         or not all(isinstance(v, (list, type(None))) for v in wanted.values())
     ):
         raise InvalidValue(
-            f"tables: {table}: {wanted!r} is not valid; use a dictionary with the lists conditions and columns",
+            f"{table}: {wanted!r} is not valid",
+            option="tables",
+            remedy="use a dictionary with the lists conditions and columns",
             table=table,
         )
     columns = wanted.get("columns") or schema.columns(table)
@@ -60,7 +62,7 @@ def _select(schema: Schema, table: str, wanted: dict[str, Any]) -> Select:
 def _condition(schema: Schema, table: str, condition: Any) -> tuple[str, str, Any]:
     if not isinstance(condition, list) or len(condition) != 3:
         raise InvalidValue(
-            f"conditions of {table}: {condition!r} is not valid; use [column, function, value]", table=table
+            f"conditions of {table}: {condition!r} is not valid", remedy="use [column, function, value]", table=table
         )
     name, function, value = condition
     column = schema.column(table, str(name))

@@ -27,7 +27,8 @@ def native(column: SchemaColumn, value: Any, where: str, keep_null: bool = False
     :raises InvalidValue: the message names the column, the value and the expected type.
     """
     error = InvalidValue(
-        f"{where}{column.name}: {value!r} is not {expected(column)}",
+        f"{value!r} is not {expected(column)}",
+        option=f"{where}{column.name}",
         table=column.table,
         column=column.name,
         details=repr(value),

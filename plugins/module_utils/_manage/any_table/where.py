@@ -39,10 +39,8 @@ def ref_of(schema: Schema, column: SchemaColumn, value: Any, where: str) -> Ref:
     for reference in uuids_in(value) if ref is None else ():
         if reference is not None and not is_uuid(reference):
             raise InvalidValue(
-                (
-                    f"{where}{column.name}: {reference!r} is not a valid uuid, "
-                    f"and rows of {column.ref_table} have no names"
-                ),
+                f"{reference!r} is not a valid uuid, and rows of {column.ref_table} have no names",
+                option=f"{where}{column.name}",
                 table=column.table,
                 column=column.name,
             )
@@ -61,12 +59,17 @@ def search(
     columns: dict[str, Any] = {}
     for name, given in where.items():
         if name == "_uuid":
-            raise InvalidValue(f"{option}: _uuid is not supported; use the option uuid instead", table=table)
+            raise InvalidValue(
+                "_uuid is not supported", option=option, remedy="use the option uuid instead", table=table
+            )
         column = schema.column(table, name)
         value = columns[name] = native(column, given, f"{option}: ")
         if column.is_map and not value:
             raise InvalidValue(
-                f"{option}: {name}: must contain at least one key that identifies the row", table=table, column=name
+                f"{name}: must contain at least one key that identifies the row",
+                option=option,
+                table=table,
+                column=name,
             )
         if column.ref_table:
             ref = ref_of(schema, column, value, f"{option}: ")
@@ -92,11 +95,13 @@ def single_uuid(
         missing = f"{option}: no {table} with {words}"
         if expected:
             return expected.uuid(table, words, missing)
-        raise NotFound(f"{missing}; create it first, or check the spelling", table=table, object=words)
+        raise NotFound(missing, remedy="create it first, or check the spelling", table=table, object=words)
     if len(rows) > 1:
         uuids = ", ".join(row["_uuid"][1] for row in rows)
         raise Ambiguous(
-            f"{option}: {len(rows)} rows of {table} have {words} ({uuids}); use the uuid instead",
+            f"{len(rows)} rows of {table} have {words} ({uuids})",
+            option=option,
+            remedy="use the uuid instead",
             table=table,
             object=words,
             details=uuids,

@@ -85,7 +85,8 @@ def apply_network(
     try:
         outcome = apply_source(client, attempt.source, **options)
     except OvsdbError as e:
-        e.message, e.details = attempt.reworded(e.message), e.details and attempt.reworded(e.details)
+        e.problem, e.details = attempt.reworded(e.message), e.details and attempt.reworded(e.details)
+        e.contexts, e.option, e.remedy, e.notes = [], None, None, []
         e.warnings = [*map(attempt.reworded, e.warnings)]
         if e.written and attempt.losses:
             e.warnings.append(loss_warning(network.name, attempt.losses))

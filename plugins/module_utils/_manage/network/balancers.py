@@ -33,7 +33,9 @@ def add_balancers(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
             other = listeners.setdefault((vip, balancer.protocol), balancer.key)
             if other != balancer.key:
                 raise InvalidValue(
-                    f"{balancer.key}: {other} also uses {vip} for {balancer.protocol}; use another port", object=vip
+                    f"{balancer.key}: {other} also uses {vip} for {balancer.protocol}",
+                    remedy="use another port",
+                    object=vip,
                 )
         alone = (
             network.row(balancer.link.name) if isinstance(balancer.link, Subnet) and balancer.link.isolated else None

@@ -149,8 +149,8 @@ def _renamed(network: DesiredNetwork, holdings: Holdings) -> dict[Key, Held]:
                 )
             if (section, old) in holdings.held and not (is_new and (section, old) in held):
                 raise InvalidValue(
-                    f"{section}.{name}.was: {name} or another entry already has addresses; "
-                    "remove it in an earlier run, or remove was"
+                    f"{section}.{name}.was: {name} or another entry already has addresses",
+                    remedy="remove it in an earlier run, or remove was",
                 )
             if (section, old) not in holdings.held and isinstance(entry, Workload):
                 old = holdings.ports.get(entry.port)
@@ -221,7 +221,9 @@ def _macs(network: DesiredNetwork, held: Mapping[Key, Held]) -> dict[str, str]:
             if holders.setdefault(mac, name) != name:
                 pinned, other = (name, holders[mac]) if workload.mac else (holders[mac], name)
                 raise InvalidValue(
-                    f"workloads.{pinned}.mac: {mac} is also the MAC address of workloads.{other}; use another one",
+                    f"{mac} is also the MAC address of workloads.{other}",
+                    option=f"workloads.{pinned}.mac",
+                    remedy="use another one",
                     object=mac,
                 )
     used = {*holders, *(old.mac for old in held.values())}

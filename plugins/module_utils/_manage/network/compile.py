@@ -159,8 +159,8 @@ def _add_subnet(
     if 6 in subnet.cidrs:
         if mtu < IPV6_MTU:
             raise InvalidValue(
-                f"{subnet.key}: IPv6 needs an MTU of {IPV6_MTU}, and the tunnels leave {mtu}; "
-                "raise the MTU of the underlay"
+                f"{subnet.key}: IPv6 needs an MTU of {IPV6_MTU}, and the tunnels leave {mtu}",
+                remedy="raise the MTU of the underlay",
             )
         port["ipv6_ra_configs"] = router_advertisements(subnet, mtu, site.release)
     # not the router's, whose packets would then pass for replies of DHCP

@@ -31,9 +31,15 @@ def prune_limit(network: DesiredNetwork, own: Own, given: Optional[str], is_abse
     has_only_a_name = own.is_network and network.keys == {"name"}
     if (lacks_subnets or has_only_a_name) and not is_absent and given != ALL_ROWS:
         raise InvalidValue(
-            f"subnets: missing, but the task describes the whole network {network.name}, "
-            f"and would remove {few(sorted(own.subnets)) or 'all of it'}; add the subnets, "
-            "set state to absent to remove the network, or use northbound.ovn.network_info to look at it"
+            (
+                f"missing, but the task describes the whole network {network.name}, "
+                f"and would remove {few(sorted(own.subnets)) or 'all of it'}"
+            ),
+            option="subnets",
+            remedy=(
+                "add the subnets, set state to absent to remove the network, "
+                "or use northbound.ovn.network_info to look at it"
+            ),
         )
     if given or not own.is_network:
         return given

@@ -36,7 +36,7 @@ def network_in(options: Mapping[str, Any]) -> DesiredNetwork:
     """Return the network among the options; one without rows for `state: absent`."""
     state = options.get("state", "present")
     if state not in ("present", "absent"):
-        raise InvalidValue(f"state: must be one of present, absent, not {state!r}")
+        raise InvalidValue(f"must be one of present, absent, not {state!r}", option="state")
     return read_network(
         {
             key: value

@@ -97,7 +97,7 @@ class Others:
                 problem = (
                     f'the switch "{name}" has no localnet port for this physical network; add one, or rename the switch'
                 )
-            raise Conflict(f"uplink.network: {problem}", table=SWITCHES, object=name)
+            raise Conflict(problem, option="uplink.network", table=SWITCHES, object=name)
         return {}, {}
 
     def _switches(self, segment: Segment) -> list[tuple[Row, Row]]:

@@ -104,14 +104,15 @@ class AddressPool:
                     "" if isinstance(need.link, Uplink) else "; to renumber a subnet, rename it"
                 )
                 raise InvalidValue(
-                    f"{need.key}: its address {text_of(address)} would change, "
-                    f"since {need.link.key} no longer has it; {remedy}"
+                    f"{need.key}: its address {text_of(address)} would change, since {need.link.key} no longer has it",
+                    remedy=remedy,
                 )
             return False
         other = self._holders.get(address)
         if other and not (other.shares and need.shares) and address in other.pinned:
             raise Conflict(
-                f"{other.pin}: {text_of(address)} is the address of {need.key}; use another one, or set {need.pin} too",
+                f"{other.pin}: {text_of(address)} is the address of {need.key}",
+                remedy=f"use another one, or set {need.pin} too",
                 object=text_of(address),
             )
         self._claim(need, address, f"{need.key}: its address {text_of(address)}", f"set {need.pin} to another one")
@@ -121,16 +122,19 @@ class AddressPool:
         other = self._holders.setdefault(address, need)
         if address in need.link.gateways.values() and isinstance(need.link, Subnet) and need.link.isolated:
             raise InvalidValue(
-                f"{what} is OVN's DHCP server in {need.link.key}; {remedy}, or set {need.link.key}.gateway to it",
+                f"{what} is OVN's DHCP server in {need.link.key}",
+                remedy=f"{remedy}, or set {need.link.key}.gateway to it",
                 object=text_of(address),
             )
         if address in need.link.gateways.values():
-            raise InvalidValue(f"{what} is the gateway of {need.link.key}; {remedy}", object=text_of(address))
+            raise InvalidValue(f"{what} is the gateway of {need.link.key}", remedy=remedy, object=text_of(address))
         if other is not need and not (other.shares and need.shares):
             sharing = ", or write router to use the router's address" if need.shares and other.key == "uplink" else ""
-            raise InvalidValue(f"{what} is also the address of {other.key}; {remedy}{sharing}", object=text_of(address))
+            raise InvalidValue(
+                f"{what} is also the address of {other.key}", remedy=f"{remedy}{sharing}", object=text_of(address)
+            )
         if address not in self.existing and address in self._taken:
-            raise Conflict(f"{what} belongs to {self._taken[address]}; {remedy}", object=text_of(address))
+            raise Conflict(f"{what} belongs to {self._taken[address]}", remedy=remedy, object=text_of(address))
 
     def _choose(self, need: Need, version: int) -> int:
         """Return the first free address from a start that depends only on the names, so that other changes rarely alter
@@ -163,8 +167,8 @@ class AddressPool:
         is_outside = isinstance(need.link, Uplink)
         if not has_some:
             return Conflict(
-                f"{need.key}: uplink.addresses has no address in {need.link.cidrs[version].text}; add a range, "
-                f"or set {need.pin}"
+                f"{need.key}: uplink.addresses has no address in {need.link.cidrs[version].text}",
+                remedy=f"add a range, or set {need.pin}",
             )
         texts = ", ".join(one.text for one in ranges)
         remedy = (
@@ -177,7 +181,7 @@ class AddressPool:
             remedy += ", or share the router's address: " + (
                 "address: router" if need.shares else "forward instead of floating_ip"
             )
-        return Conflict(f"{need.key}: the range {texts} of {need.link.key} is full; {remedy}", object=texts)
+        return Conflict(f"{need.key}: the range {texts} of {need.link.key} is full", remedy=remedy, object=texts)
 
 
 def _at(ranges: list[SubnetRange], index: int) -> int:

@@ -253,10 +253,9 @@ class PoolManager:
         ]
         if taken:
             raise Conflict(
-                (
-                    f"addresses: {self.pool.addresses} contains addresses of other ports: {listed(taken)}; "
-                    "choose a range without them"
-                ),
+                f"{self.pool.addresses} contains addresses of other ports: {listed(taken)}",
+                option="addresses",
+                remedy="choose a range without them",
                 table=TABLE,
             )
 
@@ -267,7 +266,10 @@ class PoolManager:
         taken = {row["name"] for row in existing}.intersection(names)
         if taken:
             raise Conflict(
-                f"name: other ports are already named {listed(taken)}; remove or rename them first", table=TABLE
+                f"other ports are already named {listed(taken)}",
+                option="name",
+                remedy="remove or rename them first",
+                table=TABLE,
             )
         found, guards = clashes(
             self.northbound, ((name, Desired(LOGICAL_SWITCH_PORT, columns={"name": name}), None) for name in names)

@@ -37,7 +37,8 @@ class Addresses:
             network = ip_network(text)
         except ValueError:
             raise InvalidValue(
-                f'addresses: "{text}" must be a range such as 10.1.0.100-10.1.0.199, or a network such as 10.1.0.128/25'
+                f'"{text}" must be a range such as 10.1.0.100-10.1.0.199, or a network such as 10.1.0.128/25',
+                option="addresses",
             ) from None
         unusable = network.num_addresses > 2
         return cls(network[1 if unusable else 0], network[-2 if unusable and network.version == 4 else -1])
@@ -110,15 +111,22 @@ class PortPool:
         for option, name in names.items():
             if not name or "_" in name:
                 raise InvalidValue(
-                    f'{option}: "{name}" must not be empty or contain "_", which separates the namespace from the name'
+                    f'"{name}" must not be empty or contain "_", which separates the namespace from the name',
+                    option=option,
                 )
         key = "_".join(names.values())
         if params["state"] == "absent":
             return cls(key)
         if not params["chassis"] or "" in params["chassis"]:
-            raise InvalidValue("chassis: must contain names of chassis; to drain the whole pool, use state: absent")
+            raise InvalidValue(
+                "must contain names of chassis", option="chassis", remedy="to drain the whole pool, use state: absent"
+            )
         if params["size"] < 1:
-            raise InvalidValue(f"size: {params['size']} must be at least 1; to drain the whole pool, use state: absent")
+            raise InvalidValue(
+                f"{params['size']} must be at least 1",
+                option="size",
+                remedy="to drain the whole pool, use state: absent",
+            )
         groups = None if params.get("port_groups") is None else tuple(params["port_groups"])
         return cls(
             key,

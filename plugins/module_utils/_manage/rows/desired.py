@@ -98,7 +98,8 @@ def desired(
     uuid = arguments.get("uuid")
     if uuid and not is_uuid(uuid):
         raise InvalidValue(
-            f"{path}uuid: {uuid!r} is not a valid uuid; to identify the row by name, use {entity.identity[0]}",
+            f"{path}uuid: {uuid!r} is not a valid uuid",
+            remedy=f"to identify the row by name, use {entity.identity[0]}",
             table=entity.table,
         )
     if not uuid:
@@ -174,7 +175,9 @@ def _parent(entity: Entity, arguments: dict[str, Any]) -> Optional[tuple[Parent,
     given = [(p, arguments[p.option]) for p in entity.parents if p.option and arguments.get(p.option) is not None]
     if len(given) > 1:
         raise InvalidValue(
-            f"{' and '.join(p.option for p, _name in given)}: mutually exclusive; set only one of them",
+            "mutually exclusive",
+            option=" and ".join((p.option for p, _name in given)),
+            remedy="set only one of them",
             table=entity.table,
         )
     given += [(p, "") for p in entity.parents if not p.option]
@@ -215,7 +218,7 @@ def within(option: str) -> Iterator[None]:
         yield
     except InvalidValue as e:
         raise InvalidValue(
-            f"{option}: {e.message}", table=e.table, column=e.column, object=e.object, details=e.details
+            f"{e.message}", option=option, table=e.table, column=e.column, object=e.object, details=e.details
         ) from e
 
 
@@ -239,7 +242,7 @@ def _children(
         seen.add(repr(sorted(what.items())))
         if native is None and len(seen) == known:
             raise InvalidValue(
-                f"{where}: {' '.join(map(str, what.values()))} is listed twice", table=child.entity.table
+                f"{' '.join(map(str, what.values()))} is listed twice", option=where, table=child.entity.table
             )
         rows.append(row)
     return rows
@@ -263,13 +266,16 @@ def canonical_option(entity: Entity, column: Column, value: Any, path: str) -> A
         owned = sorted(set(value) & column.daemon_keys)
         if owned:
             raise InvalidValue(
-                f"{path}{column.option}: {', '.join(owned)} is written by OVN's daemons and cannot be set; remove it",
+                f"{path}{column.option}: {', '.join(owned)} is written by OVN's daemons and cannot be set",
+                remedy="remove it",
                 **where,
             )
         for other in entity.columns:
             if other.name == column.name and other.key in value:
                 raise InvalidValue(
-                    f"{path}{column.option}: cannot contain {other.key}; use the option {other.option} instead", **where
+                    f"{path}{column.option}: cannot contain {other.key}",
+                    remedy=f"use the option {other.option} instead",
+                    **where,
                 )
     if column.choices and column.type in ("list", "dict"):
         wrong = sorted(set(value) - set(column.choices))

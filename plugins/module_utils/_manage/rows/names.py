@@ -112,10 +112,9 @@ def named(ref: Ref, name: str, option: str) -> Select:
         where: tuple[tuple[str, str, Any], ...] = ((column, "includes", ["map", [[key, name]]]),)
     elif columns and len(parts) != len(columns):
         raise InvalidValue(
-            (
-                f"{option}: {name!r} is not a valid name for {ref.table}; write its {' and '.join(columns)}, "
-                "separated by a space, or its uuid"
-            ),
+            f"{name!r} is not a valid name for {ref.table}",
+            option=option,
+            remedy=f"write its {' and '.join(columns)}, separated by a space, or its uuid",
             table=ref.table,
             object=name,
         )
@@ -216,11 +215,13 @@ def lookup(
             elif expected and can_be_named(ref.table, name) and not is_uuid(name):
                 rows_found = [expected.uuid(ref.table, name, missing)]
             else:
-                raise NotFound(f"{missing}; create it first, or check the spelling", table=ref.table, object=name)
+                raise NotFound(missing, remedy="create it first, or check the spelling", table=ref.table, object=name)
         if len(rows_found) > 1:
             all_of = ", ".join(rows_found)
             raise Ambiguous(
-                f"{option}: {len(rows_found)} rows of {ref.table} are named {name!r} ({all_of}); use the uuid instead",
+                f"{len(rows_found)} rows of {ref.table} are named {name!r} ({all_of})",
+                option=option,
+                remedy="use the uuid instead",
                 table=ref.table,
                 object=name,
                 details=all_of,

@@ -63,10 +63,8 @@ def refuse_change(desired: Desired, values: dict[str, Any], changed: set[str]) -
 
 def _conflict(desired: Desired, foreign: Foreign, why: str) -> Conflict:
     return Conflict(
-        (
-            f"{desired} belongs to {foreign.owner} ({foreign.column}: {foreign.mark}), which {why}; "
-            f"change the row that {foreign.owner} copies instead"
-        ),
+        f"{desired} belongs to {foreign.owner} ({foreign.column}: {foreign.mark}), which {why}",
+        remedy=f"change the row that {foreign.owner} copies instead",
         table=desired.entity.table,
         object=str(desired),
     )

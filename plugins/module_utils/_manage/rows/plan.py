@@ -185,7 +185,10 @@ class Planner:
             least = self.schema.least(self.entity.table, child.column)
             if len(wanted) < least:
                 raise InvalidValue(
-                    f"{child.option}: must contain at least {least}", table=self.entity.table, object=str(self.desired)
+                    f"must contain at least {least}",
+                    option=child.option,
+                    table=self.entity.table,
+                    object=str(self.desired),
                 )
             added, gone = [uuid for uuid in wanted if uuid not in own], [uuid for uuid in own if uuid not in wanted]
             self.result.operations += update_references(
@@ -228,7 +231,8 @@ class Planner:
         if not self.current.holder or not self.current.parent:
             options = " or ".join(parent.option for parent in self.entity.parents)
             raise InvalidValue(
-                f"{options}: needed, because {self.desired} no longer has a parent",
+                f"needed, because {self.desired} no longer has a parent",
+                option=options,
                 table=self.entity.table,
                 object=str(self.desired),
             )

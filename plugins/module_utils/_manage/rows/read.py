@@ -53,7 +53,10 @@ def read(client: Client, desired: Desired, present: bool = True, expected: Optio
         return Current()
     if desired.uuid and not current.row and present:
         raise NotFound(
-            f"uuid: no row {desired.uuid} in {desired.entity.table}", table=desired.entity.table, object=desired.uuid
+            f"no row {desired.uuid} in {desired.entity.table}",
+            option="uuid",
+            table=desired.entity.table,
+            object=desired.uuid,
         )
     if present:
         _read_shared(client, desired, current)
@@ -89,7 +92,8 @@ def find(
     if len(candidates) > 1:
         uuids = ", ".join(row["_uuid"][1] for row in candidates)
         raise Ambiguous(
-            f"{desired}: {len(candidates)} rows match ({uuids}); set uuid to select one",
+            f"{desired}: {len(candidates)} rows match ({uuids})",
+            remedy="set uuid to select one",
             table=desired.entity.table,
             object=str(desired),
             details=uuids,
@@ -325,10 +329,8 @@ def _find_parents(desired: Desired, current: Current, holders: list[tuple[Parent
         current.holder, current.parent = current.holders[-1]
     elif others and desired.parent and desired.is_unique:
         raise Conflict(
-            (
-                f"{desired.parent[0].option}: {desired} is already in {others[0]}; rows cannot be moved, "
-                "so remove it there first"
-            ),
+            f"{desired} is already in {others[0]}; rows cannot be moved, so remove it there first",
+            option=desired.parent[0].option,
             table=desired.entity.table,
             object=str(desired),
         )

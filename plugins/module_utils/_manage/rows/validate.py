@@ -38,7 +38,8 @@ def check_release(desired: Desired, schema: Schema) -> None:
                 desired.columns = {name: value for name, value in desired.columns.items() if name != column.name}
                 continue
             raise SchemaMismatch(
-                f"{column.option}: {needs(schema.name, column.since, schema.version)}",
+                f"{needs(schema.name, column.since, schema.version)}",
+                option=column.option,
                 table=entity.table,
                 column=column.name,
             )
@@ -48,7 +49,8 @@ def check_release(desired: Desired, schema: Schema) -> None:
                 del desired.children[child.option]
                 continue
             raise SchemaMismatch(
-                f"{child.option}: {needs(schema.name, child.since, schema.version)}",
+                f"{needs(schema.name, child.since, schema.version)}",
+                option=child.option,
                 table=entity.table,
                 column=child.column,
             )
@@ -97,7 +99,7 @@ def _check_choice(entity: Entity, column: Column, value: Any, schema: Schema) ->
             older(schema.name, column.later[choice], schema.version) if admitted is None else choice not in admitted
         ):
             release = needs(schema.name, column.later[choice], schema.version)
-            raise SchemaMismatch(f"{column.option}: {choice} {release}", table=entity.table, column=column.name)
+            raise SchemaMismatch(f"{choice} {release}", option=column.option, table=entity.table, column=column.name)
 
 
 def completed(desired: Desired, row: Optional[StoredRow], warnings: list[str]) -> Desired:

@@ -35,7 +35,7 @@ class Backups:
 
     def __init__(self, directory: str, owner: str, keep: int) -> None:
         if keep < 0:
-            raise InvalidValue(f"backup_keep: {keep} must not be negative; 0 keeps all backups")
+            raise InvalidValue(f"{keep} must not be negative; 0 keeps all backups", option="backup_keep")
         self.owner = owner
         self.top = Path(os.path.realpath(directory))
         self.directory = self.top / quote(owner, safe="").replace(".", "%2E")
@@ -92,8 +92,9 @@ class Backups:
                 has_group = found.st_mode & stat.S_IWGRP and found.st_gid != os.getegid()
                 if found.st_uid not in trusted or ((found.st_mode & stat.S_IWOTH or has_group) and not is_sticky):
                     raise BackupFailed(
-                        f"backup_dir: other users can write to {directory}; choose another directory, "
-                        "or change its owner and mode"
+                        f"other users can write to {directory}",
+                        option="backup_dir",
+                        remedy="choose another directory, or change its owner and mode",
                     )
 
     @contextmanager
@@ -101,7 +102,7 @@ class Backups:
         try:
             yield
         except OSError as e:
-            raise BackupFailed(f"backup_dir: cannot write to {self.directory}: {e.strerror}") from e
+            raise BackupFailed(f"cannot write to {self.directory}: {e.strerror}", option="backup_dir") from e
 
 
 def discard(path: Path) -> None:

@@ -33,8 +33,9 @@ def places(entries: Iterable[str]) -> frozenset[ColumnKey]:
         form = _FORM.fullmatch(entry)
         if not form:
             raise InvalidValue(
-                f'managed_elsewhere: "{entry}" is not valid; write [TABLE.]COLUMN[:KEY], '
-                "such as options:requested-chassis"
+                f'"{entry}" is not valid',
+                option="managed_elsewhere",
+                remedy="write [TABLE.]COLUMN[:KEY], such as options:requested-chassis",
             )
         table, option, key = form.groups("")
         kinds = [kind for name, kind in BY_TABLE.items() if table.lower() in ("", name.lower(), plural(name))]

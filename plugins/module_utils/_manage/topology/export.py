@@ -38,7 +38,9 @@ def export(client: Client, owner: Optional[str] = None, roots: Optional[Mapping[
     """
     for table in roots or {}:
         if table not in ROOTS:
-            raise InvalidValue(f"roots: {table} is not a table in documents; it must be one of {', '.join(ROOTS)}")
+            raise InvalidValue(
+                f"{table} is not a table in documents; it must be one of {', '.join(ROOTS)}", option="roots"
+            )
     return Export(client, owner, roots).document()
 
 
@@ -169,7 +171,8 @@ class Export:
         )
         if missing:
             raise NotFound(
-                f"roots: {name}: no {kind.entity.table} named {', '.join(missing)}",
+                f"{name}: no {kind.entity.table} named {', '.join(missing)}",
+                option="roots",
                 table=kind.entity.table,
                 object=missing[0],
             )

@@ -167,7 +167,8 @@ def _mutate(mutations: list[list[Any]]) -> Operation:
 
 def _invalid(key: str) -> Conflict:
     return Conflict(
-        f'NB_Global external_ids: the value of "{key}" is not valid; remove the key with northbound.ovn.nb_global',
+        f'NB_Global external_ids: the value of "{key}" is not valid',
+        remedy="remove the key with northbound.ovn.nb_global",
         table="NB_Global",
         object=key,
     )

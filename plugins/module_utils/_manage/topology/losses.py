@@ -38,7 +38,9 @@ def check_limit_text(limit: str | int | None) -> Optional[str]:
         return None
     if not re.fullmatch(r"\d+%?", str(limit)):
         raise InvalidValue(
-            f'prune_limit: "{limit}" is not valid; use a number of rows such as 20, or a percentage such as 5%'
+            f'"{limit}" is not valid',
+            option="prune_limit",
+            remedy="use a number of rows such as 20, or a percentage such as 5%",
         )
     return str(limit)
 
@@ -68,14 +70,15 @@ def check_losses(
     if exact and is_most:
         remedy = f"if this is intended, set prune_limit to {len(rows)}"
         raise InvalidValue(
-            f"prune_limit: needed to remove most rows of an owner, here {len(rows)} of {owned}: {_named(rows)}; "
-            f"{remedy}"
+            f"needed to remove most rows of an owner, here {len(rows)} of {owned}: {_named(rows)}",
+            option="prune_limit",
+            remedy=remedy,
         )
     most = len(rows) if limit is None else owned * int(limit[:-1]) // 100 if limit.endswith("%") else int(limit)
     if len(rows) > most:
         raise InvalidValue(
-            f"prune_limit: {limit} of {owned} rows allows removing {most}, but {len(rows)} would be removed: "
-            f"{_named(rows)}"
+            f"{limit} of {owned} rows allows removing {most}, but {len(rows)} would be removed: {_named(rows)}",
+            option="prune_limit",
         )
     return found
 

@@ -91,16 +91,21 @@ def ownership_of(
     """
     owner, exact = options["owner"], options["exact"]
     if owner == "":
-        raise InvalidValue("owner: must not be empty; omit it for a document without an owner")
+        raise InvalidValue("must not be empty", option="owner", remedy="omit it for a document without an owner")
     if owner is None and (exact or options["prune"]):
-        raise InvalidValue(f"owner: needed for {'exact' if exact else 'prune'}, which applies to the rows of one owner")
+        raise InvalidValue(
+            f"needed for {('exact' if exact else 'prune')}, which applies to the rows of one owner", option="owner"
+        )
     if options["managed_elsewhere"] and not exact:
-        raise InvalidValue("managed_elsewhere: has no effect without exact; set exact: true, or remove it")
+        raise InvalidValue(
+            "has no effect without exact", option="managed_elsewhere", remedy="set exact: true, or remove it"
+        )
     restored = _restored(document) if BACKUP in document else None
     if restored and owner not in (None, restored.owner):
         raise InvalidValue(
-            f'owner: the document is a backup of "{restored.owner}", not of "{owner}"; correct owner, '
-            "or choose another file"
+            f'the document is a backup of "{restored.owner}", not of "{owner}"',
+            option="owner",
+            remedy="correct owner, or choose another file",
         )
     return Ownership(
         owner,
@@ -136,5 +141,5 @@ def _restored(document: Mapping[str, Any]) -> Restored:
         )
     except (KeyError, TypeError, ValueError):
         raise InvalidValue(
-            f"{BACKUP}: this key of a document is only for the files that the option backup writes; remove it"
+            f"{BACKUP}: this key of a document is only for the files that the option backup writes", remedy="remove it"
         ) from None

@@ -158,7 +158,7 @@ def check_outside_addresses(client: Client, plan: TreePlan) -> None:
     refused = sorted(clash for clash in clashes if clash.is_certain or plan.ownership.only)
     if refused:
         remedy = _FOR_A_BACKUP if plan.ownership.restored else "use only addresses of your own"
-        raise Conflict(f"{few(clash.text for clash in refused)}; {remedy}", object=refused[0].address)
+        raise Conflict(f"{few((clash.text for clash in refused))}", remedy=remedy, object=refused[0].address)
     if clashes:
         plan.current.warnings.append(
             f"{few(clash.text for clash in sorted(clashes))}; change that unless they share it on purpose"

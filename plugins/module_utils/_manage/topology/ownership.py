@@ -58,7 +58,10 @@ def _names(external_ids: Mapping[str, str], key: str) -> Names:
         return {str(table): [str(name) for name in rows] for table, rows in names.items()}
     except (ValueError, AttributeError, TypeError):
         raise Conflict(
-            f"NB_Global external_ids:{key} is not a valid list of rows; remove the key", table="NB_Global", object=text
+            f"NB_Global external_ids:{key} is not a valid list of rows",
+            remedy="remove the key",
+            table="NB_Global",
+            object=text,
         ) from None
 
 

@@ -287,7 +287,7 @@ class TreePlanner:
         table = node.kind.entity.table
         least = self.schema.least(table, branch.column)
         if branch.child and len(wanted) < least:
-            raise InvalidValue(f"{branch.option}: must have at least {least} rows")
+            raise InvalidValue(f"must have at least {least} rows", option=branch.option)
         self.plan.guards.append(unchanged(self.schema, table, row, [branch.column]))
         single = branch.child is not None and branch.child.single
         self.plan.operations += update_references(

@@ -68,13 +68,15 @@ class Record:
         self.user = self.user or invoking_user()
         if self.reviewed is not None and not re.fullmatch("[0-9a-f]{32}", self.reviewed):
             raise InvalidValue(
-                f'digest: "{self.reviewed}" is not valid; use the result digest of a run in check mode, or omit it'
+                f'"{self.reviewed}" is not valid',
+                option="digest",
+                remedy="use the result digest of a run in check mode, or omit it",
             )
         for option, most in _LONGEST.items():
             text = getattr(self, option) or ""
             check_text(text)
             if len(text) > most:
-                raise InvalidValue(f"{option}: has {len(text)} characters; shorten it to {most}")
+                raise InvalidValue(f"has {len(text)} characters; shorten it to {most}", option=option)
 
     def review(self, client: Client, plan: TreePlan, check: bool) -> None:
         """Refuse another change than the intended one, and write the backup.
@@ -86,7 +88,8 @@ class Record:
         owner, counts = plan.ownership.owner, count(plan.changes)
         if owner and self.undone and plan.journal.latest(owner) != self.undone:
             raise Conflict(
-                f"undo: another run has changed the rows of {owner} in the meantime; nothing was rolled back",
+                f"another run has changed the rows of {owner} in the meantime; nothing was rolled back",
+                option="undo",
                 object=owner,
             )
         self.digest = digest(owner, plan.changes)
@@ -96,7 +99,9 @@ class Record:
                 f"the document or the Northbound has changed since the review of {self.reviewed}, "
                 f"and the rows would now be {rows}"
             )
-            raise Conflict(f"digest: {problem}; nothing was written; review the change again with --check --diff")
+            raise Conflict(
+                f"{problem}; nothing was written; review the change again with --check --diff", option="digest"
+            )
         self.warnings = [*self._rollback_warnings(plan), *self._check_repository(plan)]
         self._discard_backup()  # of an earlier attempt
         if plan.changes and not check:
@@ -126,7 +131,7 @@ class Record:
         problem = f'repository: the owner {owner} belongs to the repository "{earlier}", not to "{self.repository}"'
         if plan.ownership.only and plan.changes:
             raise Conflict(
-                f"{problem}; choose another name, or to move it, apply it once without a change", object=owner
+                problem, remedy="choose another name, or to move it, apply it once without a change", object=owner
             )
         return [f"{problem}, and this task takes it over; if both have it, rename one of them"]
 
@@ -156,7 +161,7 @@ class Record:
             self._backup = self.backups.write(self.id, plan.journal.site, backup(client, plan))
         except BackupFailed as e:
             if self.requires_backup:
-                e.message += "; nothing was changed"
+                e.notes.append("nothing was changed")
                 raise
             self.warnings.append(f"{e.message}; the change has no backup, and cannot be undone")
 
@@ -236,7 +241,11 @@ def check_site(journal: Journal, site: str) -> None:
             "" if name else "; if they are right, name the site with the option name of northbound.ovn.nb_global"
         )
         raise Conflict(
-            f'site: the document is for "{site}", but this Northbound {found}; {remedy}', table="NB_Global", object=site
+            f'the document is for "{site}", but this Northbound {found}',
+            option="site",
+            remedy=remedy,
+            table="NB_Global",
+            object=site,
         )
 
 
@@ -244,17 +253,20 @@ def last_change(journal: Journal, owner: str, backups: Backups) -> tuple[str, Pa
     """Return the id of the owner's last change, and its backup; fail unless this host has it."""
     change = journal.latest(owner)
     if change is None:
-        raise NotFound(f'undo: no change of "{owner}" is recorded; check the spelling of owner', object=owner)
+        raise NotFound(
+            f'no change of "{owner}" is recorded', option="undo", remedy="check the spelling of owner", object=owner
+        )
     file = backups.find(change)
     if file is None:
         entry = journal.entries().get(change, {})
         what = f"undo: the last change of {owner}, at {time_of(change)}" + (f" by {entry.get('user')}" if entry else "")
         if entry and not entry.get("backup_file"):
             remedy = "apply the earlier document with exact instead, and set `backup: true` for future changes"
-            raise NotFound(f"{what}, was made without backup; {remedy}", object=owner)
+            raise NotFound(f"{what}, was made without backup", remedy=remedy, object=owner)
         where = f"; it was written to {entry['backup_file']} on {entry.get('host')}" if entry else ""
         raise NotFound(
-            f"{what}, has no backup in {backups.directory} on this host{where}; run the task there, or set backup_dir",
+            f"{what}, has no backup in {backups.directory} on this host{where}",
+            remedy="run the task there, or set backup_dir",
             object=owner,
         )
     return change, file

@@ -78,7 +78,7 @@ def _refuse_if_foreign(client: Client, node: Node, uuids: list[str], ownership: 
         if row.owner != ownership.owner:
             whose = f"belongs to {row.owner}" if row.owner else "exists without an owner"
             problem = f'the {table} "{node.label}" {whose}, and names are global'
-            raise Conflict(f"{node.path}: {problem}; {_remedy(node, ownership)}", table=table, object=node.label)
+            raise Conflict(problem, option=node.path, remedy=_remedy(node, ownership), table=table, object=node.label)
 
 
 def reused_port_names(owner: str, plan: TreePlan) -> Iterator[str]:

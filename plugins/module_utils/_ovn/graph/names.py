@@ -54,21 +54,23 @@ class Names:
         :param where: the option that has the name, for messages.
         """
         if self._northbound is None:
-            raise InvalidValue(f"{where}: the names of {kind.noun}s are in the Northbound; set nb_remotes")
+            raise InvalidValue(
+                f"the names of {kind.noun}s are in the Northbound", option=where, remedy="set nb_remotes"
+            )
         named = self.named(kind)
         network, dummy, own = name.rpartition("/")
         rows = self._meant(named.get(name, ())) or [row for row in named.get(own, ()) if network_of(row) == network]
         if not rows:
             known = [f"{network_of(row)}/{one}" for one, some in named.items() for row in some] if network else named
             remedy = hint(name, known) if known else "; the module network creates them"
-            raise NotFound(f'{where}: no {kind.noun} named "{name}"{remedy}', table=kind.table, object=name)
+            raise NotFound(f'no {kind.noun} named "{name}"{remedy}', option=where, table=kind.table, object=name)
         networks = sorted({*map(network_of, rows)})
         if networks[1:]:
             text = (
                 f'several networks have a {kind.noun} named "{name}"; write NETWORK/NAME: '
                 f"{few(f'{one}/{name}' for one in networks)}"
             )
-            raise Ambiguous(f"{where}: {text}", table=kind.table, object=name)
+            raise Ambiguous(text, option=where, table=kind.table, object=name)
         return rows
 
     def label(self, kind: NameKind, row: Row) -> str:

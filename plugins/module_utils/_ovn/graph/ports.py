@@ -145,10 +145,9 @@ class Network:
         row = self.find(name)
         if row is None:
             raise NotFound(
-                (
-                    f"{option}: the Southbound has no port {name!r}; check the spelling, "
-                    "or wait for ovn-northd with northbound.ovn.sync"
-                ),
+                f"the Southbound has no port {name!r}",
+                option=option,
+                remedy="check the spelling, or wait for ovn-northd with northbound.ovn.sync",
                 table="Port_Binding",
                 object=name,
             )
@@ -231,7 +230,8 @@ class Network:
         ]
         if not mine:
             raise NotFound(
-                f"port_groups: the Southbound has no port group {name!r} that contains ports",
+                f"the Southbound has no port group {name!r} that contains ports",
+                option="port_groups",
                 table="Port_Group",
                 object=name,
             )

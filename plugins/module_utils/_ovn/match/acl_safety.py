@@ -75,7 +75,7 @@ def check_acls(
         if problems == before:  # problems found once may come from a write between two reads
             more = f"; and {len(problems) - _SHOWN} more" if len(problems) > _SHOWN else ""
             raise InvalidValue(
-                f"refuse: {'; '.join(problems[:_SHOWN])}{more}", table="ACL", details="\n".join(problems)
+                f"{'; '.join(problems[:_SHOWN])}{more}", option="refuse", table="ACL", details="\n".join(problems)
             )
         before = problems
 

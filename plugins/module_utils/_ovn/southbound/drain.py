@@ -187,7 +187,9 @@ def _refuse_unknown(southbound: Client, names: Collection[str], gateways: list[G
         if name not in known:
             existing = ", ".join(sorted(known)) or "none"
             raise NotFound(
-                f'names: no chassis named "{name}"; check the spelling. Existing chassis: {existing}',
+                f'no chassis named "{name}"',
+                option="names",
+                remedy=f"check the spelling. Existing chassis: {existing}",
                 table="Chassis",
                 object=name,
             )
@@ -207,10 +209,9 @@ def _refuse_pinned(client: Client, names: Collection[str]) -> None:
     ]
     if pinned:
         raise Conflict(
-            (
-                f"names: {', '.join(sorted(pinned))} cannot move to another chassis; change this option, "
-                "or give a router port several gateway_chassis"
-            ),
+            f"{', '.join(sorted(pinned))} cannot move to another chassis",
+            option="names",
+            remedy="change this option, or give a router port several gateway_chassis",
             table="Logical_Router",
             details=", ".join(sorted(pinned)),
         )
@@ -230,10 +231,9 @@ def _require_running(gateways: list[Gateway], names: Collection[str], running: s
             alone.append(f"{gateway.name} ({states or 'it has no other chassis'})")
     if alone:
         raise Conflict(
-            (
-                f"names: without {', '.join(names)}, no running chassis would remain for {', '.join(alone)}; "
-                "add a chassis to it, or restore one"
-            ),
+            f"without {', '.join(names)}, no running chassis would remain for {', '.join(alone)}",
+            option="names",
+            remedy="add a chassis to it, or restore one",
             details=", ".join(alone),
         )
 
@@ -246,7 +246,9 @@ def _refuse_stopped(southbound: Client, silent: Collection[str]) -> None:
     for row in native_rows(southbound, _CHASSIS)[0] if silent else ():
         if row["name"] in silent:
             raise Conflict(
-                f"names: {row['name']} does not respond, so it cannot carry gateways; start ovn-controller there first",
+                f"{row['name']} does not respond, so it cannot carry gateways",
+                option="names",
+                remedy="start ovn-controller there first",
                 object=row["name"],
             )
 
@@ -266,8 +268,9 @@ def _require_networks(southbound: Client, plan: DrainPlan, running: Collection[s
         new = next((one for one in ranking if one in running and one in mapped), old)
         if mapped[old].intersection(networks) and not mapped[new].intersection(networks):
             raise Conflict(
-                f"names: {name} would move from {old} to {new}, which lacks the physical network "
-                f"{' or '.join(networks)}; add it to the bridge mappings of {new}, or remove {new} from this gateway",
+                f"{name} would move from {old} to {new}, which lacks the physical network {' or '.join(networks)}",
+                option="names",
+                remedy=f"add it to the bridge mappings of {new}, or remove {new} from this gateway",
                 table="Chassis",
                 object=new,
             )

@@ -177,8 +177,11 @@ def find_ports(
     broken = "unbound" if unbound else "down" if down else ""
     if ports is None and not (switch or router or chassis or broken):
         raise InvalidValue(
-            "ports: set at least one of ports, switch, router, chassis, unbound or down; "
-            "all port bindings of a large site are too many"
+            (
+                "set at least one of ports, switch, router, chassis, unbound or down; "
+                "all port bindings of a large site are too many"
+            ),
+            option="ports",
         )
     if broken and (chassis or ports is not None):
         raise InvalidValue(f"{broken}: cannot be combined with ports or chassis, only with switch or router")
@@ -225,7 +228,9 @@ def _by_filters(
     (rows,) = native_rows(client, where(CHASSIS, "name", chassis))
     if not rows:
         raise NotFound(
-            f'chassis: no chassis named "{chassis}"; start ovn-controller there, or check the spelling',
+            f'no chassis named "{chassis}"',
+            option="chassis",
+            remedy="start ovn-controller there, or check the spelling",
             table="Chassis",
             object=chassis,
         )
@@ -268,7 +273,8 @@ def datapath_uuid(client: Client, word: str, name: str) -> str:
     if len(rows) > 1:
         uuids = ", ".join(sorted(str(datapath_of(row)[2]) for row in rows))
         raise Ambiguous(
-            f'{word}: {len(rows)} rows are named "{name}" ({uuids}); use the uuid instead',
+            f'{word}: {len(rows)} rows are named "{name}" ({uuids})',
+            remedy="use the uuid instead",
             table="Datapath_Binding",
             object=name,
             details=uuids,

@@ -117,4 +117,4 @@ def _refuse(remains: Remains, name: str, age: int, release_ports: bool) -> None:
 
 
 def _conflict(name: str, message: str, details: Optional[str] = None) -> Conflict:
-    return Conflict(f"name: {message}", table="Chassis", object=name, details=details)
+    return Conflict(message, option="name", table="Chassis", object=name, details=details)

@@ -51,7 +51,7 @@ def running_chassis(northbound: Client, southbound: Client, names: Collection[st
             return running
         if late:
             raise Timeout(
-                "cannot tell which chassis are running, since ovn-northd did not update the Southbound in time; "
-                "check that one is active"
+                "cannot tell which chassis are running, since ovn-northd did not update the Southbound in time",
+                remedy="check that one is active",
             )
         time.sleep(POLL)

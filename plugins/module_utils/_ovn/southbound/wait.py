@@ -61,7 +61,7 @@ def refuse_wait(database: str, level: str) -> None:
             if levels
             else f"is not supported for {database}; omit it"
         )
-        raise InvalidValue(f"wait: {supported}")
+        raise InvalidValue(supported, option="wait")
 
 
 def increment(client: Client, level: str) -> list[dict[str, Any]]:
@@ -75,7 +75,8 @@ def increment(client: Client, level: str) -> list[dict[str, Any]]:
     counter = COUNTERS[client.database]
     if not client.schema.has(counter.table, counter.requested):
         raise SchemaMismatch(
-            f"wait: {needs(client.database, counter.since, client.schema.version)}",
+            f"{needs(client.database, counter.since, client.schema.version)}",
+            option="wait",
             table=counter.table,
             column=counter.requested,
         )
@@ -94,7 +95,9 @@ def incremented(client: Client, results: list[dict[str, Any]]) -> int:
     if not rows:
         module = f"northbound.ovn.{counter.table.lower()}"
         raise NotFound(
-            f"wait: {counter.table} has no row; start OVN's daemons, or create the row with {module}",
+            f"{counter.table} has no row",
+            option="wait",
+            remedy=f"start OVN's daemons, or create the row with {module}",
             table=counter.table,
         )
     return int(rows[0][counter.requested])
@@ -142,8 +145,12 @@ def _follow(client: Client, counter: Counter, level: str, target: int) -> dict[s
             rows, *silent = client.select(*selects)
             if any(silent):
                 raise InvalidValue(
-                    "wait: chassis do not report whether they have applied the change, which is written: "
-                    "options:enable_chassis_nb_cfg_update of NB_Global is false; use wait: sb, or remove this option",
+                    (
+                        "chassis do not report whether they have applied the change, which is written: "
+                        "options:enable_chassis_nb_cfg_update of NB_Global is false"
+                    ),
+                    option="wait",
+                    remedy="use wait: sb, or remove this option",
                     table="NB_Global",
                     column="options",
                 )
@@ -216,7 +223,7 @@ def _late(counter: Counter, column: str, target: int, southbound: Callable[[], C
             "check that one is active in each zone (ovn-appctl -t ovn-ic status); "
             "ovn-ic-sbctl --no-leader-only list Availability_Zone shows their state"
         )
-        return Timeout(f"{message}; {remedy}", table=counter.table, column=column)
+        return Timeout(message, remedy=remedy, table=counter.table, column=column)
     try:
         with closing(southbound()) as client:
             late = late_chassis(client, target)
@@ -224,7 +231,8 @@ def _late(counter: Counter, column: str, target: int, southbound: Callable[[], C
         return Timeout(f"{message}; cannot read which ones: {e.message}", table="NB_Global", column="hv_cfg")
     if not late:
         return Timeout(
-            f"{message}, but all have done so since; check that an ovn-northd is active",
+            f"{message}, but all have done so since",
+            remedy="check that an ovn-northd is active",
             table="NB_Global",
             column="hv_cfg",
         )

@@ -69,8 +69,8 @@ class CopyChassis:
         self.ip, self.mac = f"198.18.{number >> 8}.{number & 255}", f"0e:00:00:00:{number >> 8:02x}:{number & 255:02x}"
         if len(place.ports) > _VLANS:
             raise InvalidValue(
-                f"{len(place.ports)} ports of chassis {place.name} are too many for one test; "
-                f"test at most {_VLANS} at once"
+                f"{len(place.ports)} ports of chassis {place.name} are too many for one test",
+                remedy=f"test at most {_VLANS} at once",
             )
         # Each workload port has a VLAN of its own in the socket that it shares with others.
         self.ports = {

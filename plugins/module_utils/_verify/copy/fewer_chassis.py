@@ -49,8 +49,8 @@ def merge_chassis(
             _merge(northbound, places, {places.homes.get(port, "") for port in ports})
     if is_limited and len(places.chassis) > MOST:
         raise InvalidValue(
-            f"the packets need {len(places.chassis)} chassis, and a copy has at most {MOST}; ask less, "
-            "or set answer_by to packets"
+            f"the packets need {len(places.chassis)} chassis, and a copy has at most {MOST}",
+            remedy="ask less, or set answer_by to packets",
         )
 
 

@@ -92,7 +92,8 @@ class NetworkCopy:
             working = {row["logical_port"] for rows in native_rows(southbound, _BOUND, _LOCAL) for row in rows}
         for name in (name for one in self._chassis.values() for name in one.ports if name not in working):
             raise InvalidValue(
-                f"ovn-controller of the copy does not bind the port {name}; set answer_by to simulation",
+                f"ovn-controller of the copy does not bind the port {name}",
+                remedy="set answer_by to simulation",
                 table="Port_Binding",
                 object=name,
             )

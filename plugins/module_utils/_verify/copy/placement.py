@@ -81,7 +81,10 @@ def check_chassis(names: Collection[str], northbound: Client, site: Optional[Sit
     for name in names:
         if name not in known:
             raise InvalidValue(
-                f"without: no chassis is called {name}; use one of {', '.join(sorted(known))}", object=name
+                f"no chassis is called {name}",
+                option="without",
+                remedy=f"use one of {', '.join(sorted(known))}",
+                object=name,
             )
 
 
@@ -177,14 +180,16 @@ def layout(
             outside = [other for other in network.members(row["datapath"]) if other["type"] == "localnet"]
             if not outside:
                 raise InvalidValue(
-                    f"port {name} is external, and its switch has no port of type localnet; add one",
+                    f"port {name} is external, and its switch has no port of type localnet",
+                    remedy="add one",
                     table="Port_Binding",
                     object=name,
                 )
             found.networks[name] = _physical(outside[0])
         elif row["type"] not in _WORKLOADS:
             raise InvalidValue(
-                f"port {name} of type {row['type']} has no hosts in the copy; ask about another port",
+                f"port {name} of type {row['type']} has no hosts in the copy",
+                remedy="ask about another port",
                 table="Port_Binding",
                 object=name,
             )
@@ -270,7 +275,8 @@ def _parent(port: Row, site: Optional[SiteBindings]) -> str:
     if not parent and not parents:
         name = port["logical_port"]
         raise InvalidValue(
-            f"port {name} is virtual, and has no parent; set options:virtual-parents",
+            f"port {name} is virtual, and has no parent",
+            remedy="set options:virtual-parents",
             table="Logical_Switch_Port",
             object=name,
         )

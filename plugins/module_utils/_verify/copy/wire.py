@@ -40,7 +40,7 @@ def _connected() -> Iterator[None]:
     try:
         yield
     except ConnectionError as e:
-        raise DaemonFailed("an ovs-vswitchd has ended; check the free memory") from e
+        raise DaemonFailed("an ovs-vswitchd has ended", remedy="check the free memory") from e
 
 
 class _Socket:

@@ -284,5 +284,8 @@ def _check(names: Collection[str], known: Collection[str], option: str, what: st
         if name not in known:
             more = ", ..." if len(known) > _LISTED else ""
             raise InvalidValue(
-                f"{option}: {name} is not a {what}; use one of {', '.join(sorted(known)[:_LISTED])}{more}", object=name
+                f"{name} is not a {what}",
+                option=option,
+                remedy=f"use one of {', '.join(sorted(known)[:_LISTED])}{more}",
+                object=name,
             )

@@ -116,7 +116,7 @@ class Ends:
         rows = self.network.with_address(address)
         if not rows:
             raise NotFound(
-                f"{where}.addresses: no port has the address {address}", table="Port_Binding", object=address
+                f"no port has the address {address}", option=f"{where}.addresses", table="Port_Binding", object=address
             )
         return [End(row["logical_port"], address) for row in rows]
 
@@ -125,7 +125,9 @@ class Ends:
         vips = tuple(one for row in rows for vip in row["vips"] for one in endpoints(vip, row["protocol"]))
         if not vips:
             raise NotFound(
-                f'{where}: the load balancer "{name}" has no address; give it a backend',
+                f'the load balancer "{name}" has no address',
+                option=where,
+                remedy="give it a backend",
                 table="Load_Balancer",
                 object=name,
             )
@@ -138,7 +140,9 @@ class Ends:
         )
         if not found:
             raise NotFound(
-                f'{where}: the workload "{name}" has no floating IP; set its floating_ip, or name it in workloads',
+                f'the workload "{name}" has no floating IP',
+                option=where,
+                remedy="set its floating_ip, or name it in workloads",
                 object=name,
             )
         return End(row["name"], name=self.names.label(WORKLOAD, row), service=found)
@@ -149,5 +153,5 @@ def chosen(given: Optional[Row], where: str) -> dict[str, list[str]]:
     lists = {kind: (given or {}).get(kind) or [] for kind in (*SENDERS, *SERVICES)}
     lists[INTERNET] = [INTERNET] if (given or {}).get(INTERNET) else []
     if not any(lists.values()):
-        raise InvalidValue(f"{where}: empty; set {', '.join(SENDERS)} or {INTERNET}")
+        raise InvalidValue("empty", option=where, remedy=f"set {', '.join(SENDERS)} or {INTERNET}")
     return lists

@@ -69,15 +69,20 @@ def check_options(entry: Row, where: str, state: str) -> None:
     """
     if entry["expect"] != "deny":
         raise InvalidValue(
-            f"{where}.expect: must be deny with packets=any; test a single packet to prove that packets arrive"
+            "must be deny with packets=any",
+            option=f"{where}.expect",
+            remedy="test a single packet to prove that packets arrive",
         )
     for name, default in _ONE_PACKET.items():
         if entry.get(name, default) not in (default, []):
-            raise InvalidValue(f"{where}.{name}: describes a single packet; remove it, or remove packets=any")
+            raise InvalidValue(
+                "describes a single packet", option=f"{where}.{name}", remedy="remove it, or remove packets=any"
+            )
     if state != "new":
         raise InvalidValue(
-            f"ct_state: {where} has packets=any, which tests first packets of connections only; remove ct_state, "
-            "or test a single packet"
+            f"{where} has packets=any, which tests first packets of connections only",
+            option="ct_state",
+            remedy="remove ct_state, or test a single packet",
         )
 
 
@@ -101,7 +106,7 @@ def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: i
         not all(own[end] or lists[end][INTERNET] for end in lists)
         or len({*own["from"], *own["to"], *lists["from"][INTERNET], *lists["to"][INTERNET]}) < 2
     ):
-        raise InvalidValue(f"{where}: there is nothing to check, since from and to contain no two different ports")
+        raise InvalidValue("there is nothing to check, since from and to contain no two different ports", option=where)
     found = Proof(number, entry.get("name") or f"{where}: deny", (_label(lists["from"]), _label(lists["to"])))
     if any(some[kind] for some in lists.values() for kind in ("workloads", "groups", "subnets", INTERNET)):
         found.names = {
@@ -154,8 +159,9 @@ def _ports(ends: Ends, lists: dict[str, list[str]], where: str) -> set[str]:
     for kind in SERVICES:
         if lists[kind]:
             raise InvalidValue(
-                f"{where}.{kind}: packets=any tests all addresses that lead to a workload; "
-                "name it in workloads or groups instead"
+                "packets=any tests all addresses that lead to a workload",
+                option=f"{where}.{kind}",
+                remedy="name it in workloads or groups instead",
             )
     network = ends.network
     rows = [
@@ -167,9 +173,10 @@ def _ports(ends: Ends, lists: dict[str, list[str]], where: str) -> set[str]:
         if not found:
             raise NotFound(
                 (
-                    f"{where}.addresses: no port has the address {address}; for external networks, set internet, "
+                    f"no port has the address {address}; for external networks, set internet, "
                     "or ports to a port of type localnet"
                 ),
+                option=f"{where}.addresses",
                 object=address,
             )
         rows += found

@@ -85,7 +85,7 @@ def named(check: Check) -> Iterator[None]:
     try:
         yield
     except OvsdbError as e:
-        e.message = f"{check.name}: {e.message}"
+        e.add_context(check.name)
         raise
 
 
@@ -139,8 +139,11 @@ def expand(ends: Ends, expectations: list[Row]) -> list[list[Check]]:
                 found += [[each for one in checks for each in with_each_address(ends.network, one)]] if checks else []
         if not found:
             raise InvalidValue(
-                f"{where}: there is nothing to check, since from and to contain no two different ports with addresses "
-                "of the same IP version"
+                (
+                    "there is nothing to check, since from and to contain no two different ports with addresses of "
+                    "the same IP version"
+                ),
+                option=where,
             )
         connections += found
     return connections
@@ -153,7 +156,7 @@ def _services(entry: Row, receiver: End, where: str) -> list[tuple[str, Optional
         (protocol if protocol in PORTED else one.protocol or protocol, one.port) for one in receiver.service if one.port
     ]
     if protocol in PORTED and not ports and not own:
-        raise InvalidValue(f"{where}.destination_ports: missing; {protocol} needs at least one")
+        raise InvalidValue(f"missing; {protocol} needs at least one", option=f"{where}.destination_ports")
     if ports:
         return [(protocol, port) for port in ports]
     return [*dict.fromkeys(own)] or [(protocol, None)]
@@ -251,7 +254,9 @@ def _from_internet(ends: Ends, check: Check, receiver: End) -> list[Check]:
     chosen = [way for way in ways if gateway in (None, way.gateway)]
     if ways and not chosen:
         raise NotFound(
-            f"gateway: {gateway} is not the router port of an uplink that leads to {receiver.label}", object=gateway
+            f"{gateway} is not the router port of an uplink that leads to {receiver.label}",
+            option="gateway",
+            object=gateway,
         )
     return [_arriving(ends, check, way) for way in chosen]
 
@@ -274,7 +279,7 @@ def _addresses(ends: Ends, receiver: End, request: Request) -> list[str]:
     """Return the addresses of a receiver with the IP version of a packet."""
     if receiver.address:
         if not is_address(receiver.address):
-            raise InvalidValue(f"to.addresses: {receiver.address!r} is not a valid IP address")
+            raise InvalidValue(f"{receiver.address!r} is not a valid IP address", option="to.addresses")
         return [str(ip_address(receiver.address))]
     if receiver.service:
         return [*dict.fromkeys(one.address for one in receiver.service if one.version == request.ip_version)]

@@ -95,8 +95,9 @@ class Internet:
             free = [ip for ip in _FAR[version] if not _contains(used, ip)]
             if not free:
                 raise InvalidValue(
-                    f"internet: the site uses all IPv{version} networks for documentation; "
-                    "name a host with addresses or source instead"
+                    f"the site uses all IPv{version} networks for documentation",
+                    option="internet",
+                    remedy="name a host with addresses or source instead",
                 )
             self._addresses[version] = min(free, key=lambda ip: _contains(in_rules, ip))
         return self._addresses[version]

@@ -175,6 +175,8 @@ def chosen(backend: str, choices: list[str]) -> str:
     ]
     if choices and not found:
         raise InvalidValue(
-            f"backend: the load balancer has no backend {backend}; set backend to one of {', '.join(choices)}"
+            f"the load balancer has no backend {backend}",
+            option="backend",
+            remedy=f"set backend to one of {', '.join(choices)}",
         )
     return found[0] if found else backend

@@ -238,7 +238,8 @@ def combine(network: Network, simulation: Simulation, seen: Sequence[Observation
     :raises OvsdbError: only ovn-trace can answer, and it cannot.
     """
     if simulation.error and all(one.doubt and not one.passes for one in seen):
-        simulation.error.message += "".join(f" (real packets cannot answer either: {one.doubt})" for one in seen[:1])
+        if seen:
+            simulation.error.notes.append(f"real packets cannot answer either: {seen[0].doubt}")
         raise simulation.error
     traced, found = simulation.outcomes, list[Outcome]()
     for one in seen:

@@ -53,19 +53,21 @@ class Request:
         :raises InvalidValue: an option is wrong or missing.
         """
         if self.protocol not in PROTOCOLS:
-            raise InvalidValue(f"protocol: must be one of {', '.join(PROTOCOLS)}, not {self.protocol!r}")
+            raise InvalidValue(f"must be one of {', '.join(PROTOCOLS)}, not {self.protocol!r}", option="protocol")
         check_ports(self.protocol, self.source_port, self.destination_port)
         if self.to is None and self.protocol not in ("dhcp", "rs"):
-            raise InvalidValue("to: missing; set it to the destination port or address of the packet")
+            raise InvalidValue("missing", option="to", remedy="set it to the destination port or address of the packet")
         for name, mac in (("source_mac", self.source_mac), ("destination_mac", self.destination_mac)):
             if mac is not None and not is_mac(mac):
-                raise InvalidValue(f"{name}: {mac!r} is not a valid MAC address; write it like 02:00:00:00:00:01")
+                raise InvalidValue(
+                    f"{name}: {mac!r} is not a valid MAC address", remedy="write it like 02:00:00:00:00:01"
+                )
         if self.source is not None and not is_address(self.source):
-            raise InvalidValue(f"source: {self.source!r} is not a valid IP address")
+            raise InvalidValue(f"{self.source!r} is not a valid IP address", option="source")
         if self.vlan is not None and not 0 <= self.vlan < 4096:
-            raise InvalidValue(f"vlan: must be between 0 and 4095, not {self.vlan}")
+            raise InvalidValue(f"must be between 0 and 4095, not {self.vlan}", option="vlan")
         if not 0 < self.ttl < 256:
-            raise InvalidValue(f"ttl: must be between 1 and 255, not {self.ttl}")
+            raise InvalidValue(f"must be between 1 and 255, not {self.ttl}", option="ttl")
 
 
 def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
@@ -88,7 +90,9 @@ def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
         missing = " and ".join(
             ["source_mac", *(["source"] if request.source is None and request.protocol not in ("dhcp", "rs") else [])]
         )
-        raise InvalidValue(f"{missing}: missing, and port {request.sender} has no addresses of its own; set {missing}")
+        raise InvalidValue(
+            f"{missing}: missing, and port {request.sender} has no addresses of its own", remedy=f"set {missing}"
+        )
     if request.protocol in ("dhcp", "rs"):
         return _to_all(request, inport, source_mac)
     destination, version = destination_of(network, request, own)
@@ -142,14 +146,15 @@ def _inport(network: Network, sender: Row) -> str:
     name = str(sender["logical_port"])
     if sender["type"] == "virtual":
         if not sender["virtual_parent"]:
-            raise NotFound(f"from: {_without_parent(sender)}", table="Port_Binding", object=name)
+            raise NotFound(f"{_without_parent(sender)}", option="from", table="Port_Binding", object=name)
         return str(sender["virtual_parent"])
     if sender["type"] != "external":
         return name
     found = sorted(row["logical_port"] for row in network.members(sender["datapath"]) if row["type"] == "localnet")
     if not found:
         raise NotFound(
-            f"from: the switch of the external port {name} has no port of type localnet, which transports its packets",
+            f"the switch of the external port {name} has no port of type localnet, which transports its packets",
+            option="from",
             object=name,
         )
     return str(found[0])
@@ -214,12 +219,12 @@ def destination_of(network: Network, request: Request, own: list[Address]) -> tu
     if is_address(to):
         address = netaddr.IPAddress(to)
         if request.ip_version not in (None, address.version):
-            raise InvalidValue(f"to: {to} is not an IPv{request.ip_version} address, as ip_version requires")
+            raise InvalidValue(f"{to} is not an IPv{request.ip_version} address, as ip_version requires", option="to")
         return str(address), int(address.version)
     port = network.port(to, "to")
     target = network.addresses(port)
     if port["type"] == "virtual" and not target:
-        raise NotFound(f"to: {_without_parent(port)}", table="Port_Binding", object=to)
+        raise NotFound(f"{_without_parent(port)}", option="to", table="Port_Binding", object=to)
     versions = [request.ip_version] if request.ip_version else [4, 6]
     if request.source and not request.ip_version:
         versions = [int(netaddr.IPAddress(request.source).version)]
@@ -231,7 +236,9 @@ def destination_of(network: Network, request: Request, own: list[Address]) -> tu
                 return address.ip, version
     words = " or ".join(f"IPv{version}" for version in versions)
     raise NotFound(
-        f"to: port {to} has no {words} address in the Southbound; set to to an IP address instead",
+        f"port {to} has no {words} address in the Southbound",
+        option="to",
+        remedy="set to to an IP address instead",
         table="Port_Binding",
         object=to,
     )
@@ -241,14 +248,20 @@ def _source(request: Request, own: list[Address], version: int, destination: str
     if request.source:
         source = netaddr.IPAddress(request.source)
         if source.version != version:
-            raise InvalidValue(f"source: {source} and the destination {destination} have different IP versions")
+            raise InvalidValue(
+                f"{source} and the destination {destination} have different IP versions", option="source"
+            )
         return str(source)
     for address in own:
         if address.version == version and address.ip:
             return address.ip
     if version == 6 and own and netaddr.IPAddress(destination).is_link_local():
         return link_local(own[0].mac)
-    raise InvalidValue(f"source: missing, and port {request.sender} has no IPv{version} address of its own; set source")
+    raise InvalidValue(
+        f"missing, and port {request.sender} has no IPv{version} address of its own",
+        option="source",
+        remedy="set source",
+    )
 
 
 def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, neighbor: Neighbor) -> NeighborReply:
@@ -302,10 +315,9 @@ def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, n
         f"network {networks[0]} of switch {name}" if networks else f"switch {name}, which is not connected to a router,"
     )
     raise NotFound(
-        (
-            f"to: no port in {where} has the address {destination}; if it belongs to a host that OVN does not know, "
-            "set destination_mac"
-        ),
+        f"no port in {where} has the address {destination}",
+        option="to",
+        remedy="if it belongs to a host that OVN does not know, set destination_mac",
         table="Port_Binding",
         object=destination,
     )
@@ -320,7 +332,11 @@ def _router_of_dhcp(network: Network, switch: str, hop: str, packet: Packet, nei
             f"which DHCP gives to {packet.inport} as its router"
         )
         raise NotFound(
-            f"to: {text}; correct the DHCP options of the port, or connect the router", table="DHCP_Options", object=hop
+            text,
+            option="to",
+            remedy="correct the DHCP options of the port, or connect the router",
+            table="DHCP_Options",
+            object=hop,
         )
     return answer
 
@@ -357,10 +373,10 @@ def _asked(network: Network, switch: str, packet: Packet, neighbor: Neighbor) ->
         return answer
     for row in network.members(switch):
         if row["type"] == "virtual" and row["options"].get("virtual-ip") == destination:
-            raise NotFound(f"to: {_without_parent(row)}", table="Port_Binding", object=destination)
+            raise NotFound(f"{_without_parent(row)}", option="to", table="Port_Binding", object=destination)
     balancer = unannounced(network.northbound, destination)
     if balancer:
-        raise NotFound(f"to: {balancer}", table="Load_Balancer", object=destination)
+        raise NotFound(f"{balancer}", option="to", table="Load_Balancer", object=destination)
     return answer
 
 
@@ -376,7 +392,8 @@ def _choose_router(request: Request, routers: list[tuple[Row, list[Address]]], s
         ]
         if not wanted:
             raise NotFound(
-                f"gateway: switch {switch} has no router port {request.gateway!r} for this packet",
+                f"switch {switch} has no router port {request.gateway!r} for this packet",
+                option="gateway",
                 table="Port_Binding",
                 object=request.gateway,
             )
@@ -385,14 +402,13 @@ def _choose_router(request: Request, routers: list[tuple[Row, list[Address]]], s
     if len(routers) > 1:
         names = ", ".join(row["logical_port"] for row, dummy in routers)
         raise Ambiguous(
-            (
-                f"gateway: switch {switch} has several routers ({names}); "
-                "set gateway to the router port that the sender uses"
-            ),
+            f"switch {switch} has several routers ({names})",
+            option="gateway",
+            remedy="set gateway to the router port that the sender uses",
             details=names,
         )
     if not routers:
         raise NotFound(
-            f"to: the router port of switch {switch} has no MAC address", table="Port_Binding", object=switch
+            f"the router port of switch {switch} has no MAC address", option="to", table="Port_Binding", object=switch
         )
     return routers[0][1][0].mac

@@ -115,11 +115,12 @@ def check_ports(protocol: str, source_port: Optional[int], destination_port: Opt
     :raises InvalidValue: a port number is missing, out of range or not allowed.
     """
     if protocol in PORTED and destination_port is None:
-        raise InvalidValue(f"destination_port: missing; {protocol} needs one")
+        raise InvalidValue(f"missing; {protocol} needs one", option="destination_port")
     for name, number in (("source_port", source_port), ("destination_port", destination_port)):
         if number is not None and protocol not in PORTED:
             raise InvalidValue(
-                f"{name}: {protocol} has no ports; remove {name}, or set protocol to one of {', '.join(PORTED)}"
+                f"{name}: {protocol} has no ports",
+                remedy=f"remove {name}, or set protocol to one of {', '.join(PORTED)}",
             )
         if number is not None and not 0 < number < 65536:
             raise InvalidValue(f"{name}: must be between 1 and 65535, not {number}")

@@ -86,9 +86,11 @@ def find(executable: Optional[str]) -> str:
     if path is None:
         where = executable or "PATH"
         raise ProgramMissing(
-            f"ovn-trace is not installed on {socket.gethostname()} (searched: {where}); "
-            "install the package ovn-common (Debian, Ubuntu) or ovn (Fedora, RHEL) there, "
-            "or use delegate_to to run the task on a host that has ovn-trace",
+            f"ovn-trace is not installed on {socket.gethostname()} (searched: {where})",
+            remedy=(
+                "install the package ovn-common (Debian, Ubuntu) or ovn (Fedora, RHEL) there, "
+                "or use delegate_to to run the task on a host that has ovn-trace"
+            ),
             object=where,
         )
     return path
@@ -109,15 +111,16 @@ def checked_states(states: list[str]) -> list[str]:
         flags = [flag for flag in flags if flag not in ("", "trk")]
         for flag in flags:
             if flag not in FLAGS:
-                raise InvalidValue(f"ct_states: flags must be one of {', '.join(FLAGS)}, not {flag!r}")
+                raise InvalidValue(f"flags must be one of {', '.join(FLAGS)}, not {flag!r}", option="ct_states")
         if not flags or sum(flag in flags for flag in ("new", "est", "inv")) > 1 or ("new" in flags and "rpl" in flags):
             raise InvalidValue(
-                f"ct_states: {state!r} is not a valid state; use at least one flag, at most one of new, est and inv, "
-                "and not rpl with new"
+                f"{state!r} is not a valid state",
+                option="ct_states",
+                remedy="use at least one flag, at most one of new, est and inv, and not rpl with new",
             )
         checked.append(",".join(flags))
     if not checked:
-        raise InvalidValue("ct_states: empty; set at least one state")
+        raise InvalidValue("empty", option="ct_states", remedy="set at least one state")
     return checked
 
 

@@ -25,10 +25,12 @@ def destination(option: str, given: object) -> str:
     path = os.path.abspath(os.path.expanduser(str(given)))
     directory = os.path.dirname(path)
     if str(given).endswith("/") or os.path.islink(path) or (os.path.exists(path) and not os.path.isfile(path)):
-        raise InvalidValue(f"{option}: {path} is not a regular file; name a file on the controller")
+        raise InvalidValue(f"{path} is not a regular file", option=option, remedy="name a file on the controller")
     if not os.path.isdir(directory) or not os.access(directory, os.W_OK | os.X_OK):
         raise InvalidValue(
-            f"{option}: the directory {directory} does not exist or is not writable; create it, or name another file"
+            f"the directory {directory} does not exist or is not writable",
+            option=option,
+            remedy="create it, or name another file",
         )
     return path
 
@@ -43,7 +45,7 @@ def replacing(path: str) -> Iterator[IO[bytes]]:
             yield file
         os.replace(unfinished, path)
     except OSError as e:
-        raise InvalidValue(f"dest: {path} cannot be written: {e.strerror}") from e
+        raise InvalidValue(f"{path} cannot be written: {e.strerror}", option="dest") from e
     finally:
         with suppress(OSError):
             os.unlink(unfinished)

@@ -35,7 +35,9 @@ def capture_settings(port: object, file: str, limits: Mapping[str, Any]) -> dict
     """Return the options of the module packet_capture that do not depend on the network."""
     try:
         if port in ("", None):
-            raise InvalidValue("ovn_capture_port: missing; name a workload or a router: -e ovn_capture_port=web-1")
+            raise InvalidValue(
+                "missing", option="ovn_capture_port", remedy="name a workload or a router: -e ovn_capture_port=web-1"
+            )
         numbers = {name: limited(f"ovn_capture_{name}", limits[name], most) for name, most in CAPTURE.items()}
         return {
             "refusals": [],

@@ -234,7 +234,7 @@ def test_every_table_is_declared(database: str) -> None:
 
 
 def test_northbound_modules_have_integration_tests() -> None:
-    tests = "".join(path.read_text() for path in (ROOT / "tests" / "integration").glob("test_*.py"))
+    tests = "".join(path.read_text() for path in (ROOT / "tests" / "integration").rglob("test_*.py"))
     groups = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())["action_groups"]
     modules = [*groups["nb"], *groups["ic"]]
     assert modules
