@@ -292,7 +292,12 @@ def main() -> None:
         )
         problems = finding.problems(findings)
         chassis = {**controller_status.to_result(status), "mtu": controller_state.mtu(module.run_command, status)}
-        result.update(chassis=chassis, findings=[one._asdict() for one in findings], checked=checked, problems=problems)
+        result.update(
+            chassis=chassis,
+            findings=[finding.to_finding(fault) for fault in findings],
+            checked=checked,
+            problems=problems,
+        )
         return {**result, "msg": " ".join(problems)} if problems else result
 
     release = running_release(module.run_command)

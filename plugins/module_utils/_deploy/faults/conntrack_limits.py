@@ -9,9 +9,10 @@ import re
 from collections.abc import Iterator
 
 from ..._base.program.run import PATIENCE, Run
+from ..._ovn.fault import Code, Fault, Stops
 from ..ovs.conntrack import fill
 from ..ovs.controller_status import Status, integration_bridge
-from ..ovs.finding import SOME, Finding, Results
+from ..ovs.finding import Results
 
 _ZONE = re.compile(r"^zone=(\d+),limit=(\d+),count=(\d+)", re.MULTILINE)
 _NAME = re.compile(r"^ct-zone-(.*)=(\d+)$", re.MULTILINE)
@@ -40,14 +41,21 @@ def check(run: Run, status: Status) -> Results:
             "northbound.ovn.conntrack_info."
         )
         found.insert(
-            0, Finding("conntrack_full", text, f"It has {table['count']} of {table['limit']} entries.", remedy, SOME)
+            0,
+            Fault(
+                Code.CONNTRACK_FULL,
+                text,
+                f"It has {table['count']} of {table['limit']} entries.",
+                remedy,
+                stops=Stops.SOME,
+            ),
         )
     yield from found
     if table and table["limit"] and not found:
         yield "connection tracking"
 
 
-def _zones(run: Run, datapath: str, bridge: str) -> Iterator[Finding]:
+def _zones(run: Run, datapath: str, bridge: str) -> Iterator[Fault]:
     """Yield the ports, switches and routers whose zones are full."""
     command = ["ovs-appctl", PATIENCE, "dpctl/ct-get-limits", datapath]
     limits = run(command)[1]
@@ -67,6 +75,11 @@ def _zones(run: Run, datapath: str, bridge: str) -> Iterator[Finding]:
                 f"ovs-appctl dpctl/ct-set-limits zone={number},limit=NUMBER"
             )
             port = None if name.endswith(("_dnat", "_snat")) else name
-            yield Finding(
-                "conntrack_full", text, f"Zone {number} has {used} of {most} entries.", remedy, SOME, port=port
+            yield Fault(
+                Code.CONNTRACK_FULL,
+                text,
+                f"Zone {number} has {used} of {most} entries.",
+                remedy,
+                stops=Stops.SOME,
+                port=port,
             )

@@ -17,9 +17,9 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import PATIENCE, Run
 from ..._ovn import mtu as _mtu
+from ..._ovn.fault import Code, Fault
 from ..ovs import controller_status, finding, liveness, tunnels
 from ..ovs.controller_status import Status, number
-from ..ovs.finding import Finding
 from ..ovs.host import open_vswitch
 from . import conntrack_limits, daemon_findings, interface_findings, openflow_settings, port_moves, uplink_findings
 
@@ -154,12 +154,12 @@ def _forwards(status: Status) -> bool:
 def problems(status: Status) -> list[str]:
     """Return the faults of the daemons and of the configuration as texts."""
     results = [*daemon_findings.check(status), *(interface_findings.networks(status, ()) if _forwards(status) else ())]
-    return finding.problems(one for one in results if isinstance(one, Finding))
+    return finding.problems(one for one in results if isinstance(one, Fault))
 
 
 def examine(
     run: Run, status: Status, needed: Mapping[str, Collection[str]], silent: Collection[str]
-) -> tuple[list[Finding], list[str]]:
+) -> tuple[list[Fault], list[str]]:
     """Return all faults, and what was checked and is fine.
 
     Adds the state of the underlay and the physical bridges to `status`.
@@ -174,7 +174,7 @@ def examine(
         results += [
             one
             for one in interface_findings.tunnels(status, needed["peers"], silent)
-            if updated or getattr(one, "code", "") != "no_tunnel"
+            if updated or getattr(one, "code", None) is not Code.NO_TUNNEL
         ]
         results += interface_findings.networks(status, needed["networks"])
         results += uplink_findings.check(run, status, needed["networks"])
@@ -183,7 +183,7 @@ def examine(
         results += openflow_settings.physical_flows(run, status)
         results += port_moves.check(_connected(status))
         results += conntrack_limits.check(run, status)
-    return [one for one in results if isinstance(one, Finding)], list(
+    return [one for one in results if isinstance(one, Fault)], list(
         dict.fromkeys(one for one in results if isinstance(one, str))
     )
 

@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Optional
+from dataclasses import replace
+from typing import Optional
 
+from ..._ovn.fault import Code, Fault, Stops
 from ..ovs import liveness
 from ..ovs.controller_status import Status, configured_encaps, integration_bridge
-from ..ovs.finding import CHANGES, DEPLOY, PACKETS, Finding, Results
+from ..ovs.finding import DEPLOY, Results
 
 FLOWS = "flows of OVN"  # among what was checked: the chassis forwards packets
 _LOG = "/var/log/ovn/ovn-controller.log"
@@ -39,14 +40,14 @@ def silent(name: str, fault: str, unit: str = "") -> tuple[str, str]:
     }[fault]
 
 
-def lacks_southbound(finding: Mapping[str, Any], connection: Optional[str]) -> bool:
-    """Return whether a finding only says that the chassis cannot use the Southbound, whose servers can be the cause.
+def lacks_southbound(fault: Fault, connection: Optional[str]) -> bool:
+    """Return whether a fault only says that the chassis cannot use the Southbound, whose servers can be the cause.
 
     :param connection: the state that ovn-controller reports.
     """
-    return finding["code"] in ("certificate_refused", "southbound_silent") or (
-        finding["code"] == "controller_off" and connection == "not connected"
-    )
+    if fault.code is Code.CONTROLLER_OFF:
+        return connection == "not connected"
+    return fault.code in (Code.CERTIFICATE_REFUSED, Code.SOUTHBOUND_SILENT)
 
 
 def check(status: Status) -> Results:
@@ -56,18 +57,28 @@ def check(status: Status) -> Results:
     )
     if vswitchd.fault:
         text, remedy = silent("ovs-vswitchd", vswitchd.fault)
-        yield Finding(
-            "vswitchd_off", f"{text}, so the chassis forwards no new connections.", vswitchd.text, remedy, PACKETS
+        yield Fault(
+            Code.VSWITCHD_OFF,
+            f"{text}, so the chassis forwards no new connections.",
+            vswitchd.text,
+            remedy,
+            stops=Stops.PACKETS,
         )
     else:
         yield "ovs-vswitchd"
     if ovsdb.fault and not ovsdb.fault == vswitchd.fault == liveness.STOPPED:  # the unit of ovs-vswitchd starts both
         text, remedy = silent("The ovsdb-server of Open vSwitch", ovsdb.fault, "ovsdb-server")
-        yield Finding("ovsdb_off", f"{text}, so the chassis cannot connect new workloads.", ovsdb.text, remedy, CHANGES)
+        yield Fault(
+            Code.OVSDB_OFF,
+            f"{text}, so the chassis cannot connect new workloads.",
+            ovsdb.text,
+            remedy,
+            stops=Stops.CHANGES,
+        )
     off = _controller(status) if controller.fault or not ovsdb.fault else None
     lost = None if vswitchd.fault or ovsdb.fault else _flows(status)
     if off and lost:
-        yield off._replace(seen=f"{off.seen} {lost.seen}", stops=PACKETS)
+        yield replace(off, seen=f"{off.seen} {lost.seen}", stops=Stops.PACKETS)
     else:
         yield from filter(None, (lost, off))
     if not (vswitchd.fault or ovsdb.fault or lost):
@@ -76,48 +87,56 @@ def check(status: Status) -> Results:
         yield "Southbound connection"
 
 
-def _flows(status: Status) -> Optional[Finding]:
+def _flows(status: Status) -> Optional[Fault]:
     bridge = integration_bridge(status["external_ids"])
     restart = "Restart ovn-controller, which installs all flows again: systemctl restart ovn-controller"
     if status["bridge_error"]:
         remedy = (
             f"Read the reason in /var/log/openvswitch/ovs-vswitchd.log, and check the datapath type. Then run {DEPLOY}."
         )
-        return Finding(
-            "no_flows", f"Open vSwitch does not run the bridge {bridge}.", f"{status['bridge_error']}.", remedy, PACKETS
+        return Fault(
+            Code.NO_FLOWS,
+            f"Open vSwitch does not run the bridge {bridge}.",
+            f"{status['bridge_error']}.",
+            remedy,
+            stops=Stops.PACKETS,
         )
     # the key only acts from the start of the daemon
     if status["restore_wait"] and "revalidators:" not in status["daemons"]["ovs-vswitchd"].text:
         text = "ovs-vswitchd waits for its flows to be restored, so the chassis forwards no new connections."
         remedy = "Unless a restart is in progress, run: ovs-vsctl remove Open_vSwitch . other_config flow-restore-wait"
-        return Finding("vswitchd_off", text, "It has started with other_config:flow-restore-wait.", remedy, PACKETS)
+        return Fault(
+            Code.VSWITCHD_OFF, text, "It has started with other_config:flow-restore-wait.", remedy, stops=Stops.PACKETS
+        )
     if not status["flows"]:
-        return Finding(
-            "no_flows",
+        return Fault(
+            Code.NO_FLOWS,
             f"Bridge {bridge} has no flows, so it drops all packets.",
             "Open vSwitch counts 0 flows.",
             restart,
-            PACKETS,
+            stops=Stops.PACKETS,
         )
     if status["without_flows"]:
         seen = f"Table 0 has no flow for {status['without_flows']} of its tunnels and workloads."
-        return Finding("no_flows", f"Bridge {bridge} has lost flows, so it drops packets.", seen, restart, PACKETS)
+        return Fault(
+            Code.NO_FLOWS, f"Bridge {bridge} has lost flows, so it drops packets.", seen, restart, stops=Stops.PACKETS
+        )
     if not status["controllers"] and status["connection"] == "connected":
-        return Finding(
-            "no_flows",
+        return Fault(
+            Code.NO_FLOWS,
             f"ovn-controller does not update the flows of {bridge}.",
             "Open vSwitch has no OpenFlow connection.",
             restart,
-            CHANGES,
+            stops=Stops.CHANGES,
         )
     return None
 
 
-def _off(text: str, seen: str, remedy: str) -> Finding:
-    return Finding("controller_off", text, seen, remedy, CHANGES)
+def _off(text: str, seen: str, remedy: str) -> Fault:
+    return Fault(Code.CONTROLLER_OFF, text, seen, remedy, stops=Stops.CHANGES)
 
 
-def _controller(status: Status) -> Optional[Finding]:
+def _controller(status: Status) -> Optional[Fault]:
     answer, error = status["daemons"]["ovn-controller"], status["southbound_error"]
     if answer.fault:
         text, remedy = silent("ovn-controller", answer.fault)
@@ -136,20 +155,20 @@ def _controller(status: Status) -> Optional[Finding]:
             "TLS with the Southbound fails because of a certificate, "
             "so ovn-controller cannot connect again when its connection ends."
         )
-        return Finding("certificate_refused", text, f"{error}.", _NEW_CERTIFICATE, CHANGES)
+        return Fault(Code.CERTIFICATE_REFUSED, text, f"{error}.", _NEW_CERTIFICATE, stops=Stops.CHANGES)
     if error:
         text = "The Southbound does not answer this host, although ovn-controller reports a connection."
-        return Finding(
-            "southbound_silent",
+        return Fault(
+            Code.SOUTHBOUND_SILENT,
             text,
             f"{error}.",
             "Check the Southbound servers with the playbook northbound.ovn.health.",
-            CHANGES,
+            stops=Stops.CHANGES,
         )
     return registration
 
 
-def _disconnected(status: Status) -> Finding:
+def _disconnected(status: Status) -> Fault:
     remote, error = status["external_ids"].get("ovn-remote"), status["southbound_error"]
     text = (
         f"ovn-controller is not connected to the Southbound ({remote or 'no ovn-remote'}), "
@@ -175,7 +194,7 @@ def _disconnected(status: Status) -> Finding:
     return _off(text, f"It reports: {status['connection']}.", f"Read the reason in {_LOG}.")
 
 
-def _registration(status: Status) -> Optional[Finding]:
+def _registration(status: Status) -> Optional[Fault]:
     keys = status["external_ids"]
     name, wanted = keys.get("system-id", ""), configured_encaps(keys)
     others = sorted({(row["ip"], row["chassis_name"]) for row in status["encaps_by_ip"] if row["chassis_name"] != name})

@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ..._base.errors import few
+from ..._ovn.fault import Code, Fault, Stops
 from ..ovs import tunnels as _tunnels
 from ..ovs.controller_status import Status, integration_bridge, mappings, physical
-from ..ovs.finding import DEPLOY, SOME, Finding, Results
+from ..ovs.finding import DEPLOY, Results
 
 Row = Mapping[str, Any]
 _REPORTED = "Open vSwitch reports this state."
@@ -45,12 +47,12 @@ def networks(status: Status, needed: Collection[str]) -> Results:
     bridges = mappings(status["external_ids"])
     remedy = f"Add it to ovn_controller_bridge_mappings of this host, and run {DEPLOY}."
     for network in (network for network in needed if network not in bridges):
-        yield Finding(
-            "no_bridge",
+        yield Fault(
+            Code.NO_BRIDGE,
             f'The physical network "{network}" has no bridge.',
             "ovn-bridge-mappings does not have it.",
             remedy,
-            SOME,
+            stops=Stops.SOME,
             network=network,
         )
     for network, bridge in bridges.items():
@@ -67,29 +69,29 @@ def networks(status: Status, needed: Collection[str]) -> Results:
                 f"ovn-bridge-mappings: bridge {bridge} does not exist.",
                 f'The physical network "{network}" needs it.',
             )
-            yield Finding(
-                "no_bridge",
+            yield Fault(
+                Code.NO_BRIDGE,
                 text,
                 seen,
                 f"Create it with {DEPLOY}, or remove it from the mapping.",
-                SOME,
+                stops=Stops.SOME,
                 network=network,
             )
         elif own:
             yield from (
                 one
                 for one in _uplinks(network, bridge, own)
-                if isinstance(one, Finding) or network in (needed or bridges)
+                if isinstance(one, Fault) or network in (needed or bridges)
             )
         elif network in needed and not patched:
             text = f'Bridge {bridge} of the physical network "{network}" has no interface.'
             remedy = f"Name the interface in ovn_controller_bridge_mappings if it is not there, and run {DEPLOY}."
-            yield Finding(
-                "no_uplink",
+            yield Fault(
+                Code.NO_UPLINK,
                 text,
                 "It has only internal ports and patch ports, so packets reach only this host.",
                 remedy,
-                SOME,
+                stops=Stops.SOME,
                 network=network,
             )
 
@@ -99,7 +101,7 @@ def _uplinks(network: str, bridge: str, own: Sequence[Row]) -> Results:
     seen = f'The physical network "{network}" ' + (
         f"still has {few(working)}." if working else "has no working interface."
     )
-    code = "spare_down" if working else "uplink_down"
+    code = Code.SPARE_DOWN if working else Code.UPLINK_DOWN
     broken = [one for one in own if one["error"] or one.get("replaced") or one["admin_state"] == "down"]
     for one in broken:
         if one["error"]:
@@ -111,15 +113,15 @@ def _uplinks(network: str, bridge: str, own: Sequence[Row]) -> Results:
             text, remedy = f"{one['name']} was created again, and {_REPLACED}.", _reopen(one["name"])
         else:
             text, remedy = f"{one['name']} is down.", f"Run: ip link set dev {one['name']} up"
-        yield Finding(code, f"Bridge {bridge}: {text}", seen, remedy, SOME, network=network)
+        yield Fault(code, f"Bridge {bridge}: {text}", seen, remedy, stops=Stops.SOME, network=network)
     unplugged = sorted(one["name"] for one in own if one["link_state"] == "down")
     if unplugged and not working and not broken:
-        yield Finding(
-            "no_link",
+        yield Fault(
+            Code.NO_LINK,
             f"{few(unplugged)} {'have' if unplugged[1:] else 'has'} no link.",
             seen,
             "Check its cable and the switch port.",
-            SOME,
+            stops=Stops.SOME,
             network=network,
         )
     yield from (f"link of {name}" for name in working)
@@ -134,22 +136,22 @@ def workloads(status: Status, needed: Collection[str]) -> Results:
         if named and not own:
             name = named[0]["name"]
             text, remedy = f"The interface {name} of {port} is not on {bridge}.", f"Connect the workload to {bridge}."
-            yield Finding(
-                "no_interface",
+            yield Fault(
+                Code.NO_INTERFACE,
                 text,
                 f"Open vSwitch has it on the bridge {named[0]['bridge']}.",
                 remedy,
-                SOME,
+                stops=Stops.SOME,
                 port=port,
             )
         elif not own:
             seen = f"No Open vSwitch interface has external_ids:iface-id={port}."
-            yield Finding(
-                "no_interface",
+            yield Fault(
+                Code.NO_INTERFACE,
                 f"The port {port} has no interface.",
                 seen,
                 "Start the workload, or correct its iface-id.",
-                SOME,
+                stops=Stops.SOME,
                 port=port,
             )
         elif all(_fault(one) for one in own):
@@ -160,16 +162,16 @@ def workloads(status: Status, needed: Collection[str]) -> Results:
                 if own[0].get("replaced")
                 else (_REPORTED, remedy)
             )
-            yield Finding("interface_down", text, seen, remedy, SOME, port=port)
+            yield Fault(Code.INTERFACE_DOWN, text, seen, remedy, stops=Stops.SOME, port=port)
         else:
             yield f"interface of {port}"
 
 
-def wrong_address(addresses: Collection[str]) -> Finding:
+def wrong_address(addresses: Collection[str]) -> Fault:
     """Return the finding for silent tunnels of a host that does not have its tunnel addresses."""
     text = f"No interface has the tunnel address {few(addresses)}."
     remedy = f"Give the address back to the host, or correct ovn_address, and run {DEPLOY}."
-    return Finding("tunnel_address", text, "No packets arrive through the tunnels.", remedy, SOME)
+    return Fault(Code.TUNNEL_ADDRESS, text, "No packets arrive through the tunnels.", remedy, stops=Stops.SOME)
 
 
 def tunnels(status: Status, needed: Collection[str], silent: Collection[str]) -> Results:
@@ -193,24 +195,26 @@ def tunnels(status: Status, needed: Collection[str], silent: Collection[str]) ->
             f"The underlay interface {few(status['underlay_down'])} is down or has no link, "
             "so no packet crosses a tunnel."
         )
-        cause = Finding(
-            "no_link",
+        cause = Fault(
+            Code.NO_LINK,
             text,
             "The host reports this state.",
             "Set the interface up, and check its cable and the switch port.",
-            SOME,
+            stops=Stops.SOME,
         )
     elif status["missing_addresses"] and (down or silent) and len(down) == len(watched):
         cause = wrong_address(status["missing_addresses"])
     if cause:
-        yield from [cause._replace(peer=peer) for peer in needed] or [cause]
+        yield from [replace(cause, peer=peer) for peer in needed] or [cause]
         return
     flow_based = status["external_ids"].get("ovn-enable-flow-based-tunnels") == "true"  # all chassis share one port
     for peer in needed:
         if peer not in by_peer and not flow_based:
             seen = f"No Open vSwitch port has external_ids:ovn-chassis-id={peer}@ADDRESS."
             remedy = "Compare ovn-encap-type and ovn-transport-zones of both chassis."
-            yield Finding("no_tunnel", f"The chassis has no tunnel to {peer}.", seen, remedy, SOME, peer=peer)
+            yield Fault(
+                Code.NO_TUNNEL, f"The chassis has no tunnel to {peer}.", seen, remedy, stops=Stops.SOME, peer=peer
+            )
         elif peer in by_peer and peer not in down and not all(one["error"] for one in by_peer[peer]):
             # only BFD shows that packets cross it
             yield (f"tunnel to {peer}" if peer in watched else f"tunnel port for {peer}")
@@ -220,8 +224,13 @@ def tunnels(status: Status, needed: Collection[str], silent: Collection[str]) ->
                 f"Open vSwitch reports for {own[0]['name']}: {own[0]['error']}.",
                 "Remove the interface that has the same UDP port or address.",
             )
-            yield Finding(
-                "tunnel_down", f"Open vSwitch cannot create the tunnel to {peer}.", seen, remedy, SOME, peer=peer
+            yield Fault(
+                Code.TUNNEL_DOWN,
+                f"Open vSwitch cannot create the tunnel to {peer}.",
+                seen,
+                remedy,
+                stops=Stops.SOME,
+                peer=peer,
             )
         elif peer in down:
             state = watched[peer][0]["bfd_status"]
@@ -230,4 +239,6 @@ def tunnels(status: Status, needed: Collection[str], silent: Collection[str]) ->
                 f"{state.get('diagnostic', 'no answer')}."
             )
             remedy = f"Check that {peer} and its Open vSwitch are running. {OPEN_PORTS}"
-            yield Finding("tunnel_down", f"No packets cross the tunnel to {peer}.", seen, remedy, SOME, peer=peer)
+            yield Fault(
+                Code.TUNNEL_DOWN, f"No packets cross the tunnel to {peer}.", seen, remedy, stops=Stops.SOME, peer=peer
+            )

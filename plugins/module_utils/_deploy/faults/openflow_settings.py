@@ -9,14 +9,14 @@ import re
 from collections.abc import Iterator
 
 from ..._base.program.run import PATIENCE, Run
+from ..._ovn.fault import Code, Fault, Stops
 from ..ovs.controller_status import Status, integration_bridge, mappings
-from ..ovs.finding import SOME, Finding
 
 _CONFIG = re.compile(r"^ (\d+)\(.*\n +config: +.*\b(NO_FWD|NO_RECV)\b", re.MULTILINE)
 _SETTINGS = {"NO_FWD": ("sends nothing to", "forward"), "NO_RECV": ("accepts nothing from", "receive")}
 
 
-def blocked_ports(run: Run, status: Status) -> Iterator[Finding]:
+def blocked_ports(run: Run, status: Status) -> Iterator[Fault]:
     """Yield the interfaces that `ovs-ofctl mod-port` has blocked."""
     networks = {bridge: network for network, bridge in mappings(status["external_ids"]).items()}
     for bridge in sorted({integration_bridge(status["external_ids"]), *networks}.intersection(status["bridges"])):
@@ -28,18 +28,18 @@ def blocked_ports(run: Run, status: Status) -> Iterator[Finding]:
                 f"Its OpenFlow port has the flag {flag}.",
                 f"Run: ovs-ofctl mod-port {bridge} {one['ofport']} {setting}",
             )
-            yield Finding(
-                "port_blocked",
+            yield Fault(
+                Code.PORT_BLOCKED,
                 f"{bridge} {text} {one['name']}.",
                 seen,
                 remedy,
-                SOME,
-                one["external_ids"].get("iface-id"),
-                networks.get(bridge),
+                stops=Stops.SOME,
+                port=one["external_ids"].get("iface-id"),
+                network=networks.get(bridge),
             )
 
 
-def physical_flows(run: Run, status: Status) -> Iterator[Finding]:
+def physical_flows(run: Run, status: Status) -> Iterator[Fault]:
     """Yield the bridges of physical networks without a flow, and add those in which one has dropped packets to
     `status`.
 
@@ -54,8 +54,13 @@ def physical_flows(run: Run, status: Status) -> Iterator[Finding]:
                 f"Bridge {bridge} has no flows, so it drops all packets.",
                 f"Run: ovs-ofctl add-flow {bridge} priority=0,actions=NORMAL",
             )
-            yield Finding(
-                "bridge_empty", text, f'It connects the physical network "{network}".', remedy, SOME, network=network
+            yield Fault(
+                Code.BRIDGE_EMPTY,
+                text,
+                f'It connects the physical network "{network}".',
+                remedy,
+                stops=Stops.SOME,
+                network=network,
             )
         if re.search(r"n_packets=[1-9].* actions=drop$", flows, re.MULTILINE):
             status.setdefault("dropping", []).append(bridge)

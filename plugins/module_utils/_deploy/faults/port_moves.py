@@ -13,7 +13,8 @@ from collections.abc import Mapping
 from datetime import datetime, timezone
 
 from ..._base.untrusted_files import open_file
-from ..ovs.finding import SOME, Finding, Results
+from ..._ovn.fault import Code, Fault, Stops
+from ..ovs.finding import Results
 
 _TAIL = 1 << 20  # bytes at the end of the log
 _RECENT = 10  # seconds
@@ -77,4 +78,4 @@ def check(local: Mapping[str, bool]) -> Results:
             "On the host where the workload does not run, remove the interface. This finds it: "
             f"ovs-vsctl find Interface external_ids:iface-id={port}"
         )
-        yield Finding("port_moves", text, seen, remedy, SOME, port=port, peer=other)
+        yield Fault(Code.PORT_MOVES, text, seen, remedy, stops=Stops.SOME, port=port, peer=other)

@@ -12,10 +12,11 @@ from collections.abc import Collection
 from typing import Any
 
 from ..._base.program.run import Run
+from ..._ovn.fault import Code, Fault, Stops
 from ..chassis.uplinks import DIRECTORY
 from ..ovs import host_ports, vlans
 from ..ovs.controller_status import mappings
-from ..ovs.finding import DEPLOY, SOME, Finding, Results
+from ..ovs.finding import DEPLOY, Results
 
 _PROGRAM = f"{DIRECTORY}/uplinks.py"
 _LOG = "journalctl -u ovn-uplinks"
@@ -70,12 +71,12 @@ def check(run: Run, status: dict[str, Any], needed: Collection[str]) -> Results:
         bool(found["uplinks"]) and run(["systemctl", "is-active", "--quiet", "ovn-uplinks"])[0] != 0
     )
     if found["error"]:
-        yield Finding(
-            "uplink_unknown",
+        yield Fault(
+            Code.UPLINK_UNKNOWN,
             "The uplinks of ovn-uplinks cannot be checked.",
             f"{found['error']}.",
             f"Run {DEPLOY}.",
-            SOME,
+            stops=Stops.SOME,
         )
     for uplink in found["uplinks"]:
         network = uplink["network"]
@@ -97,6 +98,13 @@ def check(run: Run, status: dict[str, Any], needed: Collection[str]) -> Results:
             remedy = ". ".join([*(one.removesuffix(".") for one in first), last])
             text = f'The uplink of the physical network "{network}" through {way} does not work.'
             seen = f"Found: {'; '.join(dict.fromkeys(one['text'] for one in own))}."
-            yield Finding("uplink_down" if own[0]["action"] else "no_link", text, seen, remedy, SOME, network=network)
+            yield Fault(
+                Code.UPLINK_DOWN if own[0]["action"] else Code.NO_LINK,
+                text,
+                seen,
+                remedy,
+                stops=Stops.SOME,
+                network=network,
+            )
         elif network in needed or not needed:
             yield f"settings of the uplink through {way}"

@@ -1,41 +1,47 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A fault of a chassis, as the playbooks `health` and `explain` both report it."""
+"""The faults of a chassis as the result `findings` of controller_info, which `health` and `explain` both read."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple, Optional, Union
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, Optional, Union
 
-PACKETS, CHANGES, SOME = "packets", "changes", "some"
+from ..._ovn.fault import Code, Fault, Stops, Trait
+
 DEPLOY = "the playbook northbound.ovn.deploy"
-# These faults depend on other hosts, cables or traffic, so they must not stop the deployment or the upgrade of this
-# host.
-_EXTERNAL = ("no_link", "tunnel_down", "tunnel_address", "port_moves", "port_blocked", "bridge_empty", "conntrack_full")
+Results = Iterator[Union[Fault, str]]  # of checks: a fault, or the name of what is fine
 
 
-class Finding(NamedTuple):
-    """A fault, its evidence and its remedy. The module `controller_info` documents the fields."""
-
-    code: str
-    text: str
-    seen: str
-    remedy: str
-    stops: str
-    port: Optional[str] = None
-    network: Optional[str] = None
-    peer: Optional[str] = None
-
-    @property
-    def message(self) -> str:
-        """All sentences."""
-        return f"{self.text} {self.seen} {self.remedy}"
+def to_finding(fault: Fault) -> dict[str, Optional[str]]:
+    """Return a fault as an element of `findings`."""
+    return {
+        "code": fault.code.value,
+        "text": fault.text,
+        "seen": fault.seen,
+        "remedy": fault.remedy,
+        "stops": fault.stops.value if fault.stops else None,
+        "port": fault.port,
+        "network": fault.network,
+        "peer": fault.peer,
+    }
 
 
-Results = Iterator[Union[Finding, str]]  # of checks: a fault, or the name of what is fine
+def from_finding(finding: Mapping[str, Any]) -> Fault:
+    """Return the fault that an element of `findings` describes."""
+    return Fault(
+        Code(finding["code"]),
+        finding["text"],
+        finding["seen"],
+        finding["remedy"],
+        stops=Stops(finding["stops"]),
+        port=finding["port"],
+        network=finding["network"],
+        peer=finding["peer"],
+    )
 
 
-def problems(findings: Iterable[Finding]) -> list[str]:
+def problems(faults: Iterable[Fault]) -> list[str]:
     """Return the faults of the daemons and the configuration as texts."""
-    return [one.message for one in findings if one.code not in _EXTERNAL]
+    return [fault.message for fault in faults if not fault.code.has(Trait.NOT_UP_TO_THE_HOST)]

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .finding import SOME, Finding
+from ..._ovn.fault import Code, Fault, Stops
 
 Row = Mapping[str, Any]
 
@@ -74,7 +74,7 @@ def carried(port: Row) -> Optional[list[int]]:
     return sorted({*port["trunks"], *(own if mode != "trunk" else ())}) if port["trunks"] else None
 
 
-def missing(chassis: Row, network: str, localnet: str, vlan: Optional[int]) -> Iterator[Finding]:
+def missing(chassis: Row, network: str, localnet: str, vlan: Optional[int]) -> Iterator[Fault]:
     """Yield the reasons why a chassis does not get the VLAN of a port of type localnet.
 
     :param chassis: the result `chassis` of controller_info.
@@ -84,12 +84,10 @@ def missing(chassis: Row, network: str, localnet: str, vlan: Optional[int]) -> I
         device = VlanDevice(**row)
         if device.network == network and device.vlan == vlan:
             text = f'The uplink of the physical network "{network}" does not receive VLAN {vlan}, which {localnet} has.'
-            yield Finding("wrong_vlan", text, device.effect, device.remedy, SOME, network=network)
+            yield Fault(Code.WRONG_VLAN, text, device.effect, device.remedy, stops=Stops.SOME, network=network)
 
 
-def _excluded(
-    vlans: Mapping[str, Sequence[int]], network: str, localnet: str, vlan: Optional[int]
-) -> Iterator[Finding]:
+def _excluded(vlans: Mapping[str, Sequence[int]], network: str, localnet: str, vlan: Optional[int]) -> Iterator[Fault]:
     """Yield a finding if no interface of a physical network transports the VLAN of a port of type localnet.
 
     :param vlans: those of the networks that do not transport all.
@@ -100,11 +98,11 @@ def _excluded(
             f"{f'VLAN {vlan}' if vlan else 'untagged packets'}, which {localnet} has."
         )
         seen = f"Their ports in Open vSwitch only have VLAN {', '.join(map(str, vlans[network][:10]))}."
-        yield Finding(
-            "wrong_vlan",
+        yield Fault(
+            Code.WRONG_VLAN,
             text,
             seen,
             f"Correct tag and trunks of these ports (ovs-vsctl list Port), or the tag of {localnet}.",
-            SOME,
+            stops=Stops.SOME,
             network=network,
         )

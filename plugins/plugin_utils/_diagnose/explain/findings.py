@@ -10,6 +10,7 @@ from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.interface_findings import wrong_address
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding, to_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import missing
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cause import Cause
 
@@ -62,7 +63,7 @@ class PathFindings:
     def without_southbound(self) -> list[Cause]:
         """Return the findings that a Southbound without a quorum explains."""
         found = ((name, one, self._answers[name]["chassis"]["connection"]) for name, one in self._found)
-        return [_cause(name, one) for name, one, connection in found if lacks_southbound(one, connection)]
+        return [_cause(name, one) for name, one, connection in found if lacks_southbound(from_finding(one), connection)]
 
     def inside(self, chassis: str) -> list[Cause]:
         """Return the findings that can stop a packet inside a chassis."""
@@ -90,7 +91,7 @@ class PathFindings:
             state = self._answers.get(name, {}).get("chassis") or {}
             # by itself, this is no fault: NAT can translate the address
             if state.get("encaps") and state["mtu"] is None:
-                yield _cause(name, wrong_address([one["ip"] for one in state["encaps"]])._asdict())
+                yield _cause(name, to_finding(wrong_address([one["ip"] for one in state["encaps"]])))
         yield from found
 
     def unreachable(self, chassis: str, seen: str = "") -> Iterator[Cause]:
@@ -128,7 +129,7 @@ def _wrong_vlans(path: Row, chassis: str, answer: Row) -> Iterator[Row]:
         if "chassis" in answer
         else ()
     ):
-        yield from (one._asdict() for one in missing(answer["chassis"], link["network"], link["port"], link["vlan"]))
+        yield from (to_finding(one) for one in missing(answer["chassis"], link["network"], link["port"], link["vlan"]))
 
 
 def _cause(chassis: str, finding: Row) -> Cause:

@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import FLOWS
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import Finding
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import missing
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.priorities import GatewayMember
 
@@ -44,7 +44,7 @@ def findings(
     moving: set[str] = set()
     for host, answer in answers.items():
         for one in answer["findings"]:
-            code, text = one["code"], Finding(**one).message
+            code, text = one["code"], from_finding(one).message
             # both chassis find a port that moves
             if code == "tunnel_down" or follows(host, one) or one["port"] in moving:
                 continue

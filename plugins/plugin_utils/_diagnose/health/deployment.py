@@ -11,6 +11,7 @@ from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 
 from . import bgp, evpn, kubernetes, mac_aging, pair, southbound, tunnels
 from . import chassis as _chassis
@@ -173,7 +174,7 @@ class _Site:
 
         def follows(host: str, finding: Mapping[str, Any]) -> bool:
             connection = controllers[host]["chassis"]["connection"]
-            if lacks_southbound(finding, connection):
+            if lacks_southbound(from_finding(finding), connection):
                 return (
                     host in self.untrusted or self.untrusted.issuperset(self.central) or "OVN_Southbound" in self.down
                 )

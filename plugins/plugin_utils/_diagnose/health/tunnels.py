@@ -15,7 +15,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.inte
     OPEN_PORTS,
     wrong_address,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import Finding
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 
 from .report import PROBLEM, WARNING, HealthReport
 
@@ -207,4 +207,4 @@ def _bfd(
                     )
                     report.add(WARNING, "tunnels", text, host)
                 else:
-                    report.add(PROBLEM, "tunnels", Finding(**one).message, host)
+                    report.add(PROBLEM, "tunnels", from_finding(one).message, host)

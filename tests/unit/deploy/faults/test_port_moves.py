@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import port_moves
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import Finding
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 
 
 def claim(age: float) -> str:
@@ -42,7 +42,7 @@ def test_moves(
     monkeypatch.setenv("OVN_LOGDIR", str(tmp_path))
     monkeypatch.setattr(port_moves, "_NEXT", 60 if continues else 0.05)
     monkeypatch.setattr("time.sleep", meanwhile)
-    assert [(one.port, one.peer) for one in port_moves.check({local: True}) if isinstance(one, Finding)] == [
+    assert [(one.port, one.peer) for one in port_moves.check({local: True}) if isinstance(one, Fault)] == [
         ("web-1", "h2")
     ] * moves
 

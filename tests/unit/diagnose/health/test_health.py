@@ -12,8 +12,9 @@ import pytest
 from ansible.errors import AnsibleFilterError
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import parse_status
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import FLOWS
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import Finding
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import to_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import VlanDevice
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import DRAIN_KEY
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.chassis import findings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
@@ -165,7 +166,7 @@ def put(hosts: dict[str, Row], path: str, value: Any) -> None:
 
 def finding(code: str, stops: str = "some", **limits: str) -> Row:
     """Return a finding of controller_info."""
-    return Finding(code, f"It has {code}.", "Seen.", "Mend it.", stops, **limits)._asdict()
+    return to_finding(Fault(Code(code), f"It has {code}.", "Seen.", "Mend it.", stops=Stops(stops), **limits))
 
 
 def problems(hosts: dict[str, Row], chassis: Sequence[str] = tuple(CHASSIS)) -> list[str]:
@@ -242,7 +243,9 @@ def test_forwarded_ports_without_a_gateway() -> None:
 
 
 def test_only_gateway_is_not_to_be_drained() -> None:
-    cut_off = Finding("no_link", "eth1 has no link.", "", "Check its cable.", "some", network="public")._asdict()
+    cut_off = to_finding(
+        Fault(Code.NO_LINK, "eth1 has no link.", "", "Check its cable.", stops=Stops.SOME, network="public")
+    )
     answer = {"findings": [cut_off], "checked": [], "chassis": {"dropping": []}}
     for standby in (["edge-public"], []):
         made = HealthReport({})
