@@ -325,9 +325,9 @@ simulated_because:
 from contextlib import ExitStack
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cause import Cause
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, AUTO, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     COPY_SPEC,
@@ -369,7 +369,7 @@ def main() -> None:
 
     def result() -> dict[str, Any]:
         with ExitStack() as stack:
-            faults: list[Cause] = []
+            faults: list[Fault] = []
             if params["without_quorum"] and params["archive"] is None:
                 given = {SOUTHBOUND: params["remotes"], NORTHBOUND: params["nb_remotes"]}
                 remotes, faults = readable(

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum, Flag, auto
-from typing import Optional
+from typing import Any, Optional
 
 
 class Trait(Flag):
@@ -23,6 +24,7 @@ class Trait(Flag):
     TOLD_ONCE = auto()  # beside a cause with this code, a fault with it tells nothing new
     WRONG_DIRECTION = auto()  # the packet does not go toward its receiver, so its hops prove nothing
     OF_ROUTING = auto()  # a router has no route or policy that forwards the packet
+    OF_A_PORT = auto()  # the state or the settings of a logical port stop the packet
     NOT_UP_TO_THE_HOST = auto()  # depends on cables, other hosts or traffic, so it stops no deployment or upgrade
 
 
@@ -46,10 +48,10 @@ class Code(Enum):
     AMBIGUOUS = "ambiguous"
 
     # Ports and gateways
-    PORT_DISABLED = "port_disabled"
-    PORT_UNBOUND = "port_unbound"
-    PORT_DOWN = "port_down", Trait.EFFECT_OF_A_CHASSIS
-    PORT_UNCONNECTED = "port_unconnected"
+    PORT_DISABLED = "port_disabled", Trait.OF_A_PORT
+    PORT_UNBOUND = "port_unbound", Trait.OF_A_PORT
+    PORT_DOWN = "port_down", Trait.OF_A_PORT | Trait.EFFECT_OF_A_CHASSIS
+    PORT_UNCONNECTED = "port_unconnected", Trait.OF_A_PORT
     ROUTER_DISABLED = "router_disabled"
     GATEWAY_UNBOUND = "gateway_unbound"
     NO_GATEWAY = "no_gateway"
@@ -57,7 +59,7 @@ class Code(Enum):
     DUPLICATE_ADDRESS = "duplicate_address"
 
     # Rules, routes and NAT
-    PORT_SECURITY = "port_security"
+    PORT_SECURITY = "port_security", Trait.OF_A_PORT
     ACL = "acl"
     POLICY = "policy", Trait.OF_ROUTING
     DROPPED = "dropped"
@@ -185,3 +187,18 @@ class Fault:
     def message(self) -> str:
         """All sentences."""
         return f"{self.text} {self.seen} {self.remedy}"
+
+    def to_result(self) -> dict[str, Optional[str]]:
+        """Return the fault as path_info documents `cause` and each of `faults`."""
+        return {
+            "code": self.code.value,
+            "text": self.text,
+            "seen": self.seen,
+            "remedy": self.remedy,
+            "chassis": self.chassis,
+        }
+
+    @classmethod
+    def from_result(cls, result: Mapping[str, Any]) -> Fault:
+        """Return the fault for `cause` or one of `faults` in a result of path_info."""
+        return cls(Code(result["code"]), result["text"], result["seen"], result["remedy"], result["chassis"])

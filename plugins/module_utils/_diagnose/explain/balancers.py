@@ -11,15 +11,16 @@ from collections.abc import Iterable, Iterator
 from typing import Optional
 
 from ..._base.errors import FEW, few
-from .cause import Cause, capitalized
+from ..._ovn.fault import Code, Fault
 from .hops import Way
 from .receivers import Receiver
+from .report import capitalized
 from .services import DestinationBalancer
 
 _MODULE = "northbound.ovn.load_balancer"
 
 
-def without_backend(way: Way) -> Iterator[Cause]:
+def without_backend(way: Way) -> Iterator[Fault]:
     """Yield the cause if a load balancer has no backend for a packet."""
     balancer, backends = way.meant.balancer, way.meant.receivers
     if balancer is None or way.traced["load_balancing"] or any(one.online is not False for one in backends):
@@ -30,13 +31,13 @@ def without_backend(way: Way) -> Iterator[Cause]:
     if backends:
         seen = f"Its health checks report no backend as online: {few(str(one.backend) for one in backends)}."
         yield balancer.cause(
-            "no_backend", text, seen, f"Check the service on the backends, and ip_port_mappings: {_MODULE}."
+            Code.NO_BACKEND, text, seen, f"Check the service on the backends, and ip_port_mappings: {_MODULE}."
         )
     else:
-        yield balancer.cause("no_backend", text, "The address has no backends.", f"Add a backend: {_MODULE}.")
+        yield balancer.cause(Code.NO_BACKEND, text, "The address has no backends.", f"Add a backend: {_MODULE}.")
 
 
-def bypassed(way: Way) -> Iterator[Cause]:
+def bypassed(way: Way) -> Iterator[Fault]:
     """Yield the cause if a packet passes the load balancer of a router, which only works on the chassis of the
     gateway.
     """
@@ -51,7 +52,7 @@ def bypassed(way: Way) -> Iterator[Cause]:
         text = f"The {balancer.title} does not forward packets of {way.sender}."
         seen = f"On a router, it only works on the chassis of the gateway {gateways}, and {way.sender} is on {own}."
         yield balancer.cause(
-            "balancer_bypassed", text, seen, f"Add the switch of {way.sender} to its switches: {_MODULE}."
+            Code.BALANCER_BYPASSED, text, seen, f"Add the switch of {way.sender} to its switches: {_MODULE}."
         )
 
 
@@ -60,7 +61,7 @@ def offers(balancers: Iterable[DestinationBalancer]) -> str:
     return " ".join(f"The load balancer {one.name} has this address for {few(one.services)}." for one in balancers)
 
 
-def unused(way: Way) -> Iterator[Cause]:
+def unused(way: Way) -> Iterator[Fault]:
     """Yield why the load balancers that have the destination address do not apply to the packet."""
     packet = way.traced["packet"]
     if way.traced["verdict"] == "answered" or way.meant.receivers:
@@ -69,8 +70,8 @@ def unused(way: Way) -> Iterator[Cause]:
     if attached:
         service = f"{packet['protocol']} {packet['destination_port'] or ''}".strip()
         text = f"No load balancer serves {service} at {packet['destination']}."
-        yield Cause(
-            "no_service",
+        yield Fault(
+            Code.NO_SERVICE,
             text,
             offers(attached[:FEW]),
             f"Use one of these services, or add this one to vips: {_MODULE}.",
@@ -79,10 +80,10 @@ def unused(way: Way) -> Iterator[Cause]:
         if one.vip:
             text = f"The {one.title} has {one.vip}, but no switch or router on the path has this load balancer."
             remedy = f"If the sender should use it, add the sender's switch or router to it: {_MODULE}."
-            yield one.cause("balancer_bypassed", text, way.traced["summary"], remedy)
+            yield one.cause(Code.BALANCER_BYPASSED, text, way.traced["summary"], remedy)
 
 
-def taken_address(way: Way, named: Optional[str]) -> Iterator[Cause]:
+def taken_address(way: Way, named: Optional[str]) -> Iterator[Fault]:
     """Yield a fault if a load balancer takes the connections to a running workload.
 
     It is the cause if the question names this workload.
@@ -105,7 +106,7 @@ def taken_address(way: Way, named: Optional[str]) -> Iterator[Cause]:
             f"{few(f'{one.backend} ({one.port})' if one.port else str(one.backend) for one in backends) or 'no backend'}."
         )
         remedy = f"If {name} should get them, give the load balancer another address: {_MODULE}."
-        yield Cause("wrong_receiver" if named else "duplicate_address", text, seen, remedy)
+        yield Fault(Code.WRONG_RECEIVER if named else Code.DUPLICATE_ADDRESS, text, seen, remedy)
 
 
 def obstacle(way: Way, one: Receiver) -> str:
@@ -118,14 +119,14 @@ def obstacle(way: Way, one: Receiver) -> str:
     return f"its port {name} is bound to no chassis" if not one.chassis and one.owner["type"] != "localport" else ""
 
 
-def partial_faults(way: Way) -> Iterator[Cause]:
+def partial_faults(way: Way) -> Iterator[Fault]:
     """Yield the backends and equal next hops that are down, while others can work."""
     balancer, backends, hops = way.meant.balancer, way.meant.receivers, way.meant.via
     offline = [str(one.backend) for one in backends if one.online is False]
     if balancer and 0 < len(offline) < len(backends):
         text = f"The load balancer {balancer.name} does not use {few(offline)}."
-        yield Cause(
-            "backend_offline",
+        yield Fault(
+            Code.BACKEND_OFFLINE,
             text,
             "The health check reports the status offline.",
             f"Check the service there, and ip_port_mappings: {_MODULE}.",
@@ -135,13 +136,13 @@ def partial_faults(way: Way) -> Iterator[Cause]:
             text = f"Connections to the backend {one.backend} of {balancer.mark or balancer.name} fail: {why}."
             seen = "No health check has taken this backend out of use."
             yield balancer.cause(
-                "backend_down", text, seen, f"Repair or remove the backend, or add a health check: {_MODULE}."
+                Code.BACKEND_DOWN, text, seen, f"Repair or remove the backend, or add a health check: {_MODULE}."
             )
     for one in hops if hops[1:] else ():
         if why := obstacle(way, one):
             text = f"Connections through the next hop {one.address} fail: {why}."
-            yield Cause(
-                "next_hop_down",
+            yield Fault(
+                Code.NEXT_HOP_DOWN,
                 text,
                 f"{capitalized(one.because)} is one of several equal paths.",
                 "Repair this next hop, or remove it.",

@@ -46,27 +46,6 @@ class Cause(NamedTuple):
     chassis: Optional[str] = None
 
 
-def capitalized(text: str) -> str:
-    """Return a text as the beginning of a sentence."""
-    return text[:1].upper() + text[1:]
-
-
-def lines(
-    question: str,
-    connects: Optional[bool],
-    cause: Optional[Mapping[str, Any]],
-    fine: Iterable[str],
-    notes: Iterable[str] = (),
-) -> list[str]:
-    """Return the report of what the databases show.
-
-    :param connects: `None` if nothing is wrong, but no packets have shown that the connection works.
-    :param notes: what can stop other packets.
-    """
-    verdict = "does not connect" if cause else "connects" if connects else "no cause found"
-    return labeled(f"{question}: {verdict}.", [*parts_of(cause), ("Fine", "; ".join(fine)), ("Note", "; ".join(notes))])
-
-
 def parts_of(cause: Optional[Mapping[str, Any]]) -> list[tuple[str, str]]:
     """Return the texts of a cause, each with its label."""
     labels = ("Where", "Seen", "Try") if cause and cause["code"] in LOCATED else ("Cause", "Seen", "Do")

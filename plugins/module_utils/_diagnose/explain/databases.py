@@ -9,19 +9,20 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Optional
 
+from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network
 from . import duplicates
 from .balancers import bypassed, unused
-from .cause import Cause, capitalized
 from .drops import dropped, without_unknown
 from .hops import PhysicalHop, Row, Way, bridged
+from .report import capitalized
 from .routes import dead_end, detour, inactive_snat, without_neighbor, wrong_routes
 from .steps import destination
 
 _RULES = ("acl", "port_sec", "policy")  # parts of the names of tables that drop a packet whatever its receiver is
 
 
-def causes(network: Network, way: Way) -> Iterator[Cause]:
+def causes(network: Network, way: Way) -> Iterator[Fault]:
     """Yield the causes, the first one first. Where packets have got a reply, they are right about the rules."""
     yield from _port(way, way.ports[way.sender])
     for gateway in way.gateways:
@@ -34,17 +35,17 @@ def causes(network: Network, way: Way) -> Iterator[Cause]:
         for place in way.entrances:
             yield from _network(way, *place, "enters")
         yield from bypassed(way)
-        yield from (cause for cause in unused(way) if not is_ruled and (cause.code == "no_service" or not way.exits))
+        yield from (cause for cause in unused(way) if not is_ruled and (cause.code == Code.NO_SERVICE or not way.exits))
         yield from wrong_routes(network, way)
         yield from dead_end(way)
     # the copy of a network routes private addresses back, but the internet does not
     yield from inactive_snat(network, way)
     receivers = [cause for port in way.needed for cause in _port(way, port)]
     if ended and last:
-        yield from (cause for cause in receivers if cause.code == "port_disabled")
+        yield from (cause for cause in receivers if cause.code == Code.PORT_DISABLED)
         if any(piece in last["stage"] for piece in ("l2_", "arp_re")):
             # the packet ends before its receiver
-            disabled = [cause for cause in [dropped(ended, last)] if cause.code == "router_disabled"]
+            disabled = [cause for cause in [dropped(ended, last)] if cause.code == Code.ROUTER_DISABLED]
             yield from (*disabled, *receivers, *without_neighbor(way))
         if last["outport"] in way.ends and last["outport"] not in (
             one.port for one in (*way.meant.via, *way.meant.receivers)
@@ -73,8 +74,8 @@ def causes(network: Network, way: Way) -> Iterator[Cause]:
         )
     if way.connects is False:
         remedy = "Follow the steps of the packet with northbound.ovn.trace_info."
-        yield Cause(
-            "lost",
+        yield Fault(
+            Code.LOST,
             f"{capitalized(way.answered['reason'])}.",
             "Packets in a copy of the network have shown this.",
             remedy,
@@ -92,21 +93,24 @@ def stopped(way: Way) -> Optional[Way]:
     )
 
 
-def _port(way: Way, port: Row) -> Iterator[Cause]:
+def _port(way: Way, port: Row) -> Iterator[Fault]:
     name = port["logical_port"]
     if name in way.disabled:
         remedy = "If it should be in use, set enabled to true with northbound.ovn.logical_switch_port."
-        yield Cause(
-            "port_disabled", f"The port {name} is disabled.", "Its column enabled is false in the Northbound.", remedy
+        yield Fault(
+            Code.PORT_DISABLED,
+            f"The port {name} is disabled.",
+            "Its column enabled is false in the Northbound.",
+            remedy,
         )
     if not port["bindable"] or (port["chassis"] and port["up"] is not False):
         return
     seen = " ".join(port["reasons"])
     if port["chassis"]:
         remedy = f"Check ovn-controller and ovs-vswitchd on {port['chassis']}."
-        yield Cause("port_down", f"The port {name} is not up on {port['chassis']}.", seen, remedy, port["chassis"])
+        yield Fault(Code.PORT_DOWN, f"The port {name} is not up on {port['chassis']}.", seen, remedy, port["chassis"])
     else:
-        yield Cause("port_unbound", f"The port {name} is bound to no chassis.", seen, _binding(port))
+        yield Fault(Code.PORT_UNBOUND, f"The port {name} is bound to no chassis.", seen, _binding(port))
 
 
 def _binding(port: Row) -> str:
@@ -127,7 +131,7 @@ def _binding(port: Row) -> str:
     )
 
 
-def _gateway(port: Row) -> Iterator[Cause]:
+def _gateway(port: Row) -> Iterator[Fault]:
     if port["chassis"]:
         return
     running, others = (
@@ -143,12 +147,12 @@ def _gateway(port: Row) -> Iterator[Cause]:
             if others
             else "Add chassis to gateway_chassis of the router port."
         )
-    yield Cause(
-        "gateway_unbound", f"No chassis has the gateway {port['logical_port']}.", " ".join(port["reasons"]), remedy
+    yield Fault(
+        Code.GATEWAY_UNBOUND, f"No chassis has the gateway {port['logical_port']}.", " ".join(port["reasons"]), remedy
     )
 
 
-def _redirection(way: Way, gateway: Row) -> Iterator[Cause]:
+def _redirection(way: Way, gateway: Row) -> Iterator[Fault]:
     """Yield the cause if a workload's chassis lacks the physical network through which it must send to a gateway."""
     physical = bridged(way.network, gateway)
     network = physical and physical["options"].get("network_name")
@@ -162,12 +166,16 @@ def _redirection(way: Way, gateway: Row) -> Iterator[Cause]:
             remedy = (
                 f"Remove this option from the router port, or add the network to {name} with northbound.ovn.chassis."
             )
-            yield Cause(
-                "no_bridge_mapping", f'{name} is not connected to the physical network "{network}".', seen, remedy, name
+            yield Fault(
+                Code.NO_BRIDGE_MAPPING,
+                f'{name} is not connected to the physical network "{network}".',
+                seen,
+                remedy,
+                name,
             )
 
 
-def _network(way: Way, port: Row, chassis: Optional[str], passes: str = "leaves") -> Iterator[Cause]:
+def _network(way: Way, port: Row, chassis: Optional[str], passes: str = "leaves") -> Iterator[Fault]:
     network, known = port["network_name"], way.chassis.get(chassis or "")
     if known is None or network in known["bridge_mappings"]:
         return
@@ -177,8 +185,8 @@ def _network(way: Way, port: Row, chassis: Optional[str], passes: str = "leaves"
             f'No chassis is connected to the physical network "{network}".',
             f"ovn-bridge-mappings of {chassis} has these networks: {mapped}.",
         )
-        yield Cause(
-            "no_bridge_mapping",
+        yield Fault(
+            Code.NO_BRIDGE_MAPPING,
             text,
             seen,
             f"Correct network_name of {port['port']}, or add the network with northbound.ovn.chassis.",
@@ -186,10 +194,12 @@ def _network(way: Way, port: Row, chassis: Optional[str], passes: str = "leaves"
         return
     text = f'{chassis} is not connected to the physical network "{network}".'
     seen = f"The packet {passes} OVN there, and ovn-bridge-mappings of {chassis} has these networks: {mapped}."
-    yield Cause("no_bridge_mapping", text, seen, f"Add the network to {chassis} with northbound.ovn.chassis.", chassis)
+    yield Fault(
+        Code.NO_BRIDGE_MAPPING, text, seen, f"Add the network to {chassis} with northbound.ovn.chassis.", chassis
+    )
 
 
-def crossing_causes(way: Way, crossing: PhysicalHop) -> Iterator[Cause]:
+def crossing_causes(way: Way, crossing: PhysicalHop) -> Iterator[Fault]:
     """Yield the cause if only one of two chassis has the physical network between them.
 
     If neither has it, both use their tunnel.
@@ -204,4 +214,4 @@ def crossing_causes(way: Way, crossing: PhysicalHop) -> Iterator[Cause]:
             f"{other} sends the packets of this switch through that network, "
             f"and ovn-bridge-mappings of {name} does not have it."
         )
-        yield Cause("no_bridge_mapping", text, seen, f"Add the network to {name} with northbound.ovn.chassis.", name)
+        yield Fault(Code.NO_BRIDGE_MAPPING, text, seen, f"Add the network to {name} with northbound.ovn.chassis.", name)

@@ -7,6 +7,7 @@ filter `security_groups`.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Optional
 
 from ..._base.addresses import split_endpoint
@@ -15,9 +16,9 @@ from ..._base.ovsdb.client import Select
 from ..._manage.network.model import group_name
 from ..._manage.security_groups.text import isolation, port_group_name
 from ..._ovn import marks
+from ..._ovn.fault import Fault
 from ..._ovn.southbound.read import native_rows, where
 from ..._ovn.tables.columns import OWNER_KEY
-from .cause import Cause
 from .hops import Row, Way
 from .internet import OUTSIDE
 from .steps import destination, source
@@ -30,7 +31,7 @@ _REPLY = (
 )
 
 
-def without_rule(way: Way, cause: Cause, is_reply: bool) -> Optional[Cause]:
+def without_rule(way: Way, cause: Fault, is_reply: bool) -> Optional[Fault]:
     """Return the cause if no rule of a port's security groups allows the packet; `None` if the ACL that drops it is not
     their default deny.
     """
@@ -53,8 +54,10 @@ def without_rule(way: Way, cause: Cause, is_reply: bool) -> Optional[Cause]:
                 f"{f'the reply: {packet}' if is_reply else packet}."
             )
             place = _place(groups, prefix, ids.get(prefix, {}).get(OWNER_KEY), bool(workload))
-            return cause._replace(
-                text=text, remedy=f"{_REPLY if is_reply else 'If the packet should pass, add a rule to'} {place}."
+            return replace(
+                cause,
+                text=text,
+                remedy=f"{_REPLY if is_reply else 'If the packet should pass, add a rule to'} {place}.",
             )
     return None
 

@@ -14,8 +14,8 @@ from typing import Optional
 
 from ..._base.addresses import ips_of
 from ..._base.errors import few
+from ..._ovn.fault import Code, Fault
 from ..._ovn.southbound.read import items
-from .cause import Cause
 from .hops import BACKENDS, Row, Way
 from .owners import WORKLOADS, has_address
 from .steps import entered
@@ -24,7 +24,7 @@ _VRRP = ("00:00:5e:00:01:", "00:00:5e:00:02:")  # MAC addresses that several rou
 _REMEDY = "Give each port its own addresses, or remove the port that is not in use: northbound.ovn.logical_switch_port."
 
 
-def of_ends(way: Way) -> Iterator[Cause]:
+def of_ends(way: Way) -> Iterator[Fault]:
     """Yield the duplicates of the sender and the receivers. Another port can get their packets."""
     packet = way.traced["packet"]
     ends = [(one.owner, one.address, one.mac) for one in (*way.meant.via, *way.meant.receivers[:BACKENDS]) if one.owner]
@@ -35,7 +35,7 @@ def of_ends(way: Way) -> Iterator[Cause]:
             )
 
 
-def of_routers(way: Way) -> Iterator[Cause]:
+def of_routers(way: Way) -> Iterator[Fault]:
     """Yield the duplicates of the router ports and NAT addresses on the path."""
     network, packet = way.network, way.traced["packet"]
     translated = [change["address"] for change in way.traced["nat"] if change["type"] == "snat"]
@@ -63,15 +63,15 @@ def of_routers(way: Way) -> Iterator[Cause]:
     targets = [*dict.fromkeys(row["logical_ip"] for row in way.meant.floating)]
     if targets[1:]:
         text = f"Several NAT rules have the floating IP {packet['destination']}."
-        yield Cause(
-            "duplicate_address",
+        yield Fault(
+            Code.DUPLICATE_ADDRESS,
             text,
             f"They translate it to {few(targets)}.",
             "Give each rule its own external_ip: northbound.ovn.nat.",
         )
 
 
-def _duplicates(way: Way, port: Row, name: str, ip: Optional[str], mac: Optional[str]) -> Iterator[Cause]:
+def _duplicates(way: Way, port: Row, name: str, ip: Optional[str], mac: Optional[str]) -> Iterator[Fault]:
     network = way.network
     others = [
         other
@@ -105,7 +105,7 @@ def _duplicates(way: Way, port: Row, name: str, ip: Optional[str], mac: Optional
                 f"These ports of the switch {network.datapath(port['datapath'])[0]} have it in their addresses, "
                 "and OVN delivers to only one of them."
             )
-            yield Cause("duplicate_address", text, seen, _REMEDY)
+            yield Fault(Code.DUPLICATE_ADDRESS, text, seen, _REMEDY)
 
 
 def _may_share(port: Row, other: Row) -> bool:

@@ -13,12 +13,12 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import ips_of
 from ..._base.errors import Ambiguous, InvalidValue, NotFound, few
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network, Row, is_address
 from ..._ovn.graph.routers import localnet
 from ..._ovn.southbound.read import native_rows, where, with_external_id
 from ..._ovn.tables.nearest import hint
 from ..._verify.trace.addressing import Request
-from .cause import Cause
 from .cluster_names import FORMS, node_with, port_of_object, receiver_of, title_of
 from .internet import OUTSIDE
 
@@ -83,7 +83,7 @@ def _is_outside(network: Network, address: str) -> bool:
     return not inside
 
 
-def receiver(client: Client, network: Network, name: str, start: Sender, request: Request) -> tuple[str, list[Cause]]:
+def receiver(client: Client, network: Network, name: str, start: Sender, request: Request) -> tuple[str, list[Fault]]:
     """Return the port or address that receives, and the faults of its name.
 
     Several networks can have an address: the path of the packet decides.
@@ -164,7 +164,7 @@ def _owners(network: Network, records: list[_Record]) -> set[str]:
     }
 
 
-def _unknown(network: Network, name: str, port: Row, records: list[_Record]) -> Cause:
+def _unknown(network: Network, name: str, port: Row, records: list[_Record]) -> Fault:
     own, others = (
         network.datapath(port["datapath"])[0],
         sorted({network.datapath(switch)[0] for record in records for switch in record.switches}),
@@ -174,7 +174,7 @@ def _unknown(network: Network, name: str, port: Row, records: list[_Record]) -> 
         f"since the switch {own} does not have the record."
     )
     remedy = f"Unless another DNS server has the name, add the record to dns_records of {own}: northbound.ovn.dns."
-    return Cause("name_unknown", text, f"Only these switches have it: {few(others)}.", remedy)
+    return Fault(Code.NAME_UNKNOWN, text, f"Only these switches have it: {few(others)}.", remedy)
 
 
 def _only(network: Network, option: str, name: str, ports: Collection[str]) -> str:

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import Ambiguous, InvalidValue, NotFound, OvsdbError, few
 from ..._base.ovsdb.client import Client
+from ..._ovn.fault import Code, Fault, Trait
 from ..._ovn.graph.ports import Network, is_address
 from ..._verify.reachability.one_packet import OnePacket
 from ..._verify.reachability.outcomes import BEHIND, Tools
@@ -21,7 +22,6 @@ from ..._verify.trace.neighbors import STRANGER
 from ..._verify.trace.verdict import UNKNOWN
 from . import duplicates, through_host
 from .balancers import obstacle, partial_faults, taken_address, unused
-from .cause import Cause, capitalized, lines
 from .cluster_names import node_with, with_names
 from .containers import HostFailed, Hosts, port_of
 from .databases import causes, crossing_causes, stopped
@@ -34,13 +34,12 @@ from .internet import OUTSIDE
 from .platforms import in_words_of_owner
 from .receivers import meant
 from .reply import Trace, reply_causes, seen_reply_cause
+from .report import capitalized, lines
 from .results import NOTHING, results
 from .routes import without_snat
 from .segments import dropped_data
 from .sync import Sync, northd_late
 
-_PARTIAL = ("backend_down", "next_hop_down")  # with these faults, some connections fail
-_ONCE = ("northd_late", "no_service")  # beside such a cause, a fault with its code tells nothing new
 _DIFFERS = "A copy of the Northbound treats the packet differently from the Southbound."
 # Remedies for errors of the trace, whose own remedies name options of another module; by a part of the message.
 _REMEDIES = (
@@ -74,12 +73,12 @@ class _Asked(NamedTuple):
 
     packet: Request
     named: Optional[str]
-    faults: Sequence[Cause]
+    faults: Sequence[Fault]
     forwarded: Optional[through_host.Forwarded] = None
 
 
 def explain(
-    tools: Tools, request: Request, hosts: Hosts, no_quorum: Sequence[Cause], only_drops: bool
+    tools: Tools, request: Request, hosts: Hosts, no_quorum: Sequence[Fault], only_drops: bool
 ) -> dict[str, Any]:
     """Return the result of the module.
 
@@ -115,34 +114,36 @@ def explain(
     except (Ambiguous, NotFound) as e:
         if e.message.startswith("gateway: "):  # the question is incomplete
             raise
-        cause: Optional[Cause] = next(chain(() if no_quorum else sync.missing(e.object), [_of_error(e)]))
+        cause: Optional[Fault] = next(chain(() if no_quorum else sync.missing(e.object), [_of_error(e)]))
     else:
         trace = cache(lambda packet, state="est,rpl": _follow(tools, network, packet, state).result())
         found = results(tools.southbound, way, trace)
         taken = [*taken_address(way, asked.named)]
-        first = chain(through_host.causes(way, asked.forwarded), (one for one in taken if one.code == "wrong_receiver"))
+        first = chain(
+            through_host.causes(way, asked.forwarded), (one for one in taken if one.code == Code.WRONG_RECEIVER)
+        )
         cause = next(chain(first, _causes(way, trace), dropped_data(way, asked.packet, trace)), None)
         faults += [*taken, *_faults(way, cause)]
     faults += [] if no_quorum else _late(sync, way)
     faults = [
         fault
         for fault in dict.fromkeys(faults)
-        if not cause or (fault != cause and not (fault.code == cause.code and fault.code in _ONCE))
+        if not cause or (fault != cause and not (fault.code == cause.code and fault.code.has(Trait.TOLD_ONCE)))
     ]
     works = healthy_steps(way, cause) if way else []
-    is_partial = any(fault.code in _PARTIAL for fault in faults)
+    is_partial = any(fault.code.has(Trait.SOME_CONNECTIONS_FAIL) for fault in faults)
     connects = False if cause or not way else None if is_partial else way.connects
-    shown = cause._asdict() if cause else None
+    shown = cause.to_result() if cause else None
     doubts = [way.answered["summary"]] if way and not cause and way.answered["verdict"] == UNKNOWN else []
     return {
         **found,
         "question": question,
         "connects": connects,
         "cause": shown,
-        "faults": [fault._asdict() for fault in faults],
+        "faults": [fault.to_result() for fault in faults],
         "fine": works,
         "summary": with_names(
-            lines(question, connects, shown, works, [*doubts, *(fault.text.removesuffix(".") for fault in faults)]),
+            lines(question, connects, cause, works, [*doubts, *(fault.text.removesuffix(".") for fault in faults)]),
             found["ports"],
         ),
     }
@@ -240,20 +241,20 @@ def _way(tools: Tools, network: Network, asked: _Asked, only_drops: bool) -> Way
     return replace(way, answered=followed.result(followed.worst([*broken, None] if usable and broken else ())))
 
 
-def _causes(way: Way, trace: Trace) -> Iterator[Cause]:
+def _causes(way: Way, trace: Trace) -> Iterator[Fault]:
     first = next(causes(way.network, way), None)
-    if first and way.answered["simulated_because"] == BEHIND and stopped(way) and not first.code.startswith("port_"):
+    if first and way.answered["simulated_because"] == BEHIND and stopped(way) and not first.code.has(Trait.OF_A_PORT):
         yield northd_late(_DIFFERS)
-    if not way.connects and (first is None or first.code == "lost"):
+    if not way.connects and (first is None or first.code == Code.LOST):
         seen = seen_reply_cause(way)
         # ovn-trace knows more about routes
-        yield from (cause for cause in reply_causes(way, trace) if not seen or (cause.code == seen.code != "acl"))
+        yield from (cause for cause in reply_causes(way, trace) if not seen or (cause.code == seen.code != Code.ACL))
         yield from filter(None, [seen])
     if first:
         yield in_words_of_owner(stopped(way) or way, first)
 
 
-def _faults(way: Way, cause: Optional[Cause]) -> Iterator[Cause]:
+def _faults(way: Way, cause: Optional[Fault]) -> Iterator[Fault]:
     """Yield what is wrong on the path, and need not stop this packet."""
     yield from chain(
         duplicates.of_ends(way),
@@ -264,20 +265,20 @@ def _faults(way: Way, cause: Optional[Cause]) -> Iterator[Cause]:
     )
     for crossing in way.crossings:
         yield from crossing_causes(way, crossing)
-    if cause and cause.code in ("acl", "policy") and (complaints := way.traced["complaints"]):
+    if cause and cause.code in (Code.ACL, Code.POLICY) and (complaints := way.traced["complaints"]):
         text = (
             "OVN ignores rules that it cannot parse, and one of them may be meant to allow the packet: "
             f"{complaints[0]:.200}"
         )
-        yield Cause(
-            "rule_ignored",
+        yield Fault(
+            Code.RULE_IGNORED,
             text,
             few(f"{one:.200}" for one in complaints),
             "Correct these matches, or add the address sets and port groups they name.",
         )
 
 
-def _late(sync: Sync, way: Optional[Way]) -> list[Cause]:
+def _late(sync: Sync, way: Optional[Way]) -> list[Fault]:
     """Return the daemons that do not apply changes. The flows that they have installed keep working."""
     northd = [*sync.northd()]
     if way and not northd and way.answered["simulated_because"] == BEHIND:
@@ -288,7 +289,7 @@ def _late(sync: Sync, way: Optional[Way]) -> list[Cause]:
     ]
 
 
-def _of_error(error: OvsdbError) -> Cause:
+def _of_error(error: OvsdbError) -> Fault:
     """Return the cause if an end does not exist, or is not unique.
 
     The message names the option, the problem and the remedy.
@@ -297,4 +298,4 @@ def _of_error(error: OvsdbError) -> Cause:
     remedy = next((own for words, own in _REMEDIES if words in error.message and error.code == NotFound.code), remedy)
     begins_with_name = error.object and text.startswith(error.object)
     seen = str(error.details) if isinstance(error, HostFailed) else ""
-    return Cause(error.code, f"{text if begins_with_name else capitalized(text)}.", seen, capitalized(remedy))
+    return Fault(Code(error.code), f"{text if begins_with_name else capitalized(text)}.", seen, capitalized(remedy))

@@ -7,13 +7,11 @@ from __future__ import annotations
 
 from typing import Optional
 
-from .cause import Cause
+from ..._ovn.fault import Fault, Trait
 from .cluster_names import MARK
 from .hops import Way
 from .steps import POLICY, steering
 
-# with these causes, nothing shows that the routes are right
-_ASTRAY = ("wrong_route", "no_route", "no_neighbor", "lost", "no_service", "balancer_bypassed")
 _WORDS = {
     "ACL": "the ACL {name} of {of} allows it",
     "Logical_Router_Static_Route": "{of} routes it by {name}",
@@ -22,11 +20,11 @@ _WORDS = {
 _FOR_OBJECTS = {"ACL": "the {mark} allows it", "Load_Balancer": "the {mark} has an endpoint"}  # of Kubernetes
 
 
-def healthy_steps(way: Way, cause: Optional[Cause]) -> list[str]:
+def healthy_steps(way: Way, cause: Optional[Fault]) -> list[str]:
     """Return what works on the path."""
     last = way.answered["decided_by"] if not way.connects else None
     blamed = {last["row"]["uuid"]} if last and last["row"] else set()
-    is_astray = bool(cause and cause.code in _ASTRAY)
+    is_astray = bool(cause and cause.code.has(Trait.WRONG_DIRECTION))
     blamed |= {row["uuid"] for row in steering(way.traced) if is_astray}
     rerouted = [row["of"] for row in steering(way.traced) if row["table"] == POLICY]
     blamed |= {row["uuid"] for row in steering(way.traced) if row["of"] in rerouted}  # a policy has replaced the route
@@ -37,7 +35,7 @@ def healthy_steps(way: Way, cause: Optional[Cause]) -> list[str]:
         if port["chassis"] and port["up"] is not False
     ]
     has_backend = (
-        bool(way.traced["load_balancing"]) and not is_astray and not (cause and cause.code.startswith("port_"))
+        bool(way.traced["load_balancing"]) and not is_astray and not (cause and cause.code.has(Trait.OF_A_PORT))
     )
     used = [entry["load_balancer"] for entry in way.traced["load_balancing"]]  # others can have the same address
     for row in way.traced["rows"]:

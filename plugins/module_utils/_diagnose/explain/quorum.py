@@ -15,15 +15,15 @@ from ..._base.ovsdb.connection import Tls
 from ..._base.ovsdb.members import Poll
 from ..._base.program.run import Run
 from ..._base.program.shell import Shell
+from ..._ovn.fault import Code, Fault
 from ..._verify.trace.view import CorrectingProxy
-from .cause import Cause
 
 Remotes = Mapping[str, list[str]]  # by database
 
 
 def readable(
     stack: ExitStack, run: Run, remotes: Remotes, tls: Optional[Tls], timeout: int, leader_only: bool
-) -> tuple[Remotes, list[Cause]]:
+) -> tuple[Remotes, list[Fault]]:
     """Return the remotes to use, and the fault if a database has no quorum.
 
     Members that do not respond are left out, since ovn-trace would wait long for each. It also refuses a member without
@@ -44,7 +44,7 @@ def readable(
     return {**remotes, **chosen}, [_fault(lost, remotes)] if lost else []
 
 
-def _fault(lost: Mapping[str, str], remotes: Remotes) -> Cause:
+def _fault(lost: Mapping[str, str], remotes: Remotes) -> Fault:
     names = " and the ".join(name.removeprefix("OVN_") for name in lost)
     text = (
         f"The {names} {'have' if len(lost) > 1 else 'has'} no quorum, so no change reaches the chassis. "
@@ -59,4 +59,4 @@ def _fault(lost: Mapping[str, str], remotes: Remotes) -> Cause:
         "Start the other members, and check the network between them. If they are lost for good, "
         "run northbound.ovn.recover_quorum."
     )
-    return Cause("no_quorum", text, seen, remedy)
+    return Fault(Code.NO_QUORUM, text, seen, remedy)

@@ -11,11 +11,11 @@ from typing import Optional
 
 from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._base.ovsdb.client import Select
+from ..._ovn.fault import Code, Fault, Trait
 from ..._ovn.southbound.read import native_rows
 from ..._verify.trace.addressing import Request
 from ..._verify.trace.neighbors import STRANGER
 from ..._verify.trace.packet import EPHEMERAL
-from .cause import Cause
 from .drops import dropped
 from .hops import Row, Way
 from .internet import OUTSIDE
@@ -24,7 +24,6 @@ from .routes import detour
 from .steps import destination, entered, own_steps, source, source_mac
 
 Trace = Callable[[Request], Row]  # traces a packet of an established connection
-_ROUTING = ("no_route", "bfd_down", "policy")
 
 
 def traced_reply(trace: Trace, request: Request) -> Optional[Row]:
@@ -81,7 +80,7 @@ def replies(way: Way) -> Iterator[Request]:
             )
 
 
-def reply_causes(way: Way, trace: Trace) -> Iterator[Cause]:
+def reply_causes(way: Way, trace: Trace) -> Iterator[Fault]:
     """Yield the cause if the reply does not reach the sender."""
     traced = way.traced
     if traced["verdict"] not in ("delivered", "unresolved"):
@@ -97,14 +96,14 @@ def reply_causes(way: Way, trace: Trace) -> Iterator[Cause]:
         if reply and reply["verdict"] in ("dropped", "rejected") and (last := reply["decided_by"]):
             cause = _cause(way, reply)
             # later, the addresses depend on NAT
-            if is_plain or (cause.code == "acl" and last["datapath"] == reply["steps"][0]["datapath"]):
+            if is_plain or (cause.code == Code.ACL and last["datapath"] == reply["steps"][0]["datapath"]):
                 yield cause
             # routes do not depend on tracked connections
-            elif way.entrances and request.sender in way.ends and cause.code in _ROUTING:
+            elif way.entrances and request.sender in way.ends and cause.code.has(Trait.OF_ROUTING):
                 hint = " If no host of the internet must connect, ask with from=ADDRESS of one that must."
                 yield (
-                    cause._replace(remedy=cause.remedy + hint)
-                    if cause.code == "no_route" and request.to in OUTSIDE.values()
+                    replace(cause, remedy=cause.remedy + hint)
+                    if cause.code == Code.NO_ROUTE and request.to in OUTSIDE.values()
                     else cause
                 )
         elif reply and is_plain and way.ports[way.sender]["type"] == "":
@@ -137,7 +136,7 @@ def _has_dropping_acls(way: Way) -> bool:
     return "default_acl_drop" in row["options"] or any(acl["action"] in ("drop", "reject") for acl in acls)
 
 
-def seen_reply_cause(way: Way) -> Optional[Cause]:
+def seen_reply_cause(way: Way) -> Optional[Fault]:
     """Return the cause if a real request has arrived, and a flow has stopped its reply."""
     answered, sent = way.answered, way.traced["packet"]
     if answered["verdict"] != "delivered" or not answered["decided_by"]:
@@ -155,7 +154,7 @@ def seen_reply_cause(way: Way) -> Optional[Cause]:
     )
 
 
-def _cause(way: Way, reply: Row) -> Cause:
+def _cause(way: Way, reply: Row) -> Fault:
     back = replace(way, traced=reply)
     cause = in_words_of_owner(back, dropped(back, reply["decided_by"]), is_reply=True)
-    return cause._replace(text=cause.text.replace("the packet", "the reply"))
+    return replace(cause, text=cause.text.replace("the packet", "the reply"))

@@ -10,11 +10,12 @@ from collections.abc import Iterator
 from typing import Optional
 
 from ..._base.errors import few
+from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network
 from ..._ovn.graph.routers import Router, localnet, physical_switches, reachable, read_router
-from .cause import Cause, capitalized
 from .hops import Row, Way
 from .owners import WORKLOADS
+from .report import capitalized
 from .steps import (
     POLICY,
     ROUTE,
@@ -44,7 +45,7 @@ def _last_router(network: Network, way: Way) -> Optional[Router]:
     return read_router(network, datapaths[-1]) if datapaths else None
 
 
-def wrong_routes(network: Network, way: Way) -> Iterator[Cause]:
+def wrong_routes(network: Network, way: Way) -> Iterator[Fault]:
     """Yield the cause if a route or policy cannot work, whatever the hosts do."""
     if way.traced["verdict"] == "delivered" and not way.exits:
         return
@@ -55,14 +56,14 @@ def wrong_routes(network: Network, way: Way) -> Iterator[Cause]:
         if router.serves(hop) or any(address.ip == hop for own in router.ports.values() for address in own):
             text = f"The next hop of {title(row)} is an address of this router itself."
             remedy = f"Replace {hop} with the address of the next router: {_MODULES[row['table']]}."
-            yield Cause(
-                "wrong_route", text, f"{hop} belongs to {router.name}, so no other host receives the packet.", remedy
+            yield Fault(
+                Code.WRONG_ROUTE, text, f"{hop} belongs to {router.name}, so no other host receives the packet.", remedy
             )
     if last and "ip_routing" in last["stage"] and way.traced["verdict"] == "dropped":
         yield from _unusable(network, way, last)
 
 
-def _loop(way: Way) -> Iterator[Cause]:
+def _loop(way: Way) -> Iterator[Fault]:
     entered = Counter(
         (step["datapath"], step["inport"]) for step in own_steps(way.traced) if step["stage"] == "lr_in_ip_routing"
     )
@@ -73,15 +74,15 @@ def _loop(way: Way) -> Iterator[Cause]:
             f"{' and '.join(dict.fromkeys(router for (router, _port), times in entered.items() if times > 1))}."
         )
         seen = f"It follows {' and '.join(map(title, steering(way.traced)))} until its TTL expires."
-        yield Cause(
-            "wrong_route",
+        yield Fault(
+            Code.WRONG_ROUTE,
             text,
             seen,
             f"Correct one of them, or add a route to {destination(way.traced)}: {_MODULES[ROUTE]}.",
         )
 
 
-def _unusable(network: Network, way: Way, last: Row) -> Iterator[Cause]:
+def _unusable(network: Network, way: Way, last: Row) -> Iterator[Fault]:
     """Yield the cause if a router has a route to the destination, and drops the packet all the same."""
     router = _last_router(network, way)
     if router is None:
@@ -93,8 +94,11 @@ def _unusable(network: Network, way: Way, last: Row) -> Iterator[Cause]:
                 f"The next hop of the route {route['ip_prefix']} via {route['nexthop']} of {router.name} is in no "
                 "network of this router."
             )
-            yield Cause(
-                "no_route", text, way.traced["summary"], f"Correct the next hop, or set output_port: {_MODULES[ROUTE]}."
+            yield Fault(
+                Code.NO_ROUTE,
+                text,
+                way.traced["summary"],
+                f"Correct the next hop, or set output_port: {_MODULES[ROUTE]}.",
             )
 
 
@@ -102,7 +106,7 @@ def _is_stranded(router: Router, route: Row) -> bool:
     return route["nexthop"] != "discard" and router.port_to(route["nexthop"], route["output_port"]) is None
 
 
-def without_neighbor(way: Way) -> Iterator[Cause]:
+def without_neighbor(way: Way) -> Iterator[Fault]:
     """Yield the cause if no host can have the address to which a router sends the packet."""
     row, hop, meant = last_steering(way.traced), next_hop(way.traced), way.meant
     if not meant.owners.is_unused(hop) or any(one.port for one in meant.via):
@@ -124,11 +128,11 @@ def without_neighbor(way: Way) -> Iterator[Cause]:
             "If this host is outside OVN, its switch needs a port of type localnet, "
             "which connects it to a physical network. Otherwise add its port."
         )
-    found = ("no_neighbor", f"No port has the address {hop}{role}.", way.traced["summary"], remedy)
-    yield balancer.cause(*found) if balancer else Cause(*found)
+    found = (Code.NO_NEIGHBOR, f"No port has the address {hop}{role}.", way.traced["summary"], remedy)
+    yield balancer.cause(*found) if balancer else Fault(*found)
 
 
-def detour(network: Network, traced: Row, port: Row, kind: str = "packet") -> Iterator[Cause]:
+def detour(network: Network, traced: Row, port: Row, kind: str = "packet") -> Iterator[Fault]:
     """Yield the cause if a route or policy sends a packet for the workload at a port out of OVN, and nothing shows that
     it returns.
     """
@@ -153,36 +157,36 @@ def detour(network: Network, traced: Row, port: Row, kind: str = "packet") -> It
             f"If this path is intended, check that {hop} forwards the {kind}. Otherwise correct it: "
             f"{_MODULES[row['table']]}."
         )
-        yield Cause(
-            "wrong_route", f"{capitalized(title(row))} sends the {kind} to {hop} instead of {name}.", seen, remedy
+        yield Fault(
+            Code.WRONG_ROUTE, f"{capitalized(title(row))} sends the {kind} to {hop} instead of {name}.", seen, remedy
         )
     elif attached:
         text = (
             f"The address {to} of {name} is in no subnet that the router has on the switch {switch}: "
             f"{few(str(own.network.cidr) for own in attached)}."
         )
-        yield Cause("no_route", text, seen, "Correct the address of the port, or the networks of the router port.")
+        yield Fault(Code.NO_ROUTE, text, seen, "Correct the address of the port, or the networks of the router port.")
     elif not localnet(network, port["datapath"]):
         outside = physical_switches(network)
         connected = reachable(network, [port["datapath"]], stop_at=outside)
         if not routers.isdisjoint(connected):
-            yield Cause(
-                "no_route",
+            yield Fault(
+                Code.NO_ROUTE,
                 f"No route in OVN leads to {name} on the switch {switch}.",
                 seen,
                 f"Add a route to its subnet: {_MODULES[ROUTE]}.",
             )
         elif set(outside).isdisjoint(connected):
             text = f"No router connects the switch {switch} of {name} to the path of the {kind}."
-            yield Cause(
-                "no_route",
+            yield Fault(
+                Code.NO_ROUTE,
                 text,
                 seen,
                 f"If these networks should be connected, check the port of type router of {switch}, or add one.",
             )
 
 
-def dead_end(way: Way) -> Iterator[Cause]:
+def dead_end(way: Way) -> Iterator[Fault]:
     """Yield the cause if a packet ends at a port between a switch and a router, because it has no peer."""
     outputs = way.traced["delivered_to"]
     port = (
@@ -196,8 +200,8 @@ def dead_end(way: Way) -> Iterator[Cause]:
             "connected to nothing."
         )
         remedy = "Check that a switch port of type router has the name of the router port in options:router-port."
-        yield Cause(
-            "port_unconnected", text, "The packet ends there, and the Southbound has no peer for this port.", remedy
+        yield Fault(
+            Code.PORT_UNCONNECTED, text, "The packet ends there, and the Southbound has no peer for this port.", remedy
         )
 
 
@@ -209,22 +213,22 @@ def _keeps_private_source(way: Way) -> bool:
     )
 
 
-def without_snat(way: Way) -> Iterator[Cause]:
+def without_snat(way: Way) -> Iterator[Fault]:
     """Yield the fault if a router sends a packet to the internet with the private address of its sender."""
     if way.gateways and _keeps_private_source(way):
         text = (
             f"The packet leaves OVN with the private source address {source(way.resolved)}, "
             "so the physical network must route or translate it."
         )
-        yield Cause(
-            "no_snat",
+        yield Fault(
+            Code.NO_SNAT,
             text,
             "No SNAT rule has translated it.",
             "Unless this is intended, add an SNAT rule for the subnet: northbound.ovn.nat.",
         )
 
 
-def inactive_snat(network: Network, way: Way) -> Iterator[Cause]:
+def inactive_snat(network: Network, way: Way) -> Iterator[Fault]:
     """Yield the cause if a packet to the internet keeps its private source address, because the router with its SNAT
     rule has no gateway.
     """
@@ -242,6 +246,6 @@ def inactive_snat(network: Network, way: Way) -> Iterator[Cause]:
                 "OVN applies NAT rules only at a gateway chassis."
             )
             port = router.port_to(next_hop(way.traced)) or "its port in the physical network"
-            yield Cause(
-                "no_gateway", text, seen, f"Set gateway_chassis of {port} with northbound.ovn.logical_router_port."
+            yield Fault(
+                Code.NO_GATEWAY, text, seen, f"Set gateway_chassis of {port} with northbound.ovn.logical_router_port."
             )

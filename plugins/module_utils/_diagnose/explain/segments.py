@@ -13,9 +13,9 @@ from dataclasses import replace
 from functools import partial
 
 from ..._base.ovsdb.client import Select
+from ..._ovn.fault import Code, Fault
 from ..._ovn.southbound.read import native_rows, where
 from ..._verify.trace.addressing import Request
-from .cause import Cause
 from .drops import dropped
 from .hops import Row, Way
 from .reply import replies, traced_reply
@@ -24,7 +24,7 @@ _FIELD = "tcp.flags"
 _DROPPING = (("ACL", "drop"), ("ACL", "reject"), ("Logical_Router_Policy", "drop"))
 
 
-def dropped_data(way: Way, request: Request, trace: Callable[..., Row]) -> Iterator[Cause]:
+def dropped_data(way: Way, request: Request, trace: Callable[..., Row]) -> Iterator[Fault]:
     """Yield the cause if a rule drops segments with data in one direction.
 
     :param trace: traces a packet in a `state` of connection tracking.
@@ -36,8 +36,9 @@ def dropped_data(way: Way, request: Request, trace: Callable[..., Row]) -> Itera
         last = traced["decided_by"] if traced and traced["verdict"] in ("dropped", "rejected") else None
         if traced and last and _FIELD in last["match"]:
             cause = dropped(replace(way, traced=traced), last)
-            yield cause._replace(
-                code="data_dropped",
+            yield replace(
+                cause,
+                code=Code.DATA_DROPPED,
                 text=cause.text.replace("the packet", f"the data of the {end}, after the handshake"),
             )
 

@@ -9,10 +9,10 @@ from typing import NamedTuple, Optional
 
 from ..._base.addresses import ips_of, split_endpoint
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network
 from ..._ovn.graph.routers import balancers_of
 from ..._ovn.southbound.read import native_rows, rows_of
-from .cause import Cause
 from .cluster_names import MARK
 from .owners import Owners
 from .steps import Row
@@ -25,10 +25,10 @@ _ENDPOINTS = (
 )
 # Remedies by cause. The controller of a Kubernetes cluster undoes changes that are made in OVN.
 _FOR_SERVICE = {
-    "no_backend": f"{_ENDPOINTS}; with internalTrafficPolicy: Local, only those on the sender's node count.",
-    "no_neighbor": f"{_ENDPOINTS}.",
-    "backend_down": "Check this pod and its node. Kubernetes takes it out of the Service once it is not ready.",
-    "balancer_bypassed": (
+    Code.NO_BACKEND: f"{_ENDPOINTS}; with internalTrafficPolicy: Local, only those on the sender's node count.",
+    Code.NO_NEIGHBOR: f"{_ENDPOINTS}.",
+    Code.BACKEND_DOWN: "Check this pod and its node. Kubernetes takes it out of the Service once it is not ready.",
+    Code.BALANCER_BYPASSED: (
         "If the sender should reach Services, add its switch to ovn_kubernetes_switches, and run northbound.ovn.deploy."
     ),
 }
@@ -55,9 +55,9 @@ class DestinationBalancer(NamedTuple):
         """Its kind and name, as the user knows them."""
         return self.mark or f"load balancer {self.name}"
 
-    def cause(self, code: str, text: str, seen: str, remedy: str) -> Cause:
+    def cause(self, code: Code, text: str, seen: str, remedy: str) -> Fault:
         """Return a cause in this load balancer. For a Service, the remedy is that of Kubernetes."""
-        return Cause(code, text, seen, _FOR_SERVICE[code] if self.mark else remedy)
+        return Fault(code, text, seen, _FOR_SERVICE[code] if self.mark else remedy)
 
 
 def balancers(network: Network, traced: Row, owners: Owners, may_search: bool) -> list[DestinationBalancer]:

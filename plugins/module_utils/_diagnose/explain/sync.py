@@ -12,8 +12,8 @@ from typing import Any, Optional
 
 from ..._base.errors import GuardFailed, Timeout
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.fault import Code, Fault
 from ..._ovn.southbound.read import where
-from .cause import Cause
 
 _GLOBAL = Select("NB_Global", (), ("sb_cfg",))
 _PROGRESS = Select("NB_Global", (), ("nb_cfg", "sb_cfg", "sb_cfg_timestamp"))
@@ -23,11 +23,11 @@ _SYNC = Select("Chassis_Private", (), ("nb_cfg",))
 _PATIENCE = 3  # seconds in which a running daemon applies a change
 
 
-def northd_late(seen: str) -> Cause:
+def northd_late(seen: str) -> Fault:
     """Return the cause for a Southbound that differs from the Northbound."""
     text = "ovn-northd does not copy changes of the Northbound to the Southbound."
-    return Cause(
-        "northd_late",
+    return Fault(
+        Code.NORTHD_LATE,
         text,
         seen,
         "Check ovn-northd and its log on the central hosts, for instance with northbound.ovn.health.",
@@ -40,7 +40,7 @@ class Sync:
     def __init__(self, southbound: Client, northbound: Optional[Client]) -> None:
         self._southbound, self._northbound = southbound, northbound
 
-    def northd(self) -> Iterator[Cause]:
+    def northd(self) -> Iterator[Fault]:
         """Yield a cause if ovn-northd does not copy changes to the Southbound."""
         row = self._progress
         if (
@@ -51,13 +51,13 @@ class Sync:
         ):
             yield northd_late(f"The Northbound has configuration {row['nb_cfg']}, and the Southbound {row['sb_cfg']}.")
 
-    def missing(self, port: Optional[str]) -> Iterator[Cause]:
+    def missing(self, port: Optional[str]) -> Iterator[Fault]:
         """Yield a cause if only the Northbound has a port."""
         exists = port and self._northbound and self._northbound.select(where(_OWN, "name", port))[0]
         if exists and self._stays(self._southbound, where(_BOUND, "logical_port", port), []):
             yield northd_late(f"The Northbound has the port {port}, and the Southbound does not.")
 
-    def controller(self, chassis: dict[str, Any]) -> Iterator[Cause]:
+    def controller(self, chassis: dict[str, Any]) -> Iterator[Fault]:
         """Yield a cause if a chassis installs no changes."""
         name, row = chassis["name"], self._progress
         if not chassis["late"]:
@@ -69,8 +69,8 @@ class Sync:
             self._southbound, where(_SYNC, "name", name), [{"nb_cfg": chassis["nb_cfg"]}], waits=not has_had_time
         ):
             seen = f"{name} has installed configuration {chassis['nb_cfg']}, which is {chassis['lag']} behind."
-            yield Cause(
-                "chassis_late", f"{name} does not install changes.", seen, f"Check ovn-controller on {name}.", name
+            yield Fault(
+                Code.CHASSIS_LATE, f"{name} does not install changes.", seen, f"Check ovn-controller on {name}.", name
             )
 
     @cached_property

@@ -10,10 +10,10 @@ from typing import NamedTuple, Optional
 
 from ..._base.errors import InvalidValue, NotFound, few
 from ..._base.ovsdb.client import Client
+from ..._ovn.fault import Code, Fault
 from ..._ovn.inside_host import Forward, forwards, inside
 from ..._ovn.southbound.chassis import chassis_info
 from ..._verify.trace.addressing import Request
-from .cause import Cause
 from .hops import Way
 
 _OPTION = "host.forward in ovn_controller_bridge_mappings"
@@ -82,7 +82,7 @@ def unused_target(asked: Forwarded) -> NotFound:
     )
 
 
-def causes(way: Way, asked: Optional[Forwarded]) -> Iterator[Cause]:
+def causes(way: Way, asked: Optional[Forwarded]) -> Iterator[Fault]:
     """Yield why the packet of a sender outside does not get from the host to the network inside it."""
     packet = way.traced["packet"]
     for port, name in way.entrances:
@@ -92,8 +92,8 @@ def causes(way: Way, asked: Optional[Forwarded]) -> Iterator[Cause]:
         if asked and asked.chassis != name:
             text = f"{asked.chassis} forwards the port to {asked.forward.to}, which is on {name} at the moment."
             seen = f'The physical network "{network}" exists only inside each host.'
-            yield Cause(
-                "forward_elsewhere",
+            yield Fault(
+                Code.FORWARD_ELSEWHERE,
                 text,
                 seen,
                 f"Connect to the address of {name}, or move the gateway to {asked.chassis}.",
@@ -111,4 +111,4 @@ def causes(way: Way, asked: Optional[Forwarded]) -> Iterator[Cause]:
                 f'The physical network "{network}" exists only inside {name}, '
                 "so other hosts reach only its forwarded TCP and UDP ports."
             )
-            yield Cause("no_forward", text, seen, f"Add a port to {_OPTION}, and run northbound.ovn.deploy.", name)
+            yield Fault(Code.NO_FORWARD, text, seen, f"Add a port to {_OPTION}, and run northbound.ovn.deploy.", name)
