@@ -12,9 +12,9 @@ import reprlib
 from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Optional
 
-from .._base.errors import printable
+from .._base.errors import InvalidValue, printable
 from .tables.forms import BOOLEANS
 
 _LONGEST = 10000  # entries of a list; Kubernetes stores no longer ones
@@ -30,27 +30,52 @@ _brief.maxstring = _brief.maxother = 60
 
 
 class InvalidPolicy(ValueError):
-    """A policy has a wrong value. The message begins with its place."""
+    """A policy or a network has a wrong value. Its message is `OPTION: PROBLEM; REMEDY`.
 
-    def __init__(self, message: str) -> None:
-        super().__init__(printable(message))
+    :param problem: what is wrong.
+    :param option: where the user has written the value, such as `subnets.web.cidr`.
+    :param remedy: what the user can do.
+    """
+
+    def __init__(self, problem: str, *, option: Optional[str] = None, remedy: Optional[str] = None) -> None:
+        super().__init__(problem)
+        self.option = option
+        self.problem = problem
+        self.remedy = remedy
+
+    def __str__(self) -> str:
+        message = self.problem
+        if self.option is not None:
+            message = f"{self.option}: {message}"
+        if self.remedy:
+            message = f"{message}; {self.remedy}"
+        return printable(message)
+
+    def for_task(self) -> InvalidValue:
+        """Return the error with which a module fails."""
+        return InvalidValue(self.problem, option=self.option, remedy=self.remedy)
 
 
-def expect(right: bool, place: str, message: str) -> None:
+def expect(right: bool, place: str, problem: str, remedy: Optional[str] = None) -> None:
     """Raise an error with its place if a value is wrong."""
     if not right:
-        raise InvalidPolicy(f"{place}: {message}")
+        raise InvalidPolicy(problem, option=place, remedy=remedy)
 
 
 def known(given: Mapping[str, Any], names: Iterable[str], place: str) -> None:
     """Expect no other keys than these."""
     if unknown := set(given).difference(names):
-        raise InvalidPolicy(f"{place}: {', '.join(sorted(map(str, unknown)))} is not one of {', '.join(sorted(names))}")
+        wrong_keys = ", ".join(sorted(map(str, unknown)))
+        raise InvalidPolicy(f"{wrong_keys} is not one of {', '.join(sorted(names))}", option=place)
 
 
 def listed(value: Any) -> list[Any]:
     """Return a list as it is, one value as a list, and nothing as an empty list."""
-    return list(value) if isinstance(value, (list, tuple)) else [] if value is None else [value]
+    if isinstance(value, (list, tuple)):
+        return list(value)
+    if value is None:
+        return []
+    return [value]
 
 
 def excerpt(value: Any) -> str:
@@ -61,7 +86,7 @@ def excerpt(value: Any) -> str:
 def mapping(given: Any, place: str) -> Mapping[Any, Any]:
     """Expect a dictionary."""
     if not isinstance(given, (dict, Mapping)):  # the first is much quicker
-        raise InvalidPolicy(f"{place}: must be a dictionary, but is {excerpt(given)}")
+        raise InvalidPolicy(f"must be a dictionary, but is {excerpt(given)}", option=place)
     return given
 
 
@@ -70,7 +95,7 @@ def fields(given: Any, names: Iterable[str], place: str) -> dict[str, Any]:
     known(mapping(given, place), names, place)
     for name, value in given.items():
         if isinstance(value, list) and len(value) > _LONGEST:
-            raise InvalidPolicy(f"{place}.{name}: must have at most {_LONGEST} entries")
+            raise InvalidPolicy(f"must have at most {_LONGEST} entries", option=f"{place}.{name}")
     return {name: value for name, value in given.items() if value is not None}
 
 
@@ -79,8 +104,8 @@ def inner(given: Any, place: str, *names: str) -> Mapping[Any, Any]:
     for name in names:
         place = f"{place}.{name}"
         given = mapping({} if given.get(name) is None else given[name], place)
-    found: Mapping[Any, Any] = given
-    return found
+    innermost: Mapping[Any, Any] = given
+    return innermost
 
 
 def needed_field(given: Mapping[str, Any], name: str, place: str) -> Any:
@@ -97,16 +122,16 @@ def text(value: Any, place: str) -> str:
     if isinstance(value, str):
         return value
     if isinstance(value, (list, tuple, Mapping)):
-        raise InvalidPolicy(f"{place}: must be a single value, but is {excerpt(value)}")
+        raise InvalidPolicy(f"must be a single value, but is {excerpt(value)}", option=place)
     if isinstance(value, bool) or not isinstance(value, int):
-        raise InvalidPolicy(f"{place}: {excerpt(value)} is not text; put the value in quotes")
+        raise InvalidPolicy(f"{excerpt(value)} is not text", option=place, remedy="put the value in quotes")
     return str(value)
 
 
 def number(value: Any, least: int, most: int, place: str) -> int:
     """Return a number in a range."""
     if not (_DIGITS.fullmatch(str(value)) and least <= int(value) <= most):
-        raise InvalidPolicy(f"{place}: {excerpt(value)} must be between {least} and {most}")
+        raise InvalidPolicy(f"{excerpt(value)} must be between {least} and {most}", option=place)
     return int(value)
 
 
@@ -133,7 +158,7 @@ def port_ranges(given: Any, place: str, least: int = 1) -> list[PortRange]:
             ends = _PORT_RANGE.fullmatch(part)
             if ends is None:
                 raise InvalidPolicy(
-                    f"{place}: {excerpt(value)} must be a port such as 80, or a range such as 8000-8010"
+                    f"{excerpt(value)} must be a port such as 80, or a range such as 8000-8010", option=place
                 )
             first = number(int(ends[1]), least, 65535, place)
             last = number(int(ends[2] or ends[1]), least, 65535, place)
@@ -150,7 +175,7 @@ def each_port(given: Any, place: str, remedy: str, least: int = 1) -> list[int]:
     ports: list[int] = []
     for first, last in port_ranges(given, place, least):
         ports += range(first, last + 1)
-        expect(len(ports) <= MOST_PORTS, place, f"must have at most {MOST_PORTS:,} ports; {remedy}")
+        expect(len(ports) <= MOST_PORTS, place, f"must have at most {MOST_PORTS:,} ports", remedy)
     return ports
 
 
@@ -165,7 +190,7 @@ def protocol(given: Mapping[str, Any], place: str) -> str:
     """Return the protocol of a port as OVN writes it."""
     name = given.get("protocol", "TCP")
     if str(name).upper() not in PROTOCOLS:
-        raise InvalidPolicy(f"{place}.protocol: {excerpt(name)} must be TCP, UDP or SCTP")
+        raise InvalidPolicy(f"{excerpt(name)} must be TCP, UDP or SCTP", option=f"{place}.protocol")
     return str(name).lower()
 
 
@@ -184,7 +209,7 @@ def address(value: Any, place: str) -> Any:
     try:
         return _parsed(_unscoped(value))
     except ValueError:
-        raise InvalidPolicy(f"{place}: {excerpt(value)} is not a valid IP address") from None
+        raise InvalidPolicy(f"{excerpt(value)} is not a valid IP address", option=place) from None
 
 
 def network(value: Any, place: str) -> Any:
@@ -192,4 +217,4 @@ def network(value: Any, place: str) -> Any:
     try:
         return ipaddress.ip_network(_unscoped(value), strict=False)
     except ValueError:
-        raise InvalidPolicy(f"{place}: {excerpt(value)} is not a valid network, such as 10.0.0.0/8") from None
+        raise InvalidPolicy(f"{excerpt(value)} is not a valid network, such as 10.0.0.0/8", option=place) from None
