@@ -15,7 +15,7 @@ from ..._ovn.graph.ports import SECURED
 from ..._ovn.graph.routers import localnet
 from ..._ovn.southbound.read import native_rows, where
 from ..._verify.reachability.explanation import disabled_routers
-from ..._verify.trace.verdict import drops_untranslated
+from ..._verify.trace.verdict import DropKind
 from .balancers import without_backend
 from .hops import Row, Way
 from .report import capitalized
@@ -134,7 +134,7 @@ def _balancer(way: Way, last: Row) -> Fault:
 
 
 def _unknown(way: Way, last: Row) -> Fault:
-    if drops_untranslated(last["stage"], last["match"], last["actions"]):
+    if way.traced["drop"] is DropKind.NAT_NOT_APPLIED:
         remedy = "Check its type, allowed_ext_ips, exempted_ext_ips and match: northbound.ovn.nat."
         return Fault(
             Code.DROPPED, f"The NAT rule {_name(last)} does not translate the packet.", way.traced["summary"], remedy

@@ -16,7 +16,7 @@ from ..._base.ovsdb.client import Client
 from ..._ovn.fault import Code, Fault, Trait
 from ..._ovn.graph.ports import Network, is_address
 from ..._verify.reachability.one_packet import OnePacket
-from ..._verify.reachability.outcomes import BEHIND, Tools
+from ..._verify.reachability.outcomes import BEHIND, Outcome, Tools
 from ..._verify.trace.addressing import Request
 from ..._verify.trace.neighbors import STRANGER
 from ..._verify.trace.verdict import UNKNOWN
@@ -116,7 +116,7 @@ def explain(
             raise
         cause: Optional[Fault] = next(chain(() if no_quorum else sync.missing(e.object), [_of_error(e)]))
     else:
-        trace = cache(lambda packet, state="est,rpl": _follow(tools, network, packet, state).result())
+        trace = cache(lambda packet, state="est,rpl": _result(_follow(tools, network, packet, state)))
         found = results(tools.southbound, way, trace)
         taken = [*taken_address(way, asked.named)]
         first = chain(
@@ -208,12 +208,17 @@ def _follow(
         return OnePacket(tools, replace(packet, destination_mac=STRANGER), [state], backend)
 
 
+def _result(followed: OnePacket, outcome: Optional[Outcome] = None) -> dict[str, Any]:
+    verdict, result = followed.explained(outcome)
+    return {**result, "drop": verdict.drop}
+
+
 def _way(tools: Tools, network: Network, asked: _Asked, only_drops: bool) -> Way:
     """Return the path of the packet; with a load balancer, to a backend that can receive it, if there is one."""
 
     def read(backend: Optional[str]) -> tuple[OnePacket, Way]:
         followed = _follow(tools, network, asked.packet, backend=backend)
-        traced = followed.result()
+        traced = _result(followed)
         return followed, read_way(
             tools.southbound,
             network,
@@ -232,13 +237,13 @@ def _way(tools: Tools, network: Network, asked: _Asked, only_drops: bool) -> Way
     way = replace(
         way,
         resolved=resolved(
-            tools.southbound, way, lambda view: _follow(tools._replace(southbound=view), network, asked.packet).result()
+            tools.southbound, way, lambda view: _result(_follow(tools._replace(southbound=view), network, asked.packet))
         ),
     )
     is_forwarded = any(one.port for one in way.meant.via)  # the hosts of a copy do not forward packets
     if not tools.observe or is_forwarded or (only_drops and not stopped(way)):
         return way
-    return replace(way, answered=followed.result(followed.worst([*broken, None] if usable and broken else ())))
+    return replace(way, answered=_result(followed, followed.worst([*broken, None] if usable and broken else ())))
 
 
 def _causes(way: Way, trace: Trace) -> Iterator[Fault]:

@@ -17,7 +17,7 @@ from ..copy.learned_routes import can_learn
 from ..trace import report
 from ..trace.parse import Step
 from ..trace.rows import hints, rows_of
-from ..trace.verdict import DELIVERED, DROPPED, UNKNOWN, Verdict, drop_reason
+from ..trace.verdict import DELIVERED, DROPPED, UNKNOWN, DropKind, Verdict, drop_kind, drop_reason
 from .outcomes import Outcome
 from .rule import STOPPED
 
@@ -117,8 +117,11 @@ class Explainer:
         last = report.deciding_step(outcome.end or outcome.path, verdict.step, self.rows)
         by = report.to_result(last, self.names, self.rows) if last else None
         # then a later packet has ended
-        stopped = Verdict(DROPPED, reason=drop_reason(last)) if last and verdict.verdict == DELIVERED else verdict
+        stopped = verdict
+        if last and verdict.verdict == DELIVERED:
+            stopped = Verdict(DROPPED, reason=drop_reason(last), drop=drop_kind(last))
         if any("ct.inv" in step.match for step in outcome.end):
+            stopped.drop = DropKind.INVALID_CONNECTION
             stopped.reason = (
                 "connection tracking finds the packet invalid, for instance since it has not tracked the request"
             )
@@ -129,6 +132,7 @@ class Explainer:
             and "port_sec" in last.stage
             and (port := last.outport if last.pipeline == "egress" else last.inport) in self._disabled
         ):
+            stopped.drop = DropKind.PORT_DISABLED
             stopped.reason = f"the port {port} is disabled"
         if (
             last
@@ -137,7 +141,8 @@ class Explainer:
         ):
             stopped.reason = f"{stopped.reason}; the router {' and '.join(routers)} is disabled"
         if stopped is not verdict:
-            verdict.reason += report.sentence("", "", stopped, [], by).removeprefix(" to ")
+            verdict.drop = stopped.drop
+            verdict.reason += f": {report.outcome_text(stopped, [], by)}"
         outputs = report.delivered(self._network, verdict)
         named = [{"port": (workloads or {}).get(output["port"], output["port"])} for output in outputs]
         return Explanation(verdict, by, outputs, report.sentence(sender, to, verdict, named, by))

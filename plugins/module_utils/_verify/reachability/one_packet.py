@@ -17,7 +17,7 @@ from ..._ovn.graph.ports import Network
 from ..trace import report
 from ..trace.addressing import Request, resolve
 from ..trace.tracer import Tracer
-from ..trace.verdict import ANSWERED
+from ..trace.verdict import ANSWERED, Verdict
 from .expect import ALLOW, Check
 from .explanation import Explainer
 from .outcomes import Outcome, Simulation, Tools, combine, observe, simulated
@@ -115,13 +115,18 @@ class OnePacket:
 
     def result(self, outcome: Optional[Outcome] = None) -> Row:
         """Return the result of the module: for an outcome, or else for the trace."""
+        _verdict, result = self.explained(outcome)
+        return result
+
+    def explained(self, outcome: Optional[Outcome] = None) -> tuple[Verdict, Row]:
+        """Return the final verdict, which has the kind of a drop, and the result of the module."""
         traced, packet, request = self._traced, self._packet, self._request
         explainer = Explainer(self._tools.southbound, self._network, self._tools.knows_learned)
         outcome = explainer.allow_for_learning(self._detailed(outcome) if outcome else traced)
         explainer.read([outcome], [traced])
         verdict, by, outputs, sentence = explainer.explain(outcome, request.sender, request.to or packet.destination)
         rows, path = explainer.rows, traced.path
-        return {
+        return verdict, {
             "verdict": verdict.verdict,
             "summary": sentence,
             "connects": outcome.seen.connects if outcome.seen else None,

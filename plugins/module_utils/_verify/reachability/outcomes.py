@@ -31,6 +31,7 @@ from ..trace.verdict import (
     UNKNOWN,
     UNRESOLVED,
     Verdict,
+    drop_kind,
     drop_reason,
     translated,
 )
@@ -291,6 +292,7 @@ def _observed(network: Network, seen: Observation, traced: Sequence[Outcome]) ->
     else:
         reasons = [*map(drop_reason, end[-1:]), *([seen.reason] if seen.is_forced else [])]
         verdict = Verdict(REJECTED if seen.is_rejected else DROPPED, [], last, seen.obstacle or "; ".join(reasons))
+        verdict.drop = drop_kind(last) if last else None
         same = [outcome for outcome in traced if end and _ends_at(outcome, end)]
         # ovn-trace has more details
         if same and same[0].verdict.verdict == verdict.verdict and (seen.is_evident or not seen.is_forced):

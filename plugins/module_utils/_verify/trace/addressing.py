@@ -21,7 +21,15 @@ from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._ovn.graph.dhcp import ON_LINK, next_hop
 from ..._ovn.graph.ports import Address, Network, Row, addresses, is_address, is_mac, link_local
 from ..._ovn.graph.routers import is_gateway
-from .causes import unannounced
+from .causes import (
+    NoCommonIpVersion,
+    NoRouterOnSwitch,
+    NoSourceAddress,
+    UnannouncedBalancer,
+    UnclaimedVirtualAddress,
+    UnknownNeighbor,
+    unannounced,
+)
 from .neighbors import NeighborReply
 from .packet import BROADCAST, PROTOCOLS, Packet, check_ports, group_mac
 
@@ -90,7 +98,7 @@ def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
         missing = " and ".join(
             ["source_mac", *(["source"] if request.source is None and request.protocol not in ("dhcp", "rs") else [])]
         )
-        raise InvalidValue(
+        raise NoSourceAddress(
             f"{missing}: missing, and port {request.sender} has no addresses of its own", remedy=f"set {missing}"
         )
     if request.protocol in ("dhcp", "rs"):
@@ -146,7 +154,7 @@ def _inport(network: Network, sender: Row) -> str:
     name = str(sender["logical_port"])
     if sender["type"] == "virtual":
         if not sender["virtual_parent"]:
-            raise NotFound(f"{_without_parent(sender)}", option="from", table="Port_Binding", object=name)
+            raise UnclaimedVirtualAddress(_without_parent(sender), option="from", table="Port_Binding", object=name)
         return str(sender["virtual_parent"])
     if sender["type"] != "external":
         return name
@@ -224,7 +232,7 @@ def destination_of(network: Network, request: Request, own: list[Address]) -> tu
     port = network.port(to, "to")
     target = network.addresses(port)
     if port["type"] == "virtual" and not target:
-        raise NotFound(f"{_without_parent(port)}", option="to", table="Port_Binding", object=to)
+        raise UnclaimedVirtualAddress(_without_parent(port), option="to", table="Port_Binding", object=to)
     versions = [request.ip_version] if request.ip_version else [4, 6]
     if request.source and not request.ip_version:
         versions = [int(netaddr.IPAddress(request.source).version)]
@@ -235,7 +243,7 @@ def destination_of(network: Network, request: Request, own: list[Address]) -> tu
             if address.version == version and address.ip:
                 return address.ip, version
     words = " or ".join(f"IPv{version}" for version in versions)
-    raise NotFound(
+    raise NoCommonIpVersion(
         f"port {to} has no {words} address in the Southbound",
         option="to",
         remedy="set to to an IP address instead",
@@ -257,7 +265,7 @@ def _source(request: Request, own: list[Address], version: int, destination: str
             return address.ip
     if version == 6 and own and netaddr.IPAddress(destination).is_link_local():
         return link_local(own[0].mac)
-    raise InvalidValue(
+    raise NoSourceAddress(
         f"missing, and port {request.sender} has no IPv{version} address of its own",
         option="source",
         remedy="set source",
@@ -314,7 +322,8 @@ def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, n
     where = (
         f"network {networks[0]} of switch {name}" if networks else f"switch {name}, which is not connected to a router,"
     )
-    raise NotFound(
+    error = UnknownNeighbor if networks else NoRouterOnSwitch
+    raise error(
         f"no port in {where} has the address {destination}",
         option="to",
         remedy="if it belongs to a host that OVN does not know, set destination_mac",
@@ -373,10 +382,10 @@ def _asked(network: Network, switch: str, packet: Packet, neighbor: Neighbor) ->
         return answer
     for row in network.members(switch):
         if row["type"] == "virtual" and row["options"].get("virtual-ip") == destination:
-            raise NotFound(f"{_without_parent(row)}", option="to", table="Port_Binding", object=destination)
+            raise UnclaimedVirtualAddress(_without_parent(row), option="to", table="Port_Binding", object=destination)
     balancer = unannounced(network.northbound, destination)
     if balancer:
-        raise NotFound(f"{balancer}", option="to", table="Load_Balancer", object=destination)
+        raise UnannouncedBalancer(balancer, option="to", table="Load_Balancer", object=destination)
     return answer
 
 

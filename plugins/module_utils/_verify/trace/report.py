@@ -13,7 +13,18 @@ from ..._ovn.graph.names import INTERNET
 from ..._ovn.graph.ports import Network
 from .balancers import balanced
 from .parse import Step
-from .verdict import DELIVERED, DROPPED, REJECTED, UNRESOLVED, Verdict, selected, translated
+from .verdict import (
+    DELIVERED,
+    DROPPED,
+    NOT_NOTIFIED,
+    REASONS,
+    REJECTED,
+    UNRESOLVED,
+    DropKind,
+    Verdict,
+    selected,
+    translated,
+)
 
 Row = dict[str, Any]
 
@@ -48,15 +59,14 @@ def deciding_step(steps: list[Step], last: Optional[Step], rows: dict[str, Row])
     """
     if last is None or last.flow in rows or not last.stage.endswith("_action"):
         return last
-    stage = last.stage[: -len("_action")]
-    before = steps[: steps.index(last)]
-    found = [
-        step
-        for step in before
-        if step.datapath == last.datapath and step.pipeline == last.pipeline and step.stage in (f"{stage}_eval", stage)
-    ]
-    row = rows.get(found[-1].flow or "") if found else None
-    return found[-1] if row and row["row"].get("action") != "pass" else last  # after "pass", the default action decides
+    stage = last.stage.removesuffix("_action")
+    for step in reversed(steps[: steps.index(last)]):
+        if step.datapath == last.datapath and step.pipeline == last.pipeline and step.stage in (f"{stage}_eval", stage):
+            row = rows.get(step.flow or "")
+            if row and row["row"].get("action") != "pass":  # after "pass", the default action decides
+                return step
+            break
+    return last
 
 
 def explain_acl(verdict: Verdict, by: Optional[Row], northbound_read: bool) -> None:
@@ -64,110 +74,154 @@ def explain_acl(verdict: Verdict, by: Optional[Row], northbound_read: bool) -> N
     if by is None or not northbound_read or "acl" not in by["stage"] or verdict.verdict not in (DROPPED, REJECTED):
         return
     row = by["row"]
-    if row and row["table"] == "ACL":
-        is_silent = row["row"]["action"] == "reject" and verdict.verdict == DROPPED
-        verdict.reason = f"the action of the ACL is {row['row']['action']}" + (
-            "; OVN's notification does not reach the sender" if is_silent else ""
-        )
-    else:
-        verdict.reason = "no ACL matches, and options:default_acl_drop is set"
+    if not row or row["table"] != "ACL":
+        verdict.drop = DropKind.DEFAULT_ACL
+        verdict.reason = REASONS[DropKind.DEFAULT_ACL]
+        return
+
+    action = row["row"]["action"]
+    verdict.drop = DropKind.ACL
+    verdict.reason = f"the action of the ACL is {action}"
+    if action == "reject" and verdict.verdict == DROPPED:
+        verdict.reason += f"; {NOT_NOTIFIED}"
 
 
 def balancing(steps: list[Step], backend: Optional[str], rows: dict[str, Row]) -> list[Row]:
     """Return the load balancers that the packet met. `backend` is the backend that ovn-trace was told to choose."""
-    found = []
+    balancers = []
     for step in steps:
         backends = list(balanced(step))
         if backends and not step.generated:
             row = rows.get(step.flow or "")
-            chosen = next((entry for entry in backends if host(entry) == host(backend or "")), None) or (
-                backends[0] if len(backends) == 1 else None
-            )
-            found.append({"backend": chosen, "backends": backends, "load_balancer": row["name"] if row else None})
-    return found
+            name = row["name"] if row else None
+            balancers.append({"backend": _chosen(backends, backend), "backends": backends, "load_balancer": name})
+    return balancers
+
+
+def _chosen(backends: list[str], wanted: Optional[str]) -> Optional[str]:
+    """Return the backend that a load balancer has chosen; `None` if that is unknown."""
+    for backend in backends:
+        if host(backend) == host(wanted or ""):
+            return backend
+    return backends[0] if len(backends) == 1 else None
 
 
 def nats(steps: list[Step], rows: dict[str, Row]) -> list[Row]:
     """Return the address translations in their order."""
-    found = []
+    translations = []
     for step in steps:
-        for change in [] if step.generated else translated(step):
-            row = rows.get(step.flow or "")
-            found.append({**change, "rule": row["name"] if row and row["table"] == "NAT" else None})
-    return found
+        if step.generated:
+            continue
+        row = rows.get(step.flow or "")
+        rule = row["name"] if row and row["table"] == "NAT" else None
+        for change in translated(step):
+            translations.append({**change, "rule": rule})
+    return translations
 
 
 def members(steps: list[Step]) -> list[Row]:
     """Return the selections among equal routes or policies."""
-    return [{"stage": step.stage, "member": number} for step in steps if (number := selected(step)) is not None]
+    selections = []
+    for step in steps:
+        number = selected(step)
+        if number is not None:
+            selections.append({"stage": step.stage, "member": number})
+    return selections
 
 
 def gateways(network: Network, chassis: dict[str, str], steps: list[Step]) -> list[Row]:
     """Return the gateways that the packet passes: router ports that are bound to one chassis."""
-    names = [redirect[0] for step in steps if not step.generated for redirect in step.redirects]
-    names += [
-        output.port for step in steps for output in step.outputs if output.type == "l3gateway" and not step.generated
-    ]
-    found = []
-    for name in dict.fromkeys(names):
-        row = network.find(name)
-        router = network.datapath(row["datapath"]) if row else ("", "", None)
-        if row and router[1] == "router":  # the peer port on the switch has this type as well
-            found.append(
-                {
-                    "port": name,
-                    "type": row["type"],
-                    "datapath": router[0],
-                    "chassis": chassis.get(row["chassis"] or ""),
-                }
-            )
-    return found
+    passed = []
+    for name in _gateway_ports(steps):
+        port = network.find(name)
+        if port is None:
+            continue
+        datapath, kind, _uuid = network.datapath(port["datapath"])
+        if kind == "router":  # the peer port on the switch has the type l3gateway as well
+            bound_to = chassis.get(port["chassis"] or "")
+            passed.append({"port": name, "type": port["type"], "datapath": datapath, "chassis": bound_to})
+    return passed
+
+
+def _gateway_ports(steps: list[Step]) -> list[str]:
+    """Return the ports of the type chassisredirect on the path, and then those of the type l3gateway."""
+    redirects: list[str] = []
+    l3gateways: list[str] = []
+    for step in steps:
+        if not step.generated:
+            redirects += [redirect for redirect, _router_port in step.redirects]
+            l3gateways += [output.port for output in step.outputs if output.type == "l3gateway"]
+    return list(dict.fromkeys(redirects + l3gateways))
 
 
 def delivered(network: Network, verdict: Verdict) -> list[Row]:
     """Return the ports to which the packet was delivered."""
-    found = []
+    results = []
     for output in verdict.outputs:
-        row = network.find(output.port)
-        name, kind, dummy = network.datapath(row["datapath"]) if row else ("", "", None)
-        options = row["options"] if row else {}
-        found.append(
-            {
-                "port": output.port,
-                "type": output.type,
-                "datapath": name,
-                "datapath_type": kind,
-                "network_name": options.get("network_name"),
-            }
-        )
-    return found
+        result: Row = {
+            "port": output.port,
+            "type": output.type,
+            "datapath": "",
+            "datapath_type": "",
+            "network_name": None,
+        }
+        port = network.find(output.port)
+        if port:
+            datapath, kind, _uuid = network.datapath(port["datapath"])
+            result.update(datapath=datapath, datapath_type=kind, network_name=port["options"].get("network_name"))
+        results.append(result)
+    return results
 
 
 def sentence(sender: str, to: str, verdict: Verdict, outputs: list[Row], step: Optional[Row]) -> str:
     """Return the result in one sentence."""
-    beginning = f"{sender} to {to}: {verdict.verdict}"
+    return f"{sender} to {to}: {outcome_text(verdict, outputs, step)}"
+
+
+def outcome_text(verdict: Verdict, outputs: list[Row], step: Optional[Row]) -> str:
+    """Return what becomes of a packet, where, and why."""
     ports = ", ".join(output["port"] for output in outputs)
     if verdict.verdict == DELIVERED:
-        return f"{sender} to {to}: {verdict.reason}" if verdict.reason else f"{beginning} to {ports}"
+        return verdict.reason or f"{DELIVERED} to {ports}"
     if step is None:
-        return ": ".join(filter(None, [beginning, verdict.reason]))
-    where = f"{step['datapath_type'] or 'datapath'} {step['datapath']}, table {step['stage'] or step['table']}"
+        return f"{verdict.verdict}: {verdict.reason}" if verdict.reason else verdict.verdict
+
+    text = f"{verdict.verdict} in {_place(step)}: {verdict.reason}"
+    if verdict.verdict == UNRESOLVED and ports:
+        text += f" (through {ports})"
+    return text
+
+
+def _place(step: Row) -> str:
+    """Return the datapath and the table of a step, and its Northbound row if that is known."""
+    place = f"{step['datapath_type'] or 'datapath'} {step['datapath']}, table {step['stage'] or step['table']}"
     row = step["row"]
-    rule = f", {row['table']} {row['name']}" + (f" of {row['of']['name']}" if row["of"] else "") if row else ""
-    end = f" (through {ports})" if verdict.verdict == UNRESOLVED and ports else ""
-    return f"{beginning} in {where}{rule}: {verdict.reason}{end}"
+    if row:
+        place += f", {row['table']} {row['name']}"
+        if row["of"]:
+            place += f" of {row['of']['name']}"
+    return place
 
 
 def next_step(failures: list[Row]) -> list[str]:
     """Return the command that names the cause and a remedy for the first connection that should work."""
-    for one in failures:
-        if one["expect"] == "allow" and one["sent_by"] and one["protocol"] in ("icmp", "tcp", "udp", "sctp"):
-            values = {
-                "from": INTERNET if one["from"] == INTERNET else one["sent_by"],
-                "to": one["sent_to"],
-                "port": one["sent_to_port"],
-            }
-            values |= {"protocol": one["protocol"]} if one["protocol"] in ("udp", "sctp") else {}
-            words = [f"-e {shlex.quote(f'ovn_explain_{name}={value}')}" for name, value in values.items() if value]
-            return [f"For a remedy, run: ansible-playbook -i INVENTORY northbound.ovn.explain {' '.join(words)}"]
+    for failure in failures:
+        if (
+            failure["expect"] == "allow"
+            and failure["sent_by"]
+            and failure["protocol"] in ("icmp", "tcp", "udp", "sctp")
+        ):
+            return [f"For a remedy, run: ansible-playbook -i INVENTORY northbound.ovn.explain {_variables(failure)}"]
     return []
+
+
+def _variables(failure: Row) -> str:
+    """Return the arguments with which the playbook `explain` asks about a connection."""
+    values = {
+        "from": INTERNET if failure["from"] == INTERNET else failure["sent_by"],
+        "to": failure["sent_to"],
+        "port": failure["sent_to_port"],
+    }
+    if failure["protocol"] in ("udp", "sctp"):
+        values["protocol"] = failure["protocol"]
+    return " ".join("-e " + shlex.quote(f"ovn_explain_{name}={value}") for name, value in values.items() if value)

@@ -20,7 +20,7 @@ from ..._ovn.southbound.read import native_rows
 from ..proof.translated_acls import REASON, TAG, is_uncertain
 from . import choices
 from .balancers import balanced
-from .causes import without_session
+from .causes import add_routes_down
 from .corrections import STATIC_MACS, CorrectedTracers, omits
 from .doubts import PORT_RANGE, doubted
 from .neighbors import NeighborReply, Neighbors
@@ -254,9 +254,7 @@ class Tracer:
         if addressed and verdict.verdict in (DROPPED, REJECTED):
             verdict = Verdict(DELIVERED, [Output(addressed[0], "", (), False)])
         if verdict.verdict == DROPPED and verdict.step and "ip_routing" in verdict.step.stage:
-            verdict.reason = "; ".join(
-                filter(None, [verdict.reason, without_session(self._network.northbound, verdict.step.datapath, packet)])
-            )
+            add_routes_down(verdict, self._network.northbound, packet)
         first = next((step for step in path if not step.generated and balanced(step)), None)
         is_lost = verdict.verdict == DROPPED and not first and not re.search("acl|port_sec", path[-1].stage)
         if is_lost and self.places.is_virtual_elsewhere(chassis, packet.destination):

@@ -1,118 +1,165 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decide from the tables that a packet met whether it is delivered, dropped, rejected, answered, unresolved, or whether
-that is unknown.
-"""
+"""Decide from the tables that a packet met what becomes of it, and why."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from enum import Enum, auto
+from typing import Any, NamedTuple, Optional
 
 from ..proof.actions import FUNCTIONS, GENERATED, TRACKED, WITHOUT_EFFECT, name_of
 from .balancers import balanced
 from .parse import REPLIES, REQUESTS, Output, Step, is_generated
 
-DELIVERED, DROPPED, REJECTED, ANSWERED, UNRESOLVED, UNKNOWN = (
-    "delivered",
-    "dropped",
-    "rejected",
-    "answered",
-    "unresolved",
-    "unknown",
-)
+DELIVERED = "delivered"
+DROPPED = "dropped"
+REJECTED = "rejected"
+ANSWERED = "answered"
+UNRESOLVED = "unresolved"
+UNKNOWN = "unknown"
 
-_REJECTIONS = tuple(word for word in REPLIES if word != "nd_na")
-_NAT = re.compile(r"ct_([ds])nat(?:in_czone)?\(ip[46]\.(?:src|dst)=([^)]*)\)")
-_SOURCE_MAC = re.compile(r"(?:eth\.src|xreg0\[0\.\.47\]) = ((?:[0-9a-f]{2}:){5}[0-9a-f]{2});")
 # Types of ports without a host of their own. Packets for the first two arrive through other ports: a parent, or the
 # physical network.
 NO_HOST = ("virtual", "external", "mirror")
-_STATELESS = re.compile(r"ip[46]\.([ds])(?:rc|st) = ([0-9a-f.:]+);")
+NOT_NOTIFIED = "OVN's notification does not reach the sender"
+
+_REJECTIONS = tuple(word for word in REPLIES if word != "nd_na")
+_NAT = re.compile(r"ct_([ds])nat(?:in_czone)?\(ip[46]\.(?:src|dst)=([^)]*)\)")
+_STATELESS_NAT = re.compile(r"ip[46]\.([ds])(?:rc|st) = ([0-9a-f.:]+);")
+_SOURCE_MAC = re.compile(r"(?:eth\.src|xreg0\[0\.\.47\]) = ((?:[0-9a-f]{2}:){5}[0-9a-f]{2});")
 # Actions and functions that ovn-trace follows, or that have no effect on the path of a packet. It skips some others, as
 # if they dropped the packet.
-_FOLLOWED = frozenset(
-    (
-        *(
-            *WITHOUT_EFFECT,
-            *GENERATED,
-            *TRACKED,
-            *FUNCTIONS,
-            "next",
-            "output",
-            "clone",
-            "mirror",
-            "ct_clear",
-            "ct_snat_to_vip",
-            "pop",
-            "select",
-        ),
-        *("get_arp", "get_nd", "get_fdb", "check_in_port_sec", "check_out_port_sec"),
-    )
+_FOLLOWED = frozenset[str]().union(
+    WITHOUT_EFFECT,
+    GENERATED,
+    TRACKED,
+    FUNCTIONS,
+    ("next", "output", "clone", "mirror", "ct_clear", "ct_snat_to_vip", "pop", "select"),
+    ("get_arp", "get_nd", "get_fdb", "check_in_port_sec", "check_out_port_sec"),
 )
 _GOING_ON = (*TRACKED, "select")  # actions after which a packet always meets another table
 _PORTS = re.compile(r"(?:tcp|sctp)\.(?:src|dst)")
+# Comments of ovn-trace
 _LOOPBACK = "omitting output because inport == outport"
+_ERROR = "*** "
 
-_UNTRANSLATED_FLOW = ("lr_in_arp_resolve", r"inport == .* && outport == .* && ip[46]\.dst == .*")
-_UNTRANSLATED = (
-    "a NAT rule has the destination address, but does not translate this packet: it is of the type snat, "
-    "or limited to other packets"
+
+class DropKind(Enum):
+    """Why a logical flow drops or rejects a packet. Programs decide by this, and never by the reason."""
+
+    # In any table
+    LOOPBACK = auto()
+    TRACE_ERROR = auto()  # ovn-trace tells the reason
+    INVALID_CONNECTION = auto()
+    NO_BACKEND = auto()
+    QOS = auto()
+    OTHER = auto()
+
+    # In a switch
+    PORT_DISABLED = auto()
+    PORT_SECURITY = auto()
+    SWITCH_ADMISSION = auto()
+    VLAN_TAG = auto()
+    ACL = auto()
+    DEFAULT_ACL = auto()
+    NO_NETWORK_FUNCTION = auto()
+    UNKNOWN_MAC = auto()
+    RECEIVER_DISABLED = auto()
+
+    # In a router
+    ROUTER_ADMISSION = auto()
+    ROUTER_INPUT = auto()
+    ROUTER_ADDRESS_WITHOUT_SNAT = auto()
+    ROUTER_ADDRESS_WITHOUT_DNAT = auto()
+    TTL_EXPIRED = auto()
+    MULTICAST = auto()
+    NO_ROUTE = auto()
+    POLICY = auto()
+    MTU_EXCEEDED = auto()
+    NAT_NOT_APPLIED = auto()
+    NAT_ELSEWHERE = auto()
+    UNKNOWN_NEXT_HOP = auto()
+    ROUTER_PORT_DISABLED = auto()
+
+
+# The reasons for people. `step` is the table where the packet ends.
+REASONS = {
+    DropKind.LOOPBACK: "the packet would leave through the port that sent it, {step.inport}",
+    DropKind.NO_BACKEND: "a load balancer without an available backend",
+    DropKind.QOS: "a QoS rule",
+    DropKind.OTHER: "a flow of this table",
+    DropKind.PORT_SECURITY: "port security does not allow the addresses of the packet on this port",
+    DropKind.SWITCH_ADMISSION: "the port is disabled, or the switch does not accept such a packet from it",
+    DropKind.VLAN_TAG: "the switch accepts no VLAN tags",
+    DropKind.ACL: "an ACL, or the default action for packets that no ACL matches",
+    DropKind.DEFAULT_ACL: "no ACL matches, and options:default_acl_drop is set",
+    DropKind.NO_NETWORK_FUNCTION: "no network function of the ACL's group is available",
+    DropKind.UNKNOWN_MAC: "no port of the switch has the destination MAC address",
+    DropKind.RECEIVER_DISABLED: "the port with the destination MAC address is disabled",
+    DropKind.ROUTER_ADMISSION: (
+        "the router port is disabled, or does not accept packets for the destination MAC address"
+    ),
+    DropKind.ROUTER_INPUT: "the router does not accept the packet",
+    DropKind.ROUTER_ADDRESS_WITHOUT_SNAT: (
+        "the destination is an address of the router itself, and no rule of the type snat uses it"
+    ),
+    DropKind.ROUTER_ADDRESS_WITHOUT_DNAT: (
+        "the destination is an address of the router itself, and no NAT rule or load balancer translates it"
+    ),
+    DropKind.TTL_EXPIRED: "the TTL of the packet has expired",
+    DropKind.MULTICAST: "the router does not forward this multicast packet",
+    DropKind.NO_ROUTE: "the router has no route to the destination, or only a discard route",
+    DropKind.POLICY: "a routing policy",
+    DropKind.MTU_EXCEEDED: "the packet exceeds the MTU of the router port",
+    DropKind.NAT_NOT_APPLIED: (
+        "a NAT rule has the destination address, but does not translate this packet: it is of the type snat, "
+        "or limited to other packets"
+    ),
+    DropKind.NAT_ELSEWHERE: (
+        "a NAT rule for the sender does not work on this chassis, or its virtual port is not bound"
+    ),
+    DropKind.UNKNOWN_NEXT_HOP: "the router does not know the MAC address of the next hop",
+    DropKind.ROUTER_PORT_DISABLED: "the router port {step.outport} is disabled",
+}
+
+# Flows that drop a packet for another reason than the rest of their table: a part of the table's name, and the match.
+_KINDS_OF_FLOWS = (
+    ("lr_in_ip_input", r"ip[46]\.dst == \{[^}]*\}", DropKind.ROUTER_ADDRESS_WITHOUT_SNAT),
+    ("lr_in_arp_resolve", r"ip[46]\.dst == \{[^}]*\}", DropKind.ROUTER_ADDRESS_WITHOUT_DNAT),
+    ("lr_in_arp_resolve", r"inport == .* && outport == .* && ip[46]\.dst == .*", DropKind.NAT_NOT_APPLIED),
+    ("lr_in_gw_redirect", r".+ == .+", DropKind.NAT_ELSEWHERE),
+    ("lr_in_ip_", r".*\bip[46]\.mcast.*", DropKind.MULTICAST),
+    ("ls_in_l2_", r'eth\.dst == [0-9a-f:]{17}|outport == "(?!none").*"', DropKind.RECEIVER_DISABLED),
+    ("lr_in_ip_input", r".*\bip\.ttl == .*", DropKind.TTL_EXPIRED),
+    ("ls_in_check_port_sec", r"vlan\.present", DropKind.VLAN_TAG),
+    ("_nf", r".*", DropKind.NO_NETWORK_FUNCTION),
 )
-# Flows that drop a packet for another reason than the rest of their table: a part of the table's name, the match, and
-# the reason.
-_SPECIAL_DROPS = (
-    (
-        "lr_in_ip_input",
-        r"ip[46]\.dst == \{[^}]*\}",
-        "the destination is an address of the router itself, and no rule of the type snat uses it",
-    ),
-    (
-        "lr_in_arp_resolve",
-        r"ip[46]\.dst == \{[^}]*\}",
-        "the destination is an address of the router itself, and no NAT rule or load balancer translates it",
-    ),
-    (*_UNTRANSLATED_FLOW, _UNTRANSLATED),
-    (
-        "lr_in_gw_redirect",
-        r".+ == .+",
-        "a NAT rule for the sender does not work on this chassis, or its virtual port is not bound",
-    ),
-    ("lr_in_ip_", r".*\bip[46]\.mcast.*", "the router does not forward this multicast packet"),
-    (
-        "ls_in_l2_",
-        r'eth\.dst == [0-9a-f:]{17}|outport == "(?!none").*"',
-        "the port with the destination MAC address is disabled",
-    ),
-    ("lr_in_ip_input", r".*\bip\.ttl == .*", "the TTL of the packet has expired"),
-    ("ls_in_check_port_sec", r"vlan\.present", "the switch accepts no VLAN tags"),
-    ("_nf", r".*", "no network function of the ACL's group is available"),
-)
-# The reason why a packet ends in a logical flow table, by a part of the table's name.
-_DROP_REASONS: tuple[tuple[str, str], ...] = (
-    ("apply_port_sec", "port security does not allow the addresses of the packet on this port"),
-    ("check_port_sec", "the port is disabled, or the switch does not accept such a packet from it"),
-    ("port_sec", "port security does not allow the addresses of the packet on this port"),
-    ("acl", "an ACL, or the default action for packets that no ACL matches"),
-    ("l2_unknown", "no port of the switch has the destination MAC address"),
-    ("l2_lkup", "no port of the switch has the destination MAC address"),
-    ("lr_in_admission", "the router port is disabled, or does not accept packets for the destination MAC address"),
-    ("lr_in_ip_input", "the router does not accept the packet"),
-    ("lr_in_ip_routing", "the router has no route to the destination, or only a discard route"),
-    ("lr_in_policy", "a routing policy"),
-    ("lr_in_larger_pkts", "the packet exceeds the MTU of the router port"),
-    ("lr_in_arp_request", "the router does not know the MAC address of the next hop"),
-    ("lr_in_arp_resolve", "the router does not know the MAC address of the next hop"),
-    ("lb", "a load balancer without an available backend"),
-    ("dnat", "a load balancer without an available backend"),
-    ("qos", "a QoS rule"),
+# By a part of the table's name. The first match counts.
+_KINDS_OF_TABLES = (
+    ("apply_port_sec", DropKind.PORT_SECURITY),
+    ("check_port_sec", DropKind.SWITCH_ADMISSION),
+    ("port_sec", DropKind.PORT_SECURITY),
+    ("acl", DropKind.ACL),
+    ("l2_unknown", DropKind.UNKNOWN_MAC),
+    ("l2_lkup", DropKind.UNKNOWN_MAC),
+    ("lr_in_admission", DropKind.ROUTER_ADMISSION),
+    ("lr_in_ip_input", DropKind.ROUTER_INPUT),
+    ("lr_in_ip_routing", DropKind.NO_ROUTE),
+    ("lr_in_policy", DropKind.POLICY),
+    ("lr_in_larger_pkts", DropKind.MTU_EXCEEDED),
+    ("lr_in_arp_request", DropKind.UNKNOWN_NEXT_HOP),
+    ("lr_in_arp_resolve", DropKind.UNKNOWN_NEXT_HOP),
+    ("lb", DropKind.NO_BACKEND),
+    ("dnat", DropKind.NO_BACKEND),
+    ("qos", DropKind.QOS),
 )
 # How OVN itself answers a packet: the type of the answer, a part of the name of the tables that can do it, and a part
 # of their action.
-_REPLY_TYPES: tuple[tuple[str, str, str], ...] = (
+_ANSWER_TYPES = (
     ("dhcp", "dhcp", "put_dhcp"),
     ("dns", "dns_response", "output;"),
     ("ra", "nd_ra_response", "output;"),
@@ -129,8 +176,10 @@ class Verdict:
 
     :param outputs: the ports to which the packet was delivered.
     :param step: the table where the packet ended; `None` if it was delivered.
-    :param reason: why the packet ended there.
+    :param reason: why the packet ended there, for people.
     :param answer: the type of OVN's answer, such as `dhcp` or `arp`.
+    :param drop: why a flow has dropped or rejected the packet; after a delivery, a later packet of its connection.
+    :param routes_down: the routes for a dropped packet whose BFD sessions are not up.
     """
 
     verdict: str
@@ -138,83 +187,127 @@ class Verdict:
     step: Optional[Step] = None
     reason: str = ""
     answer: Optional[str] = None
+    drop: Optional[DropKind] = None
+    routes_down: tuple[str, ...] = ()
+
+
+class _Arrival(NamedTuple):
+    """The packet, or one that OVN has made from it, reaches a host."""
+
+    step: Step
+    output: Output
+
+
+class _Answer(NamedTuple):
+    """A step turns the packet into an answer of a type such as `dhcp` or `arp`."""
+
+    step: Step
+    type: str
 
 
 def judge(steps: list[Step], inport: str) -> Verdict:
     """Return the verdict for the packet that `inport` sent."""
-    reached = [
-        (step, output)
-        for step in steps
-        for output in step.outputs
-        if not output.handed_on and output.type not in NO_HOST
-    ]
-    own = [
-        output
-        for step, output in reached
-        if not is_generated(output.within) and not _without_mac(step) and not _answer(step)
-    ]
-    back = [step for step, output in reached if output.port == inport] + [
-        step for step in steps if _is_tracked(step, inport, steps)
-    ]
-    answer = next((found for step in back if (found := _answer(step))), None)
+    arrivals = _arrivals(steps)
+    outputs = _unique_ports([arrival.output for arrival in arrivals if _is_the_packet_itself(arrival)])
+    to_sender = [arrival.step for arrival in arrivals if arrival.output.port == inport]
+    to_sender += [step for step in steps if _is_tracked(step, inport, steps)]
+
+    answer = _first_answer(to_sender)
     if answer:
-        deciding, kind = answer
-        return Verdict(ANSWERED, _unique_ports(own), deciding, f"OVN itself answers the packet ({kind})", kind)
-    if own:
-        return Verdict(DELIVERED, _unique_ports(own))
-    astray = next((found for step, dummy in reached if (found := _answer(step))), None)
-    if astray:
-        return Verdict(
-            DROPPED,
-            [],
-            astray[0],
-            f"OVN itself answers the packet ({astray[1]}), but the answer does not reach the sender",
-        )
+        return Verdict(ANSWERED, outputs, answer.step, f"OVN itself answers the packet ({answer.type})", answer.type)
+    if outputs:
+        return Verdict(DELIVERED, outputs)
+    return (
+        _answer_goes_astray(arrivals)
+        or _next_hop_is_requested(steps, arrivals)
+        or _rejected(steps, to_sender)
+        or _not_simulated(steps)
+        or _dropped_at_last_step(steps)
+    )
+
+
+def _arrivals(steps: list[Step]) -> list[_Arrival]:
+    arrivals = []
+    for step in steps:
+        for output in step.outputs:
+            if not output.handed_on and output.type not in NO_HOST:
+                arrivals.append(_Arrival(step, output))
+    return arrivals
+
+
+def _is_the_packet_itself(arrival: _Arrival) -> bool:
+    return not is_generated(arrival.output.within) and not _without_mac(arrival.step) and not _answer(arrival.step)
+
+
+def _answer_goes_astray(arrivals: list[_Arrival]) -> Optional[Verdict]:
+    """Return the verdict if an answer of OVN reaches another port than the sender."""
+    answer = _first_answer(arrival.step for arrival in arrivals)
+    if answer is None:
+        return None
+    reason = f"OVN itself answers the packet ({answer.type}), but the answer does not reach the sender"
+    return Verdict(DROPPED, [], answer.step, reason, drop=DropKind.OTHER)
+
+
+def _next_hop_is_requested(steps: list[Step], arrivals: list[_Arrival]) -> Optional[Verdict]:
+    """Return the verdict if a router sends an ARP request or neighbor solicitation instead of the packet."""
     requesting = _step_that_generates(steps, REQUESTS)
-    if requesting and not any(_returns(step) and requesting in step.history() for step in steps):
-        requests = [output for dummy, output in reached if any(word in REQUESTS for word in output.within)]
-        if not requests and any(step.generated and _answer(step) for step in steps):
-            return Verdict(
-                UNRESOLVED,
-                [],
-                requesting,
-                "the router does not know the MAC address of the next hop, and OVN answers its request",
-            )
-        if not requests:
-            return Verdict(
-                DROPPED,
-                [],
-                requesting,
-                "the router does not know the MAC address of the next hop, and its request reaches no port",
-            )
-        reason = "the router does not know the MAC address of the next hop and requests it"
-        return Verdict(UNRESOLVED, _unique_ports(requests), requesting, reason)
+    if requesting is None or any(_returns(step) and requesting in step.history() for step in steps):
+        return None
+
+    reason = REASONS[DropKind.UNKNOWN_NEXT_HOP]
+    requests = [output for _step, output in arrivals if _has_any(output.within, REQUESTS)]
+    if requests:
+        return Verdict(UNRESOLVED, _unique_ports(requests), requesting, f"{reason} and requests it")
+    if any(step.generated and _answer(step) for step in steps):
+        return Verdict(UNRESOLVED, [], requesting, f"{reason}, and OVN answers its request")
+    reason += ", and its request reaches no port"
+    return Verdict(DROPPED, [], requesting, reason, drop=DropKind.UNKNOWN_NEXT_HOP)
+
+
+def _rejected(steps: list[Step], to_sender: list[Step]) -> Optional[Verdict]:
+    """Return the verdict if OVN notifies the sender with an ICMP error or a reset.
+
+    :param to_sender: the last steps of the packets that reach the sender.
+    """
     rejecting = _step_that_generates(steps, _REJECTIONS)
-    if rejecting:
-        if any(
-            word in _REJECTIONS
-            for step in [*back, *(step for step in steps if _is_misjudged(step, steps))]
-            for word in step.within
-        ):
-            return Verdict(REJECTED, [], rejecting, drop_reason(rejecting) + "; OVN notifies the sender")
-        return Verdict(
-            DROPPED, [], rejecting, drop_reason(rejecting) + "; OVN's notification does not reach the sender"
-        )
+    if rejecting is None:
+        return None
+
+    reason = drop_reason(rejecting)
+    kind = drop_kind(rejecting)
+    misjudged = [step for step in steps if _is_misjudged(step, steps)]
+    if any(_has_any(step.within, _REJECTIONS) for step in to_sender + misjudged):
+        return Verdict(REJECTED, [], rejecting, f"{reason}; OVN notifies the sender", drop=kind)
+    return Verdict(DROPPED, [], rejecting, f"{reason}; {NOT_NOTIFIED}", drop=kind)
+
+
+def _not_simulated(steps: list[Step]) -> Optional[Verdict]:
+    """Return the verdict if the packet may end only because ovn-trace does not follow an action."""
     path = [step for step in steps if not step.generated]
     for step in path:
         for action in step.actions:
             if (name_of(action) or "next") not in _FOLLOWED:
                 return Verdict(UNKNOWN, [], step, f"ovn-trace does not simulate the action {action}")
-    if path[-1].actions and name_of(path[-1].actions[-1]) in _GOING_ON:
-        return Verdict(
-            UNKNOWN, [], path[-1], f"ovn-trace does not follow the packet after the action {path[-1].actions[-1]}"
-        )
-    return Verdict(DROPPED, [], path[-1], drop_reason(path[-1]))
+
+    last = path[-1]
+    if last.actions and name_of(last.actions[-1]) in _GOING_ON:
+        return Verdict(UNKNOWN, [], last, f"ovn-trace does not follow the packet after the action {last.actions[-1]}")
+    return None
+
+
+def _dropped_at_last_step(steps: list[Step]) -> Verdict:
+    last = next(step for step in reversed(steps) if not step.generated)
+    return Verdict(DROPPED, [], last, drop_reason(last), drop=drop_kind(last))
+
+
+def _has_any(words: Iterable[str], wanted: tuple[str, ...]) -> bool:
+    return any(word in wanted for word in words)
 
 
 def _is_tracked(step: Step, sender: str, steps: list[Step]) -> bool:
-    """Return whether a packet to the sender ends here only in ovn-trace: ACLs let the replies to its connections pass,
-    and ovn-trace takes them for new.
+    """Return whether a packet to the sender ends here only in ovn-trace.
+
+    ACLs let the replies to its connections pass, and ovn-trace takes them for new.
     """
     if not step.stage.startswith("ls_out_acl") or step.outport != sender or not _ends(step, steps):
         return False
@@ -223,10 +316,10 @@ def _is_tracked(step: Step, sender: str, steps: list[Step]) -> bool:
 
 def commits(steps: Iterable[Step], sender: str) -> bool:
     """Return whether connection tracking knows the connection of a packet when it leaves its sender."""
-    return any(
-        step.inport == sender and (balanced(step) or any("ct_commit" in action for action in step.actions))
-        for step in steps
-    )
+    for step in steps:
+        if step.inport == sender and (balanced(step) or any("ct_commit" in action for action in step.actions)):
+            return True
+    return False
 
 
 def _is_misjudged(step: Step, steps: list[Step]) -> bool:
@@ -234,11 +327,14 @@ def _is_misjudged(step: Step, steps: list[Step]) -> bool:
 
     ovn-trace does not exchange the ports.
     """
-    if not _ends(step, steps) or not _PORTS.search(f"{step.match} {step.before.match if step.before else ''}"):
+    if not _ends(step, steps):
         return False
-    return step.stage.startswith("lr_") or step.outport in {
-        earlier.inport for earlier in step.history() if not earlier.generated
-    }
+    match_before = step.before.match if step.before else ""
+    if not _PORTS.search(f"{step.match} {match_before}"):
+        return False
+    if step.stage.startswith("lr_"):
+        return True
+    return any(earlier.inport == step.outport for earlier in step.history() if not earlier.generated)
 
 
 def _ends(step: Step, steps: list[Step]) -> bool:
@@ -251,31 +347,38 @@ def _unique_ports(outputs: list[Output]) -> list[Output]:
 
 
 def _returns(step: Step) -> bool:
-    """Return whether the router sends the packet back to itself, since one of its NAT rules has the destination
-    address.
-    """
+    """Return whether the router sends the packet back to itself, since one of its NAT rules has the destination."""
     return "egr_loop" in step.stage and "clone" in step.forks
 
 
 def _without_mac(step: Step) -> bool:
-    """Return whether a router has sent the packet on without the MAC address of the next hop, as newer releases do
-    while they request it.
+    """Return whether a router has sent the packet on without the MAC address of the next hop.
+
+    Newer releases do so while they request it.
     """
     for earlier in step.history():
         if _returns(earlier):
             return False
-        if not earlier.generated and any(word in REQUESTS for word in earlier.forks):
+        if not earlier.generated and _has_any(earlier.forks, REQUESTS):
             return True
     return False
 
 
-def _answer(last: Step) -> Optional[tuple[Step, str]]:
-    """Return the step that has turned a packet into an answer before it reached `last`, and the type of the answer."""
+def _answer(last: Step) -> Optional[_Answer]:
+    """Return the step that has turned a packet into an answer before it reached `last`."""
     for step in reversed(list(last.history())):
         actions = " ".join(step.actions)
-        for kind, stage, action in _REPLY_TYPES:
+        for answer_type, stage, action in _ANSWER_TYPES:
             if stage in step.stage and action in actions:
-                return step, kind
+                return _Answer(step, answer_type)
+    return None
+
+
+def _first_answer(last_steps: Iterable[Step]) -> Optional[_Answer]:
+    for last in last_steps:
+        answer = _answer(last)
+        if answer:
+            return answer
     return None
 
 
@@ -283,53 +386,73 @@ def source_mac(answering: Step) -> Optional[str]:
     """Return the MAC address from which a step answers an ARP request or neighbor solicitation."""
     for step in answering.history():  # routers have stored the address of the port in a register
         for action in step.actions:
-            found = _SOURCE_MAC.search(action)
-            if found:
-                return found[1]
+            assignment = _SOURCE_MAC.search(action)
+            if assignment:
+                return assignment[1]
     return None
 
 
 def _step_that_generates(steps: list[Step], kinds: tuple[str, ...]) -> Optional[Step]:
     """Return the first step of the packet whose actions generate a request or reply of these types."""
-    return next((step for step in steps if not step.generated and any(word in kinds for word in step.forks)), None)
+    for step in steps:
+        if not step.generated and _has_any(step.forks, kinds):
+            return step
+    return None
+
+
+def drop_kind(step: Step) -> DropKind:
+    """Return why a packet ends in this table."""
+    return _special_kind(step) or _kind_of_table(step)
 
 
 def drop_reason(step: Step) -> str:
-    """Return why a packet ends in this table."""
+    """Return why a packet ends in this table, for people."""
+    special = _special_kind(step)
+    if special is DropKind.TRACE_ERROR:
+        return next(note.removeprefix(_ERROR) for note in step.notes if note.startswith(_ERROR))
+    if special:
+        return REASONS[special].format(step=step)
+    reason = REASONS[_kind_of_table(step)]
+    return reason if step.flow else f"{reason}; no flow matches, so the packet is dropped"
+
+
+def _special_kind(step: Step) -> Optional[DropKind]:
+    """Return the kind of a drop if a comment of ovn-trace or the flow tells more than its table."""
     if any(_LOOPBACK in note for note in step.notes):
-        return f"the packet would leave through the port that sent it, {step.inport}"
-    for note in step.notes:
-        if note.startswith("*** "):
-            return note[4:]
-    for stage, match, words in _SPECIAL_DROPS if "drop;" in step.actions or "ip.ttl" in step.match else ():
-        if stage in step.stage and re.fullmatch(match, step.match):
-            return words
+        return DropKind.LOOPBACK
+    if any(note.startswith(_ERROR) for note in step.notes):
+        return DropKind.TRACE_ERROR
+    if "drop;" in step.actions or "ip.ttl" in step.match:
+        for stage, match, kind in _KINDS_OF_FLOWS:
+            if stage in step.stage and re.fullmatch(match, step.match):
+                return kind
     if step.stage == "lr_out_delivery":
-        return f"the router port {step.outport} is disabled"
-    words = next((text for piece, text in _DROP_REASONS if piece in step.stage), "a flow of this table")
-    return words if step.flow else f"{words}; no flow matches, so the packet is dropped"
+        return DropKind.ROUTER_PORT_DISABLED
+    return None
 
 
-def drops_untranslated(stage: str, match: str, actions: Iterable[str]) -> bool:
-    """Return whether a flow drops the packets to the address of a NAT rule that the rule has not translated."""
-    table, pattern = _UNTRANSLATED_FLOW
-    return table in stage and "drop;" in actions and bool(re.fullmatch(pattern, match))
+def _kind_of_table(step: Step) -> DropKind:
+    for stage, kind in _KINDS_OF_TABLES:
+        if stage in step.stage:
+            return kind
+    return DropKind.OTHER
 
 
 def translated(step: Step) -> list[dict[str, Any]]:
-    """Return the address translations of a step, by connection tracking or, with the option `stateless`, by a new
-    address.
+    """Return the address translations of a step.
+
+    Connection tracking makes them or, with the option `stateless`, an assignment.
     """
-    found = [_NAT.match(change) for change in step.changes]
+    matches = [_NAT.match(change) for change in step.changes]
     if "nat" in step.stage and not balanced(step):
-        found += [_STATELESS.fullmatch(action) for action in step.actions]
-    return [{"type": f"{match[1]}nat", "address": match[2]} for match in found if match]
+        matches += [_STATELESS_NAT.fullmatch(action) for action in step.actions]
+    return [{"type": f"{match[1]}nat", "address": match[2]} for match in matches if match]
 
 
 def selected(step: Step) -> Optional[int]:
     """Return the number of the route or policy that a step has selected among equal ones."""
     for change in step.changes:
-        found = re.match(r"select: \S+ = (\d+)", change)
-        if found:
-            return int(found[1])
+        selection = re.match(r"select: \S+ = (\d+)", change)
+        if selection:
+            return int(selection[1])
     return None
