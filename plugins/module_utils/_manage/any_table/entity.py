@@ -13,7 +13,7 @@ from ..._base.ovsdb import schema as _schema
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.columns import EXTERNAL_IDS
 from ..._ovn.tables.daemon_columns import SHARED
-from ..._ovn.tables.declare import Child, Children, Column, Entity, Parent, Prepare
+from ..._ovn.tables.declare import Child, Children, Column, Entity, InvalidRow, Parent, Prepare
 from ..rows.desired import Desired
 from .owned import is_owned, refuse_owned, refuse_system, shared_column
 from .values import native
@@ -96,23 +96,29 @@ def _prepare(schema: Schema, table: str, shared: Optional[Entity]) -> Prepare:
 
     def prepare(desired: dict[str, Any], current: Optional[dict[str, Any]], children: Children) -> None:
         if current is None and inline_only:
-            raise ValueError(
-                f"rows of {table} exist only in a column of another row; create the row there, "
-                "as a dictionary in that column"
+            raise InvalidRow(
+                f"rows of {table} exist only in a column of another row",
+                remedy="create the row there, as a dictionary in that column",
             )
-        for name in fixed:
-            if current is not None and name in desired and desired[name] != current[name]:
-                raise ValueError(
-                    f"columns: {name} of {table} cannot be changed in an existing row ({current[name]!r}); "
-                    "remove the row first"
-                )
+        if current is not None:
+            _refuse_changes(table, fixed, desired, current)
         for column in maps:
             try:
                 column.canonical(desired.get(column.name), stored=True)
             except ValueError as e:
-                raise ValueError(f"columns: {column.name}: {e}") from None
+                raise InvalidRow(f"{column.name}: {e}", option="columns") from None
 
     return prepare
+
+
+def _refuse_changes(table: str, immutable: list[str], desired: dict[str, Any], current: dict[str, Any]) -> None:
+    for name in immutable:
+        if name in desired and desired[name] != current[name]:
+            raise InvalidRow(
+                f"{name} of {table} cannot be changed in an existing row ({current[name]!r})",
+                option="columns",
+                remedy="remove the row first",
+            )
 
 
 # -- inline rows -----------------------------------------------------------------------

@@ -11,7 +11,7 @@ from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, SchemaMismatch
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.tables.declare import Children, Column, Entity
+from ..._ovn.tables.declare import Children, Column, Entity, InvalidRow
 from ..._ovn.tables.releases import SEVERAL_SINCE, needs, older
 from .current import StoredRow
 from .desired import Desired, clearable
@@ -133,9 +133,11 @@ def completed(desired: Desired, row: Optional[StoredRow], warnings: list[str]) -
         )
     try:
         entity.prepare(columns, remaining, children)
-    except ValueError as e:
+    except InvalidRow as e:
         if current is None or str(e) not in _earlier_problems(desired, current, children):
-            raise InvalidValue(str(e), table=entity.table, object=str(desired)) from e
+            raise InvalidValue(
+                e.problem, option=e.option, remedy=e.remedy, table=entity.table, object=str(desired)
+            ) from e
         warnings.append(f"{desired}: {e}; the existing row already has this problem")
         return desired
     return desired if columns == desired.columns else replace(desired, columns=columns)

@@ -12,7 +12,7 @@ from itertools import chain, combinations
 from typing import Any, Optional
 
 from .check import check
-from .satisfiable import MANY, UNKNOWN, Contents, Way, together, ways
+from .satisfiable import MANY, UNKNOWN, Contents, Way, intersection, together, ways
 
 STOPS = ("drop", "reject")
 _THROUGH = ("allow", "allow-related", "allow-stateless")
@@ -70,8 +70,8 @@ def contradictions(rules: Iterable[AclRule]) -> Iterator[Pair]:
     for rule in rules:
         ranks.setdefault(rule.rank, {}).setdefault(rule.effect, []).append(rule)
     for effects in ranks.values():
-        for some, others in combinations(effects.values(), 2):
-            yield from _meeting(some, others)
+        for rules_of_effect, others in combinations(effects.values(), 2):
+            yield from _meeting(rules_of_effect, others)
 
 
 def unprotected(rules: Iterable[AclRule], holders: Container[str]) -> Iterator[AclRule]:
@@ -90,11 +90,11 @@ def unprotected(rules: Iterable[AclRule], holders: Container[str]) -> Iterator[A
         elif rule.holder in holders:
             through.append(rule)
     for rule in through:
-        own = stops.get((rule.direction, rule.holder), [])
-        others = (
-            some for (direction, holder), some in stops.items() if direction == rule.direction and holder != rule.holder
-        )
-        if not _covered(rule, chain(own, *others)):
+        candidates = [stops.get((rule.direction, rule.holder), [])]  # those of its own holder first
+        for (direction, holder), dropping in stops.items():
+            if direction == rule.direction and holder != rule.holder:
+                candidates.append(dropping)
+        if not _covered(rule, chain.from_iterable(candidates)):
             yield rule
 
 
@@ -104,7 +104,7 @@ def _covered(rule: AclRule, stops: Iterable[AclRule]) -> bool:
     for stop in stops:
         if rule.action == "pass" and stop.tier <= rule.tier:
             continue  # the packets have already passed to the next tier
-        rest = [both for way in left for other in stop.others if (both := together(way, other)) is not None]
+        rest = intersection(left, stop.others) if left else []
         if not rest:
             return True
         if len(rest) <= MANY:
@@ -112,45 +112,61 @@ def _covered(rule: AclRule, stops: Iterable[AclRule]) -> bool:
     return not left
 
 
-def _meeting(some: list[AclRule], others: list[AclRule]) -> Iterator[Pair]:
+def _meeting(rules: list[AclRule], others: list[AclRule]) -> Iterator[Pair]:
     """Pairs of one rule from each list that can match the same packet.
 
     Most rules name a port or an address. An index by the most frequent such field avoids comparing every pair.
     """
-    named = {
-        (key, value)
-        for rule in chain(some, others)
-        for way in rule.ways
-        for key, fact in way.items()
-        for value in _values(key, fact)
-    }
-    counts = Counter(key for key, _value in named)
-    key = max(counts, key=lambda key: counts[key], default=None)
-    index: dict[Any, list[tuple[Way, AclRule]]] = {}
-    for rule in others:
+    index = _Index(_most_selective_key(rules + others), others)
+    for rule in rules:
+        met: set[str] = set()
         for way in rule.ways:
-            for value in _values(key, way.get(key)) or (None,):
-                index.setdefault(value, []).append((way, rule))
-    everywhere = list(chain(*index.values()))
-    for rule in some:
-        found: set[str] = set()
-        for way in rule.ways:
-            values = _values(key, way.get(key))
-            for other_way, other in (
-                chain(*(index.get(value, ()) for value in (*values, None))) if values else everywhere
-            ):
-                if other.uuid not in found and together(way, other_way) is not None:
-                    found.add(other.uuid)
+            for other_way, other in index.candidates(way):
+                if other.uuid not in met and together(way, other_way) is not None:
+                    met.add(other.uuid)
                     yield rule, other
+
+
+def _most_selective_key(rules: list[AclRule]) -> Any:
+    """Return the field for which the rules name the most different values; `None` if they name none."""
+    named = set()
+    for rule in rules:
+        for way in rule.ways:
+            for key, fact in way.items():
+                for value in _values(key, fact):
+                    named.add((key, value))
+    counts = Counter(key for key, _value in named)
+    return max(counts, key=lambda key: counts[key], default=None)
+
+
+class _Index:
+    """The ways to match some rules, by their values of one field; under `None` those that allow many values."""
+
+    def __init__(self, key: Any, rules: list[AclRule]) -> None:
+        self._key = key
+        self._by_value: dict[Any, list[tuple[Way, AclRule]]] = {}
+        for rule in rules:
+            for way in rule.ways:
+                for value in _values(key, way.get(key)) or (None,):
+                    self._by_value.setdefault(value, []).append((way, rule))
+        self._all = list(chain.from_iterable(self._by_value.values()))
+
+    def candidates(self, way: Way) -> Iterable[tuple[Way, AclRule]]:
+        """Return the ways, each with its rule, that do not contradict a way in this field."""
+        values = _values(self._key, way.get(self._key))
+        if not values:
+            return self._all
+        return chain.from_iterable(self._by_value.get(value, ()) for value in (*values, None))
 
 
 def _values(key: Any, fact: Any) -> Collection[Hashable]:
     """The possible values of a field, if they are few."""
     if fact is None or isinstance(key, str):
         return ()
-    some, single = (
-        fact
-        if len(key) == 2
-        else ([lowest for lowest, _highest in fact], all(lowest == highest for lowest, highest in fact))
-    )
-    return some if single and len(some) <= MANY else ()
+    values: Collection[Hashable]
+    if len(key) == 2:  # ports
+        values, is_complete = fact
+    else:  # ranges
+        values = [lowest for lowest, _highest in fact]
+        is_complete = all(lowest == highest for lowest, highest in fact)
+    return values if is_complete and len(values) <= MANY else ()

@@ -26,41 +26,54 @@ class NamedPorts:
 
     def add(self, text: str, where: str) -> None:
         """Add the ports of a match."""
+        if "/*" in text or "//" in text:  # a comment can contain quotes
+            return
         place = where, text
-        for name in _PORT.findall(text) if "/*" not in text and "//" not in text else ():
+        for name in _PORT.findall(text):
             self._matches.setdefault(name, place)
 
     def warnings(self, client: Client, own: Collection[tuple[str, str]]) -> list[str]:
         """Return a warning for each port that neither the database nor the task contains."""
-        missing = {name: name[len(_GATEWAY) :] if name.startswith(_GATEWAY) else name for name in self._matches}
-        there = {name for table, name in own if table in _TABLES}
-        missing = {name: port for name, port in missing.items() if name not in there and port not in there}
-        for table in _TABLES if missing else ():
-            found = _names(client, table, {*missing, *missing.values()})
-            missing = {name: port for name, port in missing.items() if name not in found and port not in found}
+        created = {name for table, name in own if table in _TABLES}
+        missing = _not_among(self._matches, created)
         if not missing:
             return []
-        everything = [
-            *there,
-            *(
-                row["name"]
-                for rows in client.select(*(Select(table, (), ("name",)) for table in _TABLES))
-                for row in rows
-            ),
-        ]
-        some = [(name, *self._matches[name]) for name in list(missing)[:_SHOWN]]
-        return [
-            f'{where}"{excerpt(text)}": there is no port "{name}", so it cannot match{hint(name, everything)}'
-            for name, where, text in some
-        ]
+        for table in _TABLES:
+            wanted = {*missing, *map(_port_of, missing)}
+            missing = _not_among(missing, _names(client, _selects(table, wanted)))
+            if not missing:
+                return []
+
+        known = [*created, *_names(client, [Select(table, (), ("name",)) for table in _TABLES])]
+        messages = []
+        for name in missing[:_SHOWN]:
+            where, text = self._matches[name]
+            messages.append(
+                f'{where}"{excerpt(text)}": there is no port "{name}", so it cannot match{hint(name, known)}'
+            )
+        return messages
 
 
-def _names(client: Client, table: str, wanted: Iterable[str]) -> set[str]:
-    """Return the names of existing ports: the wanted ones, or all if many are wanted."""
-    wanted = list(wanted)
-    conditions = [(("name", "==", name),) for name in wanted] if len(wanted) <= MANY else [()]
-    return {
-        row["name"]
-        for rows in client.select(*(Select(table, where, ("name",)) for where in conditions))
-        for row in rows
-    }
+def _port_of(name: str) -> str:
+    """Return the router port behind the name of a gateway, or any other name unchanged."""
+    return name.removeprefix(_GATEWAY)
+
+
+def _not_among(names: Iterable[str], ports: Iterable[str]) -> list[str]:
+    """Return the names that mean neither one of the ports nor its gateway."""
+    existing = set(ports)
+    return [name for name in names if name not in existing and _port_of(name) not in existing]
+
+
+def _selects(table: str, names: Collection[str]) -> list[Select]:
+    """Return one select for each port, or one for all ports if many are wanted."""
+    if len(names) > MANY:
+        return [Select(table, (), ("name",))]
+    return [Select(table, (("name", "==", name),), ("name",)) for name in names]
+
+
+def _names(client: Client, selects: list[Select]) -> list[str]:
+    names = []
+    for rows in client.select(*selects):
+        names += [row["name"] for row in rows]
+    return names

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Optional
 from .fields import FIELDS, OMITTED, Field
 from .lexer import NumberToken
 from .parser import Parser
-from .ranges import common, compared, fixed
+from .ranges import Ranges, common, compared, fixed
 from .tree import And, Cmp, Constant, Expression, Name, Node, Not, Or, Truth
 
 # One way to match, as the values that fields must have. The keys are:
@@ -61,35 +61,52 @@ def together(one: Way, other: Way) -> Optional[Way]:
         if known is None:
             both[key] = fact
         elif known != fact:
-            joined = (
-                _bits(known, fact)
-                if isinstance(key, str)
-                else common(known, fact)
-                if len(key) == 3
-                else _ports(known, fact)
-            )
+            joined: Any
+            if isinstance(key, str):
+                joined = _bits(known, fact)
+            elif len(key) == 3:
+                joined = common(known, fact)
+            else:
+                joined = _ports(known, fact)
             if not joined:
                 return None
             both[key] = joined
     return both
 
 
+def intersection(first: list[Way], second: list[Way]) -> list[Way]:
+    """Return the ways to match both of two expressions."""
+    combined = []
+    for way in first:
+        for other in second:
+            both = together(way, other)
+            if both is not None:
+                combined.append(both)
+    return combined
+
+
 def _bits(one: tuple[int, int], other: tuple[int, int]) -> Optional[tuple[int, int]]:
-    if (one[0] ^ other[0]) & one[1] & other[1]:
+    value, mask = one
+    other_value, other_mask = other
+    if (value ^ other_value) & mask & other_mask:
         return None
-    return one[0] | other[0], one[1] | other[1]
+    return value | other_value, mask | other_mask
 
 
 def _ports(
     one: tuple[frozenset[str], bool], other: tuple[frozenset[str], bool]
 ) -> Optional[tuple[frozenset[str], bool]]:
-    if one[1] and other[1]:
-        found = one[0] & other[0]
-    elif one[1] or other[1]:
-        found = one[0] - other[0] if one[1] else other[0] - one[0]
+    ports, is_among = one
+    other_ports, other_is_among = other
+    if is_among and other_is_among:
+        allowed = ports & other_ports
+    elif is_among:
+        allowed = ports - other_ports
+    elif other_is_among:
+        allowed = other_ports - ports
     else:
-        return one[0] | other[0], False
-    return (found, True) if found else None
+        return ports | other_ports, False
+    return (allowed, True) if allowed else None
 
 
 def _ways(node: Node, positive: bool, opposite: bool, contents: Contents) -> list[Way]:
@@ -115,8 +132,8 @@ def _ways(node: Node, positive: bool, opposite: bool, contents: Contents) -> lis
 def _one(parts: list[list[Way]]) -> list[Way]:
     if len(parts) == 1:
         return parts[0]
-    found = [way for part in parts for way in part]
-    return ANY if len(found) > MANY else found
+    alternatives = [way for part in parts for way in part]
+    return ANY if len(alternatives) > MANY else alternatives
 
 
 def _all(parts: list[list[Way]]) -> list[Way]:
@@ -124,14 +141,14 @@ def _all(parts: list[list[Way]]) -> list[Way]:
     if len(parts) < 2:
         return parts[0] if parts else ANY
     parts.sort(key=len)  # parts with few ways first, which keeps the number of combinations low
-    found = parts[0]
+    combined = parts[0]
     for part in parts[1:]:
-        if len(found) * len(part) > MANY * MANY:
+        if len(combined) * len(part) > MANY * MANY:
             continue
-        found = [both for one in found for other in part for both in [together(one, other)] if both is not None]
-        if not found:
-            return found
-    return found
+        combined = intersection(combined, part)
+        if not combined:
+            break
+    return combined
 
 
 def _compared(cmp: Cmp, straight: bool, opposite: bool, contents: Contents) -> list[Way]:
@@ -145,10 +162,15 @@ def _compared(cmp: Cmp, straight: bool, opposite: bool, contents: Contents) -> l
     numbers = [number for constant in cmp.constants for number in _numbers(constant, contents)]
     if relation == "!=" and not any(numbers):
         return ANY  # comparing with an empty set is true for every packet
-    found = _measured(cmp, relation, numbers) if field.name not in OMITTED else NOTHING if opposite else ANY
+    if field.name in OMITTED:
+        values = NOTHING if opposite else ANY
+    else:
+        values = _measured(cmp, relation, numbers)
     if not field.needs:
-        return found
-    return _one([found, _needed(field, False)]) if opposite else _all([found, _needed(field, True)])
+        return values
+    if opposite:
+        return _one([values, _needed(field, False)])
+    return _all([values, _needed(field, True)])
 
 
 def _among(cmp: Cmp, among: bool, contents: Contents) -> list[Way]:
@@ -158,32 +180,42 @@ def _among(cmp: Cmp, among: bool, contents: Contents) -> list[Way]:
     way: Way = {}
     if names and not (among and groups):
         way[cmp.field.name, NAMES] = names, among
-    ports = [contents.groups.get(group) for group in groups]
-    ports += [frozenset([contents.ports[name]]) if name in contents.ports else None for name in names]
-    known = [some for some in ports if some is not None]
-    if known and not (among and len(known) < len(ports)):
-        some = known[0] if len(known) == 1 else frozenset().union(*known)
-        if among and not some:
+    known = [contents.groups[group] for group in groups if group in contents.groups]
+    for name in names:
+        if name in contents.ports:
+            known.append(frozenset([contents.ports[name]]))
+    all_known = len(known) == len(groups) + len(names)
+    # If the port must be one of them, an unknown one can be any port. If it must be another, each known one counts.
+    if known and (all_known or not among):
+        ports = known[0] if len(known) == 1 else frozenset().union(*known)
+        if among and not ports:
             return NOTHING
-        way[cmp.field.name, PORTS] = some, among
+        way[cmp.field.name, PORTS] = ports, among
     return [way] if way else ANY
 
 
 def _numbers(constant: Constant, contents: Contents) -> Iterable[Optional[NumberToken]]:
     """Return a constant, or the addresses of an address set; `None` for an unknown set."""
-    return contents.sets.get(constant.name, _UNKNOWN) if isinstance(constant, Name) else (constant,)  # type: ignore[return-value]
+    if isinstance(constant, Name):
+        return contents.sets.get(constant.name, _UNKNOWN)
+    return (constant,)  # type: ignore[return-value]
 
 
 def _measured(cmp: Cmp, relation: str, numbers: list[Optional[NumberToken]]) -> list[Way]:
     """Return the ways to match a comparison of a numeric field, or of some bits of it."""
-    if (None in numbers and relation != "!=") or (len(numbers) > 1 and relation not in ("==", "!=")):
+    if None in numbers and relation != "!=":
         return ANY
-    place, root, whole = cmp.low + cmp.field.low, cmp.field.root or cmp.field.name, (1 << cmp.bits) - 1
+    if len(numbers) > 1 and relation not in ("==", "!="):
+        return ANY
+    place = cmp.low + cmp.field.low
+    root = cmp.field.root or cmp.field.name
+    whole = (1 << cmp.bits) - 1
     given: list[tuple[int, int]] = []
     parts: list[list[Way]] = []
     for number in filter(None, numbers):
         mask = whole if number.mask is None else number.mask & whole
-        value, rest = number.value & mask, whole ^ mask
+        value = number.value & mask
+        rest = whole ^ mask
         if not rest & (rest + 1):  # the mask is a prefix
             given.append((value, value | rest))
         elif relation == "==":
@@ -192,13 +224,19 @@ def _measured(cmp: Cmp, relation: str, numbers: list[Optional[NumberToken]]) -> 
             bits = [1 << bit for bit in range(cmp.bits) if mask >> bit & 1]
             parts.append([{root: ((value & bit ^ bit) << place, bit << place)} for bit in bits])
     if given:
-        ranges = compared(relation, given, whole)
-        way: Way = {(root, place, cmp.bits): ranges}
-        mask = fixed(ranges, whole) if ranges else 0
-        if mask:
-            way[root] = (ranges[0][0] & mask) << place, mask << place
-        parts.append([way] if ranges else NOTHING)
+        parts.append(_in_ranges(root, place, cmp.bits, compared(relation, given, whole)))
     return _all(parts) if relation == "!=" else _one(parts)
+
+
+def _in_ranges(root: str, place: int, bits: int, ranges: Ranges) -> list[Way]:
+    """Return the ways for the bits of a field from `place` on to have a value in one of the ranges."""
+    if not ranges:
+        return NOTHING
+    way: Way = {(root, place, bits): ranges}
+    mask = fixed(ranges, (1 << bits) - 1)
+    if mask:
+        way[root] = (ranges[0][0] & mask) << place, mask << place
+    return [way]
 
 
 _expansions: dict[tuple[str, bool], list[Way]] = {}
@@ -207,10 +245,10 @@ _expansions: dict[tuple[str, bool], list[Way]] = {}
 def _expanded(field: Field, positive: bool) -> list[Way]:
     """Return the ways to match a predicate, or not to match it."""
     key = (field.name, positive)
-    found = _expansions.get(key)
-    if found is None:
-        found = _expansions[key] = ways(Parser(field.predicate).parse(), opposite=not positive)
-    return found
+    expansion = _expansions.get(key)
+    if expansion is None:
+        expansion = _expansions[key] = ways(Parser(field.predicate).parse(), opposite=not positive)
+    return expansion
 
 
 def _needed(field: Field, positive: bool) -> list[Way]:

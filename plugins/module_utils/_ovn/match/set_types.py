@@ -36,15 +36,18 @@ class SetTypes:
         others = [name for name in self._needed if name not in own]
         results = client.select(*(Select("Address_Set", (("name", "==", name),), ("addresses",)) for name in others))
         addresses = client.schema.column("Address_Set", "addresses")
-        known = {
-            **own,
-            **{name: addresses.to_native(row["addresses"]) for name, rows in zip(others, results) for row in rows},
-        }
+        known = dict(own)
+        for name, rows in zip(others, results):
+            for row in rows:
+                known[name] = addresses.to_native(row["addresses"])
+
         for name, needed in self._needed.items():
-            for actual in {kind(known[name][0])} if known.get(name) else ():
-                for wanted, label in needed.items():
-                    if wanted != actual:
-                        yield (
-                            f"{label}: the address set {name} contains {actual}, but the match needs {wanted}; "
-                            "OVN skips the rule"
-                        )
+            if not known.get(name):
+                continue
+            actual = kind(known[name][0])
+            for wanted, label in needed.items():
+                if wanted != actual:
+                    yield (
+                        f"{label}: the address set {name} contains {actual}, but the match needs {wanted}; "
+                        "OVN skips the rule"
+                    )

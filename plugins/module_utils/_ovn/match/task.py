@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InvalidValue, SchemaMismatch
 from ..._base.ovsdb.client import Client, Select
@@ -36,21 +36,29 @@ _STRING = re.compile('"[^"]*"')
 Name = tuple[str, str]  # a table and the name of a row
 
 
+class _Use(NamedTuple):
+    """Where a task has a match. In a map, `option` ends with the key."""
+
+    option: str
+    table: str
+    column: str
+
+
 def matches_in(column: Column, value: Any) -> list[tuple[str, str]]:
     """Return the match expressions in the value of an option, each with its key if the column is a map."""
     if column.match:
         return [("", value)]
-    return (
-        [(key, text) for key, text in value.items() if key in column.keys and column.keys[key].match]
-        if column.keys
-        else []
-    )
+    if not column.keys:
+        return []
+    return [(key, text) for key, text in value.items() if key in column.keys and column.keys[key].match]
 
 
 def has_matches(entity: Entity) -> bool:
     """Whether a table or its inline rows have match expressions."""
-    own = any(column.match or any(key.match for key in column.keys.values()) for column in entity.columns)
-    return own or any(has_matches(child.entity) for child in entity.children)
+    for column in entity.columns:
+        if column.match or any(key.match for key in column.keys.values()):
+            return True
+    return any(has_matches(child.entity) for child in entity.children)
 
 
 class Matches:
@@ -62,7 +70,7 @@ class Matches:
         # port groups without whose ports OVN would skip a match, with the first such match
         self._needing_ports: dict[str, str] = {}
         # fields that some release lacks, with the option that first uses each
-        self._fields: dict[Field, tuple[str, str, str]] = {}
+        self._fields: dict[Field, _Use] = {}
         self._ports = NamedPorts()
         self._set_types = SetTypes()
         # forms without warnings, with their direction, and whether they are in a router
@@ -80,7 +88,9 @@ class Matches:
         """
         if not text:
             return
-        where = f"{path}{column.option}: {f'{key}: ' if key else ''}"
+        option = f"{path}{column.option}"
+        place = f"{option}: {key}" if key else option
+        where = f"{place}: "
         self._ports.add(text, where)
         in_router = entity.table in _OF_ROUTERS
         form = _form(text), direction, in_router
@@ -89,7 +99,10 @@ class Matches:
         try:
             expression = check(text)
         except ValueError as e:
-            raise InvalidValue(f"{where}{e}", table=entity.table, column=column.name, details=repr(text)) from e
+            problem = f"{key}: {e}" if key else str(e)
+            raise InvalidValue(
+                problem, option=option, table=entity.table, column=column.name, details=repr(text)
+            ) from e
         if expression is None:
             self._warnings.append(
                 f'{where}"{excerpt(text)}" contains template variables and was not checked; '
@@ -104,38 +117,45 @@ class Matches:
         self._set_types.add(expression, label)
         for name in mentioned(expression):
             self._names.setdefault((_TABLES[name.kind], name.name), label)
-        for group in () if in_router else needing_ports(expression):
-            self._needing_ports.setdefault(group, label)
+        if not in_router:
+            for group in needing_ports(expression):
+                self._needing_ports.setdefault(group, label)
         for comparison in expression.comparisons:
             if comparison.field.limited:
-                self._fields.setdefault(comparison.field, (where, entity.table, column.name))
+                self._fields.setdefault(comparison.field, _Use(place, entity.table, column.name))
 
     @property
     def sets(self) -> Mapping[Name, str]:
-        """The address sets and port groups in the matches, including groups whose sets OVN creates, with the option
-        that first uses each.
+        """The address sets and port groups in the matches, with the option that first uses each.
+
+        This includes the port groups whose address sets OVN creates.
         """
-        groups = {
-            (_GROUPS, group): where
-            for (table, name), where in self._names.items()
-            if table == _SETS and (group := _group_of(name))
-        }
+        groups = {}
+        for (table, name), where in self._names.items():
+            group = _group_of(name)
+            if table == _SETS and group:
+                groups[_GROUPS, group] = where
         return {**groups, **self._names}
 
     def unsupported(self, schema: Schema) -> Iterator[SchemaMismatch]:
         """Return an error for each field that the server's release lacks."""
         server = release(schema.name, schema.version)
-        for field, (where, table, column) in self._fields.items():
-            if server and field.lacks(server):
-                newer = server < field.since
-                message = (
-                    needs(schema.name, field.since, schema.version)
-                    if newer
-                    else f"does not exist in OVN {server}; it was removed after OVN {field.until}"
-                )
-                yield SchemaMismatch(
-                    f"{where}the field {field.name} {message}", table=table, column=column, object=field.name
-                )
+        if not server:
+            return
+        for field, use in self._fields.items():
+            if not field.lacks(server):
+                continue
+            if server < field.since:
+                reason = needs(schema.name, field.since, schema.version)
+            else:
+                reason = f"does not exist in OVN {server}; it was removed after OVN {field.until}"
+            yield SchemaMismatch(
+                f"the field {field.name} {reason}",
+                option=use.option,
+                table=use.table,
+                column=use.column,
+                object=field.name,
+            )
 
     def warnings(
         self, client: Client, own: Collection[Name] = (), members: Optional[Mapping[Name, Sequence[str]]] = None
@@ -146,36 +166,26 @@ class Matches:
         :param members: the addresses of the address sets, and the ports of the port groups, that it writes.
         """
         members = members or {}
+        foreign = [name for name in self._names if name != _MONITOR and not _is_among(name, own)]
+        existing = _existing(client, foreign)
+        messages = list(self._warnings)
+
+        for table, name in foreign:
+            if not _is_among((table, name), existing):
+                label = self._names[table, name]
+                messages.append(f"{label}: there is no {_KINDS[table]} {name}; OVN skips the rule until it exists")
+
+        groups = [name for name in self._needing_ports if (_GROUPS, name) in own or (_GROUPS, name) in existing]
+        for name in _empty(client, groups, members):
+            label = self._needing_ports[name]
+            messages.append(f"{label}: port group {name} has no ports; OVN skips the whole rule until it has one")
+
         sets = {name: addresses for (table, name), addresses in members.items() if table == _SETS}
-        unknown = [
-            (name, where)
-            for name, where in self._names.items()
-            if name not in own and name != _MONITOR and not _is_of_group(name, own)
-        ]
-        existing = _existing(client, [name for name, _where in unknown])
-        missing = [
-            f"{where}: there is no {_KINDS[table]} {name}; OVN skips the rule until it exists"
-            for (table, name), where in unknown
-            if (table, name) not in existing and not _is_of_group((table, name), existing)
-        ]
-        there = {
-            name: where
-            for name, where in self._needing_ports.items()
-            if (_GROUPS, name) in own or (_GROUPS, name) in existing
-        }
-        empty = [
-            f"{there[name]}: port group {name} has no ports; OVN skips the whole rule until it has one"
-            for name in _empty(client, there, members)
-        ]
-        found = [
-            *self._warnings,
-            *missing,
-            *empty,
-            *self._set_types.warnings(client, sets),
-            *self._ports.warnings(client, own),
-        ]
-        more = len(found) - _SHOWN
-        return [*found[:_SHOWN], f"{more} more warnings about matches"] if more > 0 else found
+        messages += self._set_types.warnings(client, sets)
+        messages += self._ports.warnings(client, own)
+        if len(messages) > _SHOWN:
+            return [*messages[:_SHOWN], f"{len(messages) - _SHOWN} more warnings about matches"]
+        return messages
 
 
 def _form(text: str) -> str:
@@ -190,12 +200,13 @@ def _form(text: str) -> str:
 
 
 def sets_in(text: str) -> Iterator[Name]:
-    """Return the address sets and port groups that a match names, including the port group behind a set that OVN
-    creates for it.
-    """
+    """Return the address sets and port groups that a match names, and the port groups behind the sets of OVN."""
     for sign, name in _SET_OR_GROUP.findall(text):
-        yield _TABLES[SET] if sign == "$" else _TABLES[GROUP], name
-        group = _group_of(name) if sign == "$" else None
+        if sign == "@":
+            yield _GROUPS, name
+            continue
+        yield _SETS, name
+        group = _group_of(name)
         if group:
             yield _GROUPS, group
 
@@ -204,34 +215,42 @@ def _group_of(name: str) -> Optional[str]:
     return name[:-4] if name.endswith(_GROUP_SETS) else None
 
 
-def _is_of_group(name: Name, names: Container[Name]) -> bool:
-    """Whether a name is that of an address set that OVN creates for one of the port groups."""
-    group = _group_of(name[1])
-    return name[0] == _SETS and group is not None and (_GROUPS, group) in names
+def _is_among(wanted: Name, names: Container[Name]) -> bool:
+    """Whether a row is among the names, or is an address set that OVN creates for one of their port groups."""
+    if wanted in names:
+        return True
+    table, name = wanted
+    group = _group_of(name)
+    return table == _SETS and group is not None and (_GROUPS, group) in names
+
+
+def _by_name(table: str, names: Collection[str], *conditions: tuple[str, str, Any]) -> list[Select]:
+    """Return one select for each name, or one for the whole table if there are many."""
+    if len(names) > _SINGLY:
+        return [Select(table, conditions, ("name",))]
+    return [Select(table, (("name", "==", name), *conditions), ("name",)) for name in names]
 
 
 def _empty(client: Client, groups: Iterable[str], members: Mapping[Name, Sequence[str]]) -> list[str]:
     """Return the port groups that have no ports after a task."""
-    others = [name for name in groups if (_GROUPS, name) not in members]
-    conditions = [(("name", "==", name),) for name in others] if len(others) <= _SINGLY else [()]
-    filled = (
-        client.select(
-            *(Select(_GROUPS, (*condition, ("ports", "!=", ["set", []])), ("name",)) for condition in conditions)
-        )
-        if others
-        else []
-    )
-    names = {row["name"] for rows in filled for row in rows}
-    return [name for name in groups if not members.get((_GROUPS, name), name in names)]
+    unwritten = [name for name in groups if (_GROUPS, name) not in members]
+    with_ports = {name for name in groups if members.get((_GROUPS, name))}
+    if unwritten:
+        for rows in client.select(*_by_name(_GROUPS, unwritten, ("ports", "!=", ["set", []]))):
+            with_ports.update(row["name"] for row in rows if (_GROUPS, row["name"]) not in members)
+    return [name for name in groups if name not in with_ports]
 
 
 def _existing(client: Client, names: Iterable[Name]) -> set[Name]:
     """Return the names of existing rows, including port groups whose address sets are wanted."""
-    wanted = {*names}
-    wanted |= {(_GROUPS, group) for table, name in wanted if table == _SETS for group in [_group_of(name)] if group}
-    selects: list[Select] = []
-    for table in (_SETS, _GROUPS):
-        some = [name for kind, name in wanted if kind == table]
-        conditions = [(("name", "==", name),) for name in some] if len(some) <= _SINGLY else [()]
-        selects += [Select(table, condition, ("name",)) for condition in conditions]
-    return {(select.table, row["name"]) for select, rows in zip(selects, client.select(*selects)) for row in rows}
+    wanted: dict[str, set[str]] = {_SETS: set(), _GROUPS: set()}
+    for table, name in names:
+        wanted[table].add(name)
+        group = _group_of(name)
+        if table == _SETS and group:
+            wanted[_GROUPS].add(group)
+    selects = [*_by_name(_SETS, wanted[_SETS]), *_by_name(_GROUPS, wanted[_GROUPS])]
+    existing: set[Name] = set()
+    for select, rows in zip(selects, client.select(*selects)):
+        existing.update((select.table, row["name"]) for row in rows)
+    return existing

@@ -45,11 +45,12 @@ def warnings(expression: Expression, direction: Optional[str] = None, in_router:
                 f"{cmp.relation} with an address set crashes OVN's parser if the set contains a network; "
                 f"compare {name} with a single address"
             )
-    for group in {name.name for name in mentioned(expression) if in_router and name.kind == GROUP}:
-        yield (
-            "routers do not know port groups, so OVN skips the whole rule; "
-            f"compare addresses with ${group}_ip4 or ${group}_ip6 instead of @{group}"
-        )
+    if in_router:
+        for group in _groups(expression):
+            yield (
+                "routers do not know port groups, so OVN skips the whole rule; "
+                f"compare addresses with ${group}_ip4 or ${group}_ip6 instead of @{group}"
+            )
     if has_outport and direction == "from-lport":
         yield (
             "outport is not known yet in the direction from-lport, so it cannot match; use inport, "
@@ -65,19 +66,23 @@ def mentioned(expression: Expression) -> Iterator[Name]:
                 yield constant
 
 
+def _groups(expression: Expression) -> set[str]:
+    return {name.name for name in mentioned(expression) if name.kind == GROUP}
+
+
 def needing_ports(expression: Expression) -> Iterator[str]:
     """Return the port groups whose ports are not necessary for a packet to match.
 
     Without ports, OVN skips the match nevertheless.
     """
-    for group in {name.name for name in mentioned(expression) if name.kind == GROUP}:
+    for group in _groups(expression):
         if ways(expression, Contents({group: frozenset()})):
             yield group
 
 
 def only_exempt(text: str) -> bool:
-    """Return whether a match selects only packets that OVN allows before it evaluates ACLs: neighbor discovery and MLD
-    of IPv6.
+    """Return whether a match selects only IPv6 neighbor discovery and MLD, which OVN allows before it evaluates
+    ACLs.
     """
     if not _EXEMPT_NAMES.search(text):
         return False
@@ -85,9 +90,12 @@ def only_exempt(text: str) -> bool:
         expression = check(text)
     except ValueError:
         return False
-    found = ways(expression) if expression else []
-    others = ways(Parser(_EXEMPT).parse(), opposite=True)
-    return bool(found) and not any(together(one, other) is not None for one in found for other in others)
+    matching = ways(expression) if expression else []
+    not_exempt = ways(Parser(_EXEMPT).parse(), opposite=True)
+    for way in matching:
+        if any(together(way, other) is not None for other in not_exempt):
+            return False
+    return bool(matching)
 
 
 def never(expression: Expression) -> bool:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of
 
@@ -67,34 +67,53 @@ class Graph:
         return {one, other} in [{*pair} for pair in zip(self.path, self.path[1:])]
 
 
+class _RouterPort(NamedTuple):
+    """The part of a port's router, and the label of the line to it."""
+
+    router: str
+    label: str
+
+
 def graph(document: Row, ports: Optional[bool] = None, keys: Optional[Mapping[str, str]] = None) -> Graph:
     """Return the picture of a document.
 
     :param ports: whether to show ports by name. By default, those of small switches.
     :param keys: see `Graph`.
     """
-    found = Graph(keys=keys or {})
-    groups = {str(group.get("name")): group for group in _rows(document, "ha_chassis_groups")}
-    router_ports: dict[str, tuple[str, str]] = {}
-    peers = []
-    for router in _rows(document, "logical_routers"):
-        name = found.datapaths[str(router.get("name"))] = found.add_row("router", router, *_details(document, router))
-        for port in _rows(router, "ports"):
-            router_ports[str(port["name"])] = name, _networks(port, groups)
-            if port.get("peer"):
-                peers.append((name, port))
+    picture = Graph(keys=keys or {})
+    router_ports = _add_routers(picture, document)
     networks: dict[str, str] = {}
     for switch in _rows(document, "logical_switches"):
         subnet = (switch.get("other_config") or {}).get("subnet")
-        name = found.datapaths[str(switch.get("name"))] = found.add_row(
-            "switch", switch, *([str(subnet)] if subnet else [])
-        )
-        _ports(found, name, _rows(switch, "ports"), router_ports, networks, ports)
-    for name, port in peers:
-        other = router_ports.get(str(port["peer"]))
-        if other and str(port["name"]) < str(port["peer"]):
-            found.lines.append((name, other[0], router_ports[str(port["name"])][1]))
-    return found
+        details = [str(subnet)] if subnet else []
+        part = picture.add_row("switch", switch, *details)
+        picture.datapaths[str(switch.get("name"))] = part
+        _ports(picture, part, _rows(switch, "ports"), router_ports, networks, ports)
+    _connect_peers(picture, document, router_ports)
+    return picture
+
+
+def _add_routers(picture: Graph, document: Row) -> dict[str, _RouterPort]:
+    """Add the routers, and return their ports by name."""
+    groups = {str(group.get("name")): group for group in _rows(document, "ha_chassis_groups")}
+    router_ports = {}
+    for router in _rows(document, "logical_routers"):
+        part = picture.add_row("router", router, *_details(document, router))
+        picture.datapaths[str(router.get("name"))] = part
+        for port in _rows(router, "ports"):
+            router_ports[str(port["name"])] = _RouterPort(part, _networks(port, groups))
+    return router_ports
+
+
+def _connect_peers(picture: Graph, document: Row, router_ports: Mapping[str, _RouterPort]) -> None:
+    """Add one line for each pair of router ports that are connected without a switch."""
+    parts = [part.name for part in picture.parts if part.kind == "router"]
+    for part, router in zip(parts, _rows(document, "logical_routers")):
+        for port in _rows(router, "ports"):
+            name = str(port["name"])
+            peer = str(port.get("peer") or "")
+            if peer in router_ports and name < peer:
+                picture.lines.append((part, router_ports[peer].router, router_ports[name].label))
 
 
 def _rows(parent: Row, option: str) -> list[Row]:
@@ -102,10 +121,10 @@ def _rows(parent: Row, option: str) -> list[Row]:
 
 
 def _ports(
-    found: Graph,
+    picture: Graph,
     switch: str,
     rows: list[Row],
-    router_ports: Mapping[str, tuple[str, str]],
+    router_ports: Mapping[str, _RouterPort],
     networks: dict[str, str],
     named: Optional[bool],
 ) -> None:
@@ -115,23 +134,27 @@ def _ports(
         options = port.get("options") or {}
         if port.get("type") == "router":
             target = str(options.get("router-port", ""))
-            router, label = router_ports.get(target) or (found.add("missing", f"router port {target}"), "")
-            found.lines.append((router, switch, label))
+            if target in router_ports:
+                picture.lines.append((router_ports[target].router, switch, router_ports[target].label))
+            else:
+                picture.lines.append((picture.add("missing", f"router port {target}"), switch, ""))
         elif port.get("type") == "localnet":
             network = str(options.get("network_name", ""))
             if network not in networks:
-                networks[network] = found.add("network", "physical network", network)
-            found.lines.append((switch, networks[network], f"VLAN {port['tag']}" if port.get("tag") else ""))
-            found.ports[str(port.get("name"))] = networks[network]
+                networks[network] = picture.add("network", "physical network", network)
+            picture.lines.append((switch, networks[network], f"VLAN {port['tag']}" if port.get("tag") else ""))
+            picture.ports[str(port.get("name"))] = networks[network]
         else:
             workloads.append(port)
-    if not (len(workloads) <= NAMED if named is None else named):
-        found.lines.append((switch, found.add("port", f"{len(workloads)} ports"), ""))
+    if named is None:
+        named = len(workloads) <= NAMED
+    if not named:
+        picture.lines.append((switch, picture.add("port", f"{len(workloads)} ports"), ""))
         return
     for port in workloads:
         everywhere = ["on every chassis"] if port.get("type") == "localport" else []
-        name = found.ports[str(port.get("name"))] = found.add_row("port", port, *_addresses(port), *everywhere)
-        found.lines.append((switch, name, ""))
+        name = picture.ports[str(port.get("name"))] = picture.add_row("port", port, *_addresses(port), *everywhere)
+        picture.lines.append((switch, name, ""))
 
 
 def _addresses(port: Row) -> list[str]:
@@ -143,13 +166,12 @@ def _networks(port: Row, groups: Mapping[str, Row]) -> str:
     """Return the label of a line to a router port: its addresses, and the chassis of a gateway."""
     group = str(port.get("ha_chassis_group") or "")
     chassis = _rows(port, "gateway_chassis") or _rows(groups.get(group, {}), "ha_chassis")
-    gateway = (
-        " or ".join(
-            str(entry["chassis_name"]) for entry in sorted(chassis, key=lambda entry: -int(entry.get("priority") or 0))
-        )
-        or group
-    )
-    return ", ".join([*map(str, port.get("networks") or []), *([f"gateway {gateway}"] if gateway else [])])
+    chassis.sort(key=lambda entry: -int(entry.get("priority") or 0))
+    gateway = " or ".join(str(entry["chassis_name"]) for entry in chassis) or group
+    words = [str(network) for network in port.get("networks") or []]
+    if gateway:
+        words.append(f"gateway {gateway}")
+    return ", ".join(words)
 
 
 def _details(document: Row, router: Row) -> list[str]:
@@ -160,11 +182,10 @@ def _details(document: Row, router: Row) -> list[str]:
     ]
     nat = [f"{row['type']} {row['logical_ip']} as {row['external_ip']}" for row in _rows(router, "nat")]
     balancers = {str(row.get("name")): row for row in _rows(document, "load_balancers")}
-    vips = [
-        str(vip)
-        for name in router.get("load_balancer") or []
-        for vip in balancers.get(str(name), {}).get("vips") or [name]
-    ]
+    vips: list[str] = []
+    for name in router.get("load_balancer") or []:
+        addresses = balancers.get(str(name), {}).get("vips") or [name]
+        vips += map(str, addresses)
     return [
         *_few(routes, "routes"),
         *_few(nat, "NAT rules"),

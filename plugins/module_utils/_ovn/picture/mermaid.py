@@ -25,33 +25,45 @@ _SHAPES = {
 
 def mermaid(graph: Graph, direction: str) -> str:
     """Return the text of the flowchart."""
-    parts = [
-        f"    {part.name}{_SHAPES[part.kind][0]}{_quoted('<br>'.join(map(escaped, part.lines)))}{_SHAPES[part.kind][1]}"
-        for part in graph.parts
-    ]
-    lines = [
-        f"    {one} ---{f'|{_quoted(escaped(label))}|' if label else ''} {other}" for one, other, label in graph.lines
-    ]
-    refused = [f"    {one} -.->|{_quoted(escaped(label))}| {other}" for one, other, label in graph.refused]
-    styles = [f"    style {part} {REFUSED if part == graph.refusing else PATH}" for part in dict.fromkeys(graph.path)]
-    styles += [
-        f"    linkStyle {number} {PATH}"
-        for number, (one, other, _label) in enumerate(graph.lines)
-        if graph.on_path(one, other)
-    ]
-    styles += [f"    linkStyle {number} {REFUSED}" for number in range(len(lines), len(lines) + len(refused))]
-    return "\n".join([f"flowchart {direction}", *parts, *lines, *refused, *styles]) + "\n"
+    statements = []
+    for part in graph.parts:
+        opening, closing = _SHAPES[part.kind]
+        label = "<br>".join(map(escaped, part.lines))
+        statements.append(f"{part.name}{opening}{_quoted(label)}{closing}")
+    for start, end, label in graph.lines:
+        if label:
+            statements.append(f"{start} ---|{_quoted(escaped(label))}| {end}")
+        else:
+            statements.append(f"{start} --- {end}")
+    for start, end, label in graph.refused:
+        statements.append(f"{start} -.->|{_quoted(escaped(label))}| {end}")
+    statements += _styles(graph)
+    return f"flowchart {direction}\n" + "".join(f"    {statement}\n" for statement in statements)
+
+
+def _styles(graph: Graph) -> list[str]:
+    """Return the statements that color the path of a packet, and what refuses it."""
+    styles = []
+    for part in dict.fromkeys(graph.path):
+        style = REFUSED if part == graph.refusing else PATH
+        styles.append(f"style {part} {style}")
+    for number, (start, end, _label) in enumerate(graph.lines):
+        if graph.on_path(start, end):
+            styles.append(f"linkStyle {number} {PATH}")
+    for number in range(len(graph.refused)):
+        styles.append(f"linkStyle {len(graph.lines) + number} {REFUSED}")
+    return styles
 
 
 def arrows(names: Iterable[str], labelled: Iterable[tuple[str, str, str]]) -> list[str]:
     """Return the lines of a flowchart of these names, with an arrow from one to another for each label."""
     parts = {name: f"n{number}" for number, name in enumerate(names)}
-    lines = [f"    {part}[{_quoted(escaped(name))}]" for name, part in parts.items()]
-    return [
-        "flowchart LR",
-        *lines,
-        *(f"    {parts[one]} -->|{_quoted(escaped(label))}| {parts[other]}" for one, other, label in labelled),
-    ]
+    lines = ["flowchart LR"]
+    for name, part in parts.items():
+        lines.append(f"    {part}[{_quoted(escaped(name))}]")
+    for start, end, label in labelled:
+        lines.append(f"    {parts[start]} -->|{_quoted(escaped(label))}| {parts[end]}")
+    return lines
 
 
 def _quoted(label: str) -> str:
@@ -70,4 +82,4 @@ def code(text: str) -> str:
 
 def escaped(text: str) -> str:
     """Replace every character that could have a meaning in Mermaid, Markdown or HTML by its number."""
-    return re.sub(r"[^\w .:/,+-]|_", lambda found: f"#{ord(found[0])};", printable(text))
+    return re.sub(r"[^\w .:/,+-]|_", lambda character: f"#{ord(character[0])};", printable(text))

@@ -10,7 +10,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Child, Children, Column, Entity, Parent, Ref
+from .declare import Child, Children, Column, Entity, InvalidRow, Parent, Ref
 from .keys import TEMPLATES
 from .sample_collector import SAMPLE
 from .service_keys import RULE
@@ -24,14 +24,16 @@ def _check_acl(desired: dict[str, Any], current: dict[str, Any] | None, children
         return desired.get(column, (current or {}).get(column))
 
     if len(desired.get("name") or "") > 63:
-        raise ValueError("name: must have at most 63 characters")
+        raise InvalidRow("must have at most 63 characters", option="name")
     if value("label") and value("action") not in ("allow", "allow-related"):
-        raise ValueError("label: only for the actions allow and allow-related; set it to 0")
+        raise InvalidRow("only for the actions allow and allow-related", option="label", remedy="set it to 0")
     if value("network_function_group") and value("action") not in ("allow", "allow-related"):
         # ovn-northd would ignore such an ACL
-        raise ValueError('network_function_group: only for the actions allow and allow-related; set it to ""')
+        raise InvalidRow(
+            "only for the actions allow and allow-related", option="network_function_group", remedy='set it to ""'
+        )
     if (value("options") or {}).get("apply-after-lb") == "true" and value("direction") != "from-lport":
-        raise ValueError("apply_after_lb: only for the direction from-lport; set it to false")
+        raise InvalidRow("only for the direction from-lport", option="apply_after_lb", remedy="set it to false")
 
 
 ACL = Entity(

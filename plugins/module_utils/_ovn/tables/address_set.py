@@ -9,7 +9,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Foreign
+from .declare import Children, Column, Entity, Foreign, InvalidRow
 from .service_keys import SET
 
 
@@ -17,9 +17,10 @@ def _check_address_set(desired: dict[str, Any], current: dict[str, Any] | None, 
     kinds = {syntax.kind(address) for address in desired.get("addresses", [])}
     if len(kinds) > 1:
         # ip4.src cannot be compared with an IPv6 address
-        raise ValueError(
-            f"addresses: cannot contain both {' and '.join(sorted(kinds))}, "
-            "or ovn-controller skips the ACLs that use the set; create one set for each"
+        raise InvalidRow(
+            f"cannot contain both {' and '.join(sorted(kinds))}, or ovn-controller skips the ACLs that use the set",
+            option="addresses",
+            remedy="create one set for each",
         )
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Children, Column, Entity, Ref
+from .declare import Children, Column, Entity, InvalidRow, Ref
 
 
 def _session(text: str) -> str:
@@ -27,17 +27,21 @@ def check_sessions(option: str, sessions: Iterable[str], nexthops: Iterable[str]
     for session in sessions:
         _port, _blank, peer = session.partition(" ")
         if peer and peer not in nexthops:  # a session given by uuid has no peer here
-            raise ValueError(
-                f"{option}: {session}: the peer of the session must be a next hop ({', '.join(nexthops)}), "
-                "otherwise OVN ignores it"
+            raise InvalidRow(
+                (
+                    f"{session}: the peer of the session must be a next hop ({', '.join(nexthops)}), "
+                    "otherwise OVN ignores it"
+                ),
+                option=option,
             )
 
 
 def _check_bfd(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     if (desired.get("min_rx") or 0) < 0:
-        raise ValueError(
-            f"min_rx: {desired['min_rx']} is negative; set it to milliseconds, "
-            "or to 0 if the peer must not send anything"
+        raise InvalidRow(
+            f"{desired['min_rx']} is negative",
+            option="min_rx",
+            remedy="set it to milliseconds, or to 0 if the peer must not send anything",
         )
 
 

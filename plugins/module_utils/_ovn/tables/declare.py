@@ -14,6 +14,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Callable, Optional
 
+from ..._base.errors import InvalidValue
 from .forms import Check, formed
 from .keys import Addition, Key
 
@@ -131,23 +132,22 @@ class Column:
         :raises ValueError: the value is not valid.
         """
         check = self.ref.check if self.ref else self.check
-        if value is None or (not check and (self.ref or self.type not in ("list", "dict"))):
+        if value is None:
+            return None
+        if not check and (self.ref or self.type not in ("list", "dict")):
             return value
         if self.type == "dict" and not self.key:
-            keys = [formed(self.key_check, k, stored) for k in value]
-            if len(set(keys)) < len(keys):
-                twice = sorted({k for k in keys if keys.count(k) > 1})
-                raise ValueError(f"{', '.join(twice)} is given twice, in different spellings")
-            return {key: None if v is None else self._map_value(key, v, stored) for key, v in zip(keys, value.values())}
+            return self._canonical_map(value, stored)
         if self.type == "list":
             return sorted({formed(check, v, stored) for v in value})
         return formed(check, value, stored)
 
     def in_map(self, value: Any) -> Optional[str]:
-        """Return the value of the map's key for an option; `None` removes the key, which is also the form of
-        `false`.
-        """
-        return ("true" if value else None) if self.type == "bool" else value
+        """Return the value of the map's key for an option. `None` removes the key, and is also the form of `false`."""
+        if self.type == "bool":
+            return "true" if value else None
+        text: Optional[str] = value
+        return text
 
     def out_of_map(self, values: Mapping[str, str]) -> Any:
         """Return the option's value from the map."""
@@ -164,6 +164,16 @@ class Column:
     def check_of(self, key: str) -> Optional[Check]:
         """Return the check for the value of a map's key."""
         return self.keys[key].check if key in self.keys else self.check
+
+    def _canonical_map(self, given: Mapping[str, Any], stored: bool) -> dict[str, Any]:
+        keys = [formed(self.key_check, key, stored) for key in given]
+        if len(set(keys)) < len(keys):
+            twice = sorted({key for key in keys if keys.count(key) > 1})
+            raise ValueError(f"{', '.join(twice)} is given twice, in different spellings")
+        return {
+            key: None if value is None else self._map_value(key, value, stored)
+            for key, value in zip(keys, given.values())
+        }
 
     def _map_value(self, key: str, value: Any, stored: bool) -> Any:
         try:
@@ -244,6 +254,10 @@ class Foreign:
     beside: bool = False
 
 
+class InvalidRow(InvalidValue, ValueError):
+    """The columns of a row do not fit together. `option` is `None` if several options are equally concerned."""
+
+
 Children = Mapping[str, "list[dict[str, Any]]"]  # option to the managed columns of each inline row
 Prepare = Callable[[dict[str, Any], "dict[str, Any] | None", Children], None]
 
@@ -262,7 +276,7 @@ class Entity:
     :param prepare: checks rules that concern several columns, and adds values. Its arguments are the desired native
         columns, which it changes in place, the current columns (`None` if the row does not exist) and the desired
         inline rows. A current column of inline rows contains their values if they were read, and otherwise their uuids.
-        Raises ValueError.
+        Raises InvalidRow.
     :param consults: the columns of the current row that `prepare` needs in addition to the desired ones; by default
         all. Large documents are compared without the others.
     :param rivals: returns options with values, from the desired native columns. A row of the same parent with these
@@ -294,9 +308,8 @@ class Entity:
     def __post_init__(self) -> None:
         object.__setattr__(self, "newer_choices", tuple(column for column in self.columns if column.later))
         object.__setattr__(self, "known_maps", tuple(column for column in self.columns if column.keys))
-        options = [c.option for c in self.columns] + [p.option for p in self.parents]
-        options += [c.option for c in self.children] + [a.option for a in self.attachments]
-        twice = sorted({o for o in options if options.count(o) > 1})
+        options = [part.option for part in self.columns + self.parents + self.children + self.attachments]
+        twice = sorted({option for option in options if options.count(option) > 1})
         if twice:
             raise ValueError(f"{self.table}: options declared twice: {', '.join(twice)}")
         for option in self.identity:

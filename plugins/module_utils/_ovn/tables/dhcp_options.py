@@ -11,7 +11,7 @@ from typing import Any
 from . import dhcp_values as types
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity
+from .declare import Children, Column, Entity, InvalidRow
 from .keys import BOOLEAN, Key
 from .named import NAME
 
@@ -80,26 +80,40 @@ def _prepare_dhcp_options(desired: dict[str, Any], current: dict[str, Any] | Non
     cidr = desired.get("cidr") or (current or {}).get("cidr")
     if not options or not cidr:
         return
-    merged = {**(current or {}).get("options", {}), **options}
-    version, known = ("DHCPv6", DHCPV6) if ":" in cidr else ("DHCPv4", DHCPV4)
-    wrong = [
-        key for key, value in options.items() if value is not None and key not in known and key in {**DHCPV6, **DHCPV4}
-    ]
+    _refuse_other_family(cidr, options)
+    _check_required(cidr, {**(current or {}).get("options", {}), **options})
+
+
+def _refuse_other_family(cidr: str, options: Mapping[str, Any]) -> None:
+    """Refuse options of DHCPv4 for an IPv6 network, and the reverse."""
+    if ":" in cidr:
+        version = "DHCPv6"
+        foreign = DHCPV4.keys() - DHCPV6.keys()
+    else:
+        version = "DHCPv4"
+        foreign = DHCPV6.keys() - DHCPV4.keys()
+    wrong = [key for key, value in options.items() if value is not None and key in foreign]
     if wrong:
-        raise ValueError(
-            f"options: {', '.join(wrong)}: not an option of {version}, so OVN would not answer any request; remove it"
+        raise InvalidRow(
+            f"{', '.join(wrong)}: not an option of {version}, so OVN would not answer any request",
+            option="options",
+            remedy="remove it",
         )
+
+
+def _check_required(cidr: str, merged: Mapping[str, Any]) -> None:
+    """Check the options that the row has after the task."""
     missing = missing_options(cidr, merged)
     if missing:
-        raise ValueError(
-            f"options: {', '.join(missing)}: required for {cidr}, otherwise OVN does not answer DHCP requests"
+        raise InvalidRow(
+            f"{', '.join(missing)}: required for {cidr}, otherwise OVN does not answer DHCP requests", option="options"
         )
     if (":" in merged["server_id"]) != (":" in cidr):
         kind = "a MAC" if ":" in cidr else "an IPv4"
-        raise ValueError(f"options: server_id: must be {kind} address for {cidr}, not {merged['server_id']}")
+        raise InvalidRow(f"server_id: must be {kind} address for {cidr}, not {merged['server_id']}", option="options")
     servers = merged.get("dns_server")
     if servers and "^" not in servers and (":" in servers) != (":" in cidr):
-        raise ValueError(f"options: dns_server: must have the address family of {cidr}, not {servers}")
+        raise InvalidRow(f"dns_server: must have the address family of {cidr}, not {servers}", option="options")
 
 
 def _newer_dhcp_options(desired: dict[str, Any], current: dict[str, Any]) -> tuple[str, str] | None:
@@ -107,8 +121,10 @@ def _newer_dhcp_options(desired: dict[str, Any], current: dict[str, Any]) -> tup
     options = {key: value for key, value in desired.get("options", {}).items() if value is not None}
     if ":" not in desired.get("cidr", current.get("cidr", "")):
         return None
-    newest = max((DHCPV6[key].since, key) for key in {"server_id", *options} if key in DHCPV6)
-    return (f"options: {newest[1]} of DHCPv6", newest[0]) if newest[0] > "23.03" else None
+    since, newest = max((DHCPV6[key].since, key) for key in {"server_id", *options} if key in DHCPV6)
+    if since <= "23.03":
+        return None
+    return f"options: {newest} of DHCPv6", since
 
 
 DHCP_OPTIONS = Entity(

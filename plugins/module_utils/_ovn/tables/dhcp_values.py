@@ -27,27 +27,29 @@ def _elements(text: str) -> list[str]:
     inner = text.strip()
     if inner.startswith("{") != inner.endswith("}"):
         raise ValueError(f'"{text}" has only one brace; OVN reads lists in the form {{192.0.2.1, 192.0.2.2}}')
-    found = (inner[1:-1] if inner.startswith("{") else inner).replace(",", " ").split()
-    if not found:
+    elements = (inner[1:-1] if inner.startswith("{") else inner).replace(",", " ").split()
+    if not elements:
         raise ValueError("must not be empty; set it to null to remove it")
-    return found
+    return elements
 
 
 def _several(check: Check, text: str) -> str:
-    found = [word if _VARIABLE.fullmatch(word) else check(word) for word in _elements(text)]
-    if len({":" in word for word in found if word[0] != "^"}) > 1:
+    elements = [word if _VARIABLE.fullmatch(word) else check(word) for word in _elements(text)]
+    if len({":" in word for word in elements if word[0] != "^"}) > 1:
         raise ValueError(f'"{text}" contains both IPv4 and IPv6 addresses')
-    return found[0] if len(found) == 1 else f"{{{', '.join(found)}}}"
+    return elements[0] if len(elements) == 1 else f"{{{', '.join(elements)}}}"
 
 
 def _routes(text: str) -> str:
-    found = _elements(text)
-    if len(found) % 2:
+    elements = _elements(text)
+    if len(elements) % 2:
         raise ValueError(
             f'"{text}" must consist of networks, each followed by the address of its router, such as 10.2.0.0/16, '
             "10.1.0.1"
         )
-    pairs = [f"{syntax.prefix(network)},{syntax.ipv4(router)}" for network, router in zip(found[::2], found[1::2])]
+    pairs = [
+        f"{syntax.prefix(network)},{syntax.ipv4(router)}" for network, router in zip(elements[::2], elements[1::2])
+    ]
     return f"{{{', '.join(pairs)}}}"
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Attachment, Children, Column, Entity
+from .declare import Attachment, Children, Column, Entity, InvalidRow
 from .forms import Form, unless
 from .named import NAME
 from .service_keys import RESOLVER
@@ -42,19 +42,23 @@ def _answer(text: str) -> str:
 
 
 # ovn-controller searches for names in lower case without a trailing dot, and ignores addresses that are separated by
-# commas
-# only, although ovn-nb(5) allows them.
+# commas only, although ovn-nb(5) allows them.
 domain = Form(_name)
 answer = unless(r",|\.$", _answer)
 
 
 def _check_records(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     for name, text in (desired.get("records") or {}).items():
+        if text is None:
+            continue
         try:
-            if text is not None:
-                _name(text) if name.endswith(_REVERSE) else [syntax.ip(word) for word in text.split()]
+            if name.endswith(_REVERSE):
+                _name(text)
+            else:
+                for word in text.split():
+                    syntax.ip(word)
         except ValueError as e:
-            raise ValueError(f"records: {name}: {e}") from None
+            raise InvalidRow(f"{name}: {e}", option="records") from None
 
 
 DNS = Entity(

@@ -120,9 +120,9 @@ class Words:
         for word in self.words:
             if word.lower() == text.strip().lower():
                 return word
-        raise ValueError(
-            f'"{text}" must be {" or ".join(self.words) if len(self.words) < 3 else "one of " + ", ".join(self.words)}'
-        )
+        if len(self.words) < 3:
+            raise ValueError(f'"{text}" must be {" or ".join(self.words)}')
+        raise ValueError(f'"{text}" must be one of {", ".join(self.words)}')
 
 
 @dataclass(frozen=True)
@@ -140,9 +140,9 @@ class ListOf:
         """Return the elements with the separator between them."""
         if self.separator == " ":
             return " ".join(map(self.check, text.replace(",", " ").split()))
-        return (
-            self.separator.join(self.check(part.strip()) for part in text.split(self.separator)) if text.strip() else ""
-        )
+        if not text.strip():
+            return ""
+        return self.separator.join(self.check(part.strip()) for part in text.split(self.separator))
 
     def read(self, text: str) -> str:
         """Return a stored list, if OVN reads it."""

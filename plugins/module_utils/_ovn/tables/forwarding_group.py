@@ -9,12 +9,16 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Parent
+from .declare import Children, Column, Entity, InvalidRow, Parent
 
 
 def _check_forwarding_group(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     if "child_port" in desired and not all(desired["child_port"] or [""]):
-        raise ValueError("child_port: must not be empty; set at least one port, or remove the group with state: absent")
+        raise InvalidRow(
+            "must not be empty",
+            option="child_port",
+            remedy="set at least one port, or remove the group with state: absent",
+        )
 
 
 FORWARDING_GROUP = Entity(

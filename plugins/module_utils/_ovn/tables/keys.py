@@ -65,7 +65,7 @@ def device(text: str) -> str:
 
 def two_addresses(text: str) -> str:
     """An IPv4 address, an IPv6 address, or both."""
-    found = [syntax.ip(word) for word in text.replace(",", " ").split()]
-    if not found or len({":" in address for address in found}) < len(found):
+    addresses = [syntax.ip(word) for word in text.replace(",", " ").split()]
+    if not addresses or len({":" in address for address in addresses}) < len(addresses):
         raise ValueError(f'"{text}" must be one IPv4 address, one IPv6 address, or both with a space between them')
-    return " ".join(found)
+    return " ".join(addresses)

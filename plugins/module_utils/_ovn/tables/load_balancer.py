@@ -8,10 +8,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from . import backends as _backends
-from . import syntax
+from . import backends, syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Attachment, Child, Children, Column, Entity
+from .declare import Attachment, Child, Children, Column, Entity, InvalidRow
 from .keys import Addition
 from .service_keys import BALANCER, HEALTH_CHECK
 
@@ -21,7 +20,7 @@ _ZONE = Addition(r"^[^:]*:([\d.]+|\[.*\]):", "a backend in another availability 
 LOAD_BALANCER_HEALTH_CHECK = Entity(
     table="Load_Balancer_Health_Check",
     identity=("vip",),
-    columns=(Column("vip", check=_backends.vip_key), replace(OPTIONS, keys=HEALTH_CHECK), EXTERNAL_IDS),
+    columns=(Column("vip", check=backends.vip_key), replace(OPTIONS, keys=HEALTH_CHECK), EXTERNAL_IDS),
 )
 
 
@@ -35,36 +34,37 @@ def _is_ipv6(address: str) -> bool:
 
 def _canonical_vip(key: str) -> str:
     try:
-        return _backends.vip(key)
+        return backends.vip(key)
     except ValueError:
         return key
 
 
 def _check_options(desired: dict[str, Any], current: dict[str, Any] | None) -> None:
-    """Refuse contradictory options, and backends without a source address for health checks, unless the load balancer
-    is distributed.
+    """Refuse contradictory options, and backends without a source address for health checks.
+
+    A distributed load balancer needs no source addresses.
     """
     options = {**(current or {}).get("options", {}), **desired.get("options", {})}
     if options.get("template") == "true" and options.get("affinity_timeout") not in (None, "0"):
         # with both, ovn-controller 23.03 stops installing flows
-        raise ValueError("options: affinity_timeout: OVN has no affinity for templates; remove it, or template")
+        raise InvalidRow(
+            "affinity_timeout: OVN has no affinity for templates", option="options", remedy="remove it, or template"
+        )
     for address, port in desired.get("ip_port_mappings", {}).items():
         if port and ":" not in port and options.get("distributed") != "true":
-            raise ValueError(
-                f'ip_port_mappings: {address}: "{port}" has no source address for health checks; '
-                f"write for example {port}:10.1.0.2, "
-                "or set distributed to true in options"
+            raise InvalidRow(
+                f'{address}: "{port}" has no source address for health checks',
+                option="ip_port_mappings",
+                remedy=f"write for example {port}:10.1.0.2, or set distributed to true in options",
             )
 
 
 def _write_checked_vips(desired: dict[str, Any], current: dict[str, Any], checked: set[str]) -> None:
-    """Rewrite existing virtual addresses that have a health check in their canonical form, because ovn-northd compares
-    them as text.
-    """
-    for key, backends in current.get("vips", {}).items():
+    """Rewrite existing virtual addresses with a health check in canonical form: ovn-northd compares them as text."""
+    for key, targets in current.get("vips", {}).items():
         address = _canonical_vip(key)
         if address != key and address in checked and desired.get("vips") != {}:
-            desired["vips"] = {address: backends, **desired.get("vips", {}), key: None}
+            desired["vips"] = {address: targets, **desired.get("vips", {}), key: None}
 
 
 def _newer_load_balancer(desired: dict[str, Any], current: dict[str, Any]) -> tuple[str, str] | None:
@@ -72,36 +72,54 @@ def _newer_load_balancer(desired: dict[str, Any], current: dict[str, Any]) -> tu
     ports = [port for port in mappings.values() if ":" not in port]
     if ports:
         return f'ip_port_mappings: "{ports[0]}" without a source address, such as {ports[0]}:10.1.0.2,', "26.03"
-    added = [
-        address for address in mappings if _is_ipv6(address) and address not in current.get("ip_port_mappings", {})
-    ]
-    return (f"ip_port_mappings: a health check of the IPv6 backend {added[0]}", "23.03") if added else None
+    for address in mappings:
+        if _is_ipv6(address) and address not in current.get("ip_port_mappings", {}):
+            return f"ip_port_mappings: a health check of the IPv6 backend {address}", "23.03"
+    return None
+
+
+def _check_backends(vip: str, targets: str | None) -> None:
+    if vip.startswith("^") or not targets or "^" in targets:  # template variables can have any value
+        return
+    addresses = [vip, *targets.split(",")]
+    if len({_has_port(address) for address in addresses}) > 1:
+        raise InvalidRow(
+            f"{vip}: the virtual address and its backends must all have a port, or all have none", option="vips"
+        )
+    if len({_is_ipv6(address) for address in addresses}) > 1:
+        raise InvalidRow(f"{vip}: the virtual address and its backends must all be IPv4, or all IPv6", option="vips")
+
+
+def _resulting_vips(desired: dict[str, Any], current: dict[str, Any]) -> set[str]:
+    """Return the virtual addresses that the load balancer has after the task."""
+    if desired.get("vips") == {}:
+        return set()
+    vips = {_canonical_vip(key) for key in current.get("vips", {})}
+    for vip, targets in (desired.get("vips") or {}).items():
+        if targets is None:
+            vips.discard(vip)
+        else:
+            vips.add(vip)
+    return vips
 
 
 def _check_load_balancer(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
-    for vip, backends in (desired.get("vips") or {}).items():
-        if vip.startswith("^") or not backends or "^" in backends:  # template variables can have any value
-            continue
-        addresses = [vip, *backends.split(",")]
-        if len({_has_port(address) for address in addresses}) > 1:
-            raise ValueError(
-                f"vips: {vip}: the virtual address and its backends must all have a port, or all have none"
-            )
-        if len({_is_ipv6(address) for address in addresses}) > 1:
-            raise ValueError(f"vips: {vip}: the virtual address and its backends must all be IPv4, or all IPv6")
-    vips = set() if desired.get("vips") == {} else set(map(_canonical_vip, (current or {}).get("vips", {})))
-    for key, backends in (desired.get("vips") or {}).items():
-        (vips.discard if backends is None else vips.add)(key)
+    existing = current or {}
+    for vip, targets in (desired.get("vips") or {}).items():
+        _check_backends(vip, targets)
+
+    vips = _resulting_vips(desired, existing)
     checked = {check["vip"] for check in children.get("health_checks", [])}
-    for vip in sorted(checked - vips):
-        raise ValueError(f"health_checks: {vip} must be one of vips ({', '.join(sorted(vips))})")
+    unknown = checked - vips
+    if unknown:
+        raise InvalidRow(f"{min(unknown)} must be one of vips ({', '.join(sorted(vips))})", option="health_checks")
     _check_options(desired, current)
-    kept = (
-        []
-        if "health_checks" in children
-        else [check for check in (current or {}).get("health_check", []) if isinstance(check, dict)]
-    )
-    _write_checked_vips(desired, current or {}, checked | {_canonical_vip(check["vip"]) for check in kept})
+
+    if "health_checks" not in children:  # the existing ones remain
+        for check in existing.get("health_check", []):
+            if isinstance(check, dict):
+                checked.add(_canonical_vip(check["vip"]))
+    _write_checked_vips(desired, existing, checked)
 
 
 LOAD_BALANCER = Entity(
@@ -109,13 +127,13 @@ LOAD_BALANCER = Entity(
     identity=("name",),
     columns=(
         Column("name", check=syntax.non_empty),
-        Column("vips", "dict", check=_backends.backends, key_check=_backends.vip),
+        Column("vips", "dict", check=backends.backends, key_check=backends.vip),
         Column("protocol", choices=("tcp", "udp", "sctp"), empty="tcp"),
         Column(
             "ip_port_mappings",
             "dict",
-            check=_backends.port_mapping,
-            key_check=_backends.mapped_address,
+            check=backends.port_mapping,
+            key_check=backends.mapped_address,
             additions=(_ZONE,),
         ),
         Column("selection_fields", "list", choices=SELECTION_FIELDS, later={"ipv6_src": "25.03", "ipv6_dst": "25.03"}),

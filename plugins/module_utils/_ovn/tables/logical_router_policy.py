@@ -10,7 +10,7 @@ from typing import Any
 from . import syntax
 from .bfd import BFD_SESSION, check_sessions
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Parent, Ref
+from .declare import Children, Column, Entity, InvalidRow, Parent, Ref
 from .keys import TEMPLATES
 from .router_keys import POLICY
 
@@ -32,7 +32,7 @@ def _check_policy(desired: dict[str, Any], current: dict[str, Any] | None, child
         ("jump_chain", "jump"),
     ):
         if desired.get(option) and action != needed:
-            raise ValueError(f"{option}: only for the action {needed}, not {action}; remove it")
+            raise InvalidRow(f"only for the action {needed}, not {action}", option=option, remedy="remove it")
     if action == "reroute":
         _check_reroute(row, row.get("nexthops") or [], desired.get("bfd_sessions") or [])
     if action == "jump":
@@ -41,32 +41,41 @@ def _check_policy(desired: dict[str, Any], current: dict[str, Any] | None, child
 
 def _check_reroute(row: dict[str, Any], nexthops: list[str], sessions: list[str]) -> None:
     if not nexthops:
-        raise ValueError("nexthops: required for the action reroute; set the address of one router or more")
+        raise InvalidRow(
+            "required for the action reroute", option="nexthops", remedy="set the address of one router or more"
+        )
     kinds = {syntax.kind(nexthop) for nexthop in nexthops}
     if len(kinds) > 1:
-        raise ValueError(
-            f"nexthops: cannot contain both {' and '.join(sorted(kinds))}, because OVN would ignore the policy; "
-            "create one policy for each"
+        raise InvalidRow(
+            f"cannot contain both {' and '.join(sorted(kinds))}, because OVN would ignore the policy",
+            option="nexthops",
+            remedy="create one policy for each",
         )
     if row.get("output_port") and len(nexthops) > 1:
-        raise ValueError(
-            f"output_port: only for a policy with a single next hop, not {len(nexthops)} ({', '.join(nexthops)})"
+        raise InvalidRow(
+            f"only for a policy with a single next hop, not {len(nexthops)} ({', '.join(nexthops)})",
+            option="output_port",
         )
     if row.get("chain") and len(nexthops) > 1:
         # In this case, ovn-northd omits the chain from the match of the flow.
-        raise ValueError(
-            f"nexthops: a policy in a chain can have only one, not {len(nexthops)}: "
-            "OVN would also apply it to packets outside the chain"
+        raise InvalidRow(
+            (
+                f"a policy in a chain can have only one, not {len(nexthops)}: "
+                "OVN would also apply it to packets outside the chain"
+            ),
+            option="nexthops",
         )
     check_sessions("bfd_sessions", sessions, nexthops)
 
 
 def _check_jump(row: dict[str, Any]) -> None:
     if not row.get("jump_chain"):
-        raise ValueError("jump_chain: required for the action jump")
+        raise InvalidRow("required for the action jump", option="jump_chain")
     if row["jump_chain"] == row.get("chain"):
-        raise ValueError(
-            f"jump_chain: {row['jump_chain']} is the policy's own chain, which would create a loop; use another chain"
+        raise InvalidRow(
+            f"{row['jump_chain']} is the policy's own chain, which would create a loop",
+            option="jump_chain",
+            remedy="use another chain",
         )
 
 

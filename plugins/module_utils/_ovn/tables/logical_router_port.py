@@ -10,7 +10,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Child, Children, Column, Entity, Foreign, Parent, Ref
+from .declare import Child, Children, Column, Entity, Foreign, InvalidRow, Parent, Ref
 from .priorities import PRIORITY
 from .router_keys import ROUTER_ADVERTISEMENT, ROUTER_PORT
 
@@ -36,8 +36,8 @@ def _check_router_port(desired: dict[str, Any], current: dict[str, Any] | None, 
     if _has_delegated_prefix({"options": {**kept, **desired.get("options", {})}}):
         desired.pop("ipv6_prefix", None)
     if row.get("gateway_chassis") and row.get("ha_chassis_group"):
-        raise ValueError(
-            'gateway_chassis and ha_chassis_group: OVN uses only one of them; clear the other, with [] or ""'
+        raise InvalidRow(
+            "gateway_chassis and ha_chassis_group: OVN uses only one of them", remedy='clear the other, with [] or ""'
         )
 
 

@@ -11,7 +11,7 @@ from typing import Any
 from . import syntax
 from .bfd import BFD_SESSION, check_sessions
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Foreign, Parent
+from .declare import Children, Column, Entity, Foreign, InvalidRow, Parent
 from .router_keys import STATIC_ROUTE
 
 SELECTION_FIELDS = ("eth_src", "eth_dst", "ip_proto", "ip_src", "ip_dst", "ipv6_src", "ipv6_dst", "tp_src", "tp_dst")
@@ -19,22 +19,30 @@ SELECTION_FIELDS = ("eth_src", "eth_dst", "ip_proto", "ip_src", "ip_dst", "ipv6_
 
 def _check_route(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     row = {**(current or {}), **desired}
-    nexthop, prefix = row.get("nexthop", ""), desired.get("ip_prefix", "")
+    nexthop = row.get("nexthop", "")
+    prefix = desired.get("ip_prefix", "")
     if prefix.startswith("::ffff:") and "." in prefix:
-        raise ValueError(
-            f"ip_prefix: OVN takes {prefix} for an IPv4 network with an invalid length; write it in the form of IPv4, "
-            "such as 192.0.2.0/24"
+        raise InvalidRow(
+            f"OVN takes {prefix} for an IPv4 network with an invalid length",
+            option="ip_prefix",
+            remedy="write it in the form of IPv4, such as 192.0.2.0/24",
         )
     if nexthop == "discard" and row.get("output_port"):
-        raise ValueError("output_port: not supported for a discard route; remove it")
+        raise InvalidRow("not supported for a discard route", option="output_port", remedy="remove it")
     options = {**(current or {}).get("options", {}), **desired.get("options", {})}
     if nexthop == "discard" and options.get("ecmp_symmetric_reply") == "true":  # ovn-northd 25.03 crashes
-        raise ValueError("options: ecmp_symmetric_reply: not supported for a discard route; remove it")
+        raise InvalidRow(
+            "ecmp_symmetric_reply: not supported for a discard route", option="options", remedy="remove it"
+        )
     if not nexthop and not row.get("output_port"):
-        raise ValueError("nexthop: required unless output_port is set; set the address of the next router, or discard")
+        raise InvalidRow(
+            "required unless output_port is set",
+            option="nexthop",
+            remedy="set the address of the next router, or discard",
+        )
     if desired.get("bfd"):
         if nexthop in ("", "discard"):
-            raise ValueError("bfd: only for a route whose nexthop is an address; remove it")
+            raise InvalidRow("only for a route whose nexthop is an address", option="bfd", remedy="remove it")
         check_sessions("bfd", [desired["bfd"]], [nexthop])
 
 
@@ -56,7 +64,8 @@ def _rivals_of_route(desired: dict[str, Any]) -> dict[str, Any]:
 def _newer_route(desired: dict[str, Any], current: dict[str, Any]) -> tuple[str, str] | None:
     if "ip_prefix" not in desired and "nexthop" not in desired:
         return None
-    prefix, nexthop = (desired.get(column, current.get(column)) for column in ("ip_prefix", "nexthop"))
+    prefix = desired.get("ip_prefix", current.get("ip_prefix"))
+    nexthop = desired.get("nexthop", current.get("nexthop"))
     if not prefix or nexthop in (None, "", "discard") or (":" in prefix) is (":" in nexthop):
         return None
     # the NEWS of OVN says 24.09, which ignores it

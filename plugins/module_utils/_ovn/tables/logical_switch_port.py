@@ -12,7 +12,7 @@ from typing import Any, Optional
 from ..._base.addresses import parse_entry
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Child, Children, Column, Entity, Foreign, Parent, Ref
+from .declare import Child, Children, Column, Entity, Foreign, InvalidRow, Parent, Ref
 from .keys import Addition
 from .named import NAMED_DHCP_OPTIONS
 from .service_keys import HEALTH_CHECK
@@ -37,15 +37,16 @@ PORT_TYPES = ("", "router", "switch", "localnet", "localport", "l2gateway", "vte
 def _check_port(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     type_ = desired.get("type", (current or {}).get("type", ""))
     if type_ == "router" and current and current.get("type") == "external" and current.get("ha_chassis_group"):
-        raise ValueError(
-            "type: ovn-northd can no longer apply changes if an external port with a chassis group becomes a router "
-            "port; first remove the port in a task with wait: sb"
+        raise InvalidRow(
+            "ovn-northd can no longer apply changes if an external port with a chassis group becomes a router port",
+            option="type",
+            remedy="first remove the port in a task with wait: sb",
         )
     addresses = desired.get("addresses") or []
     if "router" in addresses and type_ != "router":
-        raise ValueError('addresses: "router" is only for ports of the type router')
+        raise InvalidRow('"router" is only for ports of the type router', option="addresses")
     if len(addresses) > 1 and sum("dynamic" in address.split() for address in addresses) > 1:
-        raise ValueError('addresses: only one element can be "dynamic"')
+        raise InvalidRow('only one element can be "dynamic"', option="addresses")
     _set_vlan(desired, current or {})
     _check_health_checks(desired, current or {}, children.get("health_checks"))
 
@@ -60,7 +61,9 @@ def _set_vlan(desired: dict[str, Any], current: dict[str, Any]) -> None:
     if desired.get("tag") is not None:
         tag = desired.pop("tag")
         if desired.get("tag_request") not in (None, tag):
-            raise ValueError(f"tag and tag_request: {tag} and {desired['tag_request']} differ; set only tag_request")
+            raise InvalidRow(
+                f"tag and tag_request: {tag} and {desired['tag_request']} differ", remedy="set only tag_request"
+            )
         if tag != (current.get("tag_request") or current.get("tag")):
             desired["tag_request"] = tag
     if desired.get("tag_request") == 0:
@@ -75,11 +78,9 @@ def _check_health_checks(
     if not checks and not current.get("health_checks"):
         return
     type_ = desired.get("type", current.get("type", ""))
-    existing = (
-        []
-        if checks is not None or current.get("type")
-        else [check for check in current.get("health_checks", []) if isinstance(check, dict)]
-    )
+    existing = []
+    if checks is None and not current.get("type"):
+        existing = [check for check in current.get("health_checks", []) if isinstance(check, dict)]
     if not checks and not existing:
         return
     known = _fixed_addresses(desired.get("addresses", current.get("addresses", [])))
@@ -87,20 +88,25 @@ def _check_health_checks(
         probed = {_canonical(check["address"]) for check in existing} & _fixed_addresses(current.get("addresses", []))
         lost = sorted(probed if type_ else probed - known)
         if lost:
-            raise ValueError(
-                f"health_checks: OVN would no longer check {', '.join(lost)}; set the health checks to keep, "
-                "or [] for none"
+            raise InvalidRow(
+                f"OVN would no longer check {', '.join(lost)}",
+                option="health_checks",
+                remedy="set the health checks to keep, or [] for none",
             )
         return
     if type_:
-        raise ValueError(f'health_checks: only for ports of workloads, whose type is empty, not "{type_}"')
+        raise InvalidRow(f'only for ports of workloads, whose type is empty, not "{type_}"', option="health_checks")
     for check in checks:
         _check_health_check(check, known)
 
 
 def _fixed_addresses(elements: Iterable[str]) -> set[str]:
     """Return the IP addresses of a port, except dynamic ones, which OVN does not check."""
-    return {ip.address for entry in map(parse_entry, elements) if not entry.dynamic for ip in entry.ips}
+    addresses: set[str] = set()
+    for entry in map(parse_entry, elements):
+        if not entry.dynamic:
+            addresses.update(ip.address for ip in entry.ips)
+    return addresses
 
 
 def _canonical(address: str) -> str:
@@ -111,19 +117,24 @@ def _canonical(address: str) -> str:
 
 
 def _check_health_check(check: Mapping[str, Any], known: set[str]) -> None:
-    protocol, port, address, source = check["protocol"], check.get("port", 0), check["address"], check["src_ip"]
+    protocol = check["protocol"]
+    port = check.get("port", 0)
+    address = check["address"]
+    source = check["src_ip"]
     if protocol == "icmp" and port:
-        raise ValueError(f"health_checks: port {port}: not supported for icmp; remove it")
+        raise InvalidRow(f"port {port}: not supported for icmp", option="health_checks", remedy="remove it")
     if protocol != "icmp" and not port:
-        raise ValueError(
-            f"health_checks: port: required to check {address} with {protocol}; must be between 1 and 65535"
+        raise InvalidRow(
+            f"port: required to check {address} with {protocol}; must be between 1 and 65535", option="health_checks"
         )
     if (":" in address) is not (":" in source):
-        raise ValueError(f"health_checks: src_ip {source} and address {address} must both be IPv4, or both IPv6")
+        raise InvalidRow(
+            f"src_ip {source} and address {address} must both be IPv4, or both IPv6", option="health_checks"
+        )
     if address not in known:
-        raise ValueError(
-            f"health_checks: {address} must be one of the port's fixed addresses "
-            f"({', '.join(sorted(known)) or 'it has none'})"
+        raise InvalidRow(
+            f"{address} must be one of the port's fixed addresses ({', '.join(sorted(known)) or 'it has none'})",
+            option="health_checks",
         )
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Child, Children, Column, Entity
+from .declare import Child, Children, Column, Entity, InvalidRow
 
 # The largest index by type. Open vSwitch reads an ERSPAN index as a hexadecimal number of at most five digits.
 _LARGEST = {"gre": 2**32 - 1, "erspan": 99999}
@@ -34,14 +34,16 @@ def _check_mirror(desired: dict[str, Any], current: dict[str, Any] | None, child
     if type_ is None:
         return
     if children.get("mirror_rules") and type_ != "lport":
-        raise ValueError(
-            f"mirror_rules: only for the type lport, not {type_}; remove them, or clear existing ones with []"
+        raise InvalidRow(
+            f"only for the type lport, not {type_}",
+            option="mirror_rules",
+            remedy="remove them, or clear existing ones with []",
         )
     if current and all(row[column] == old[column] for column in ("type", "sink", "index")):
         return  # keep values that others wrote, even if they are wrong
     tunnel = type_ in _LARGEST
     if not tunnel and desired.get("index", _NO_INDEX) not in (_NO_INDEX, old.get("index")):
-        raise ValueError(f"index: only for the types gre and erspan, not {type_}; remove it")
+        raise InvalidRow(f"only for the types gre and erspan, not {type_}", option="index", remedy="remove it")
     if current is None or tunnel != (old["type"] in _LARGEST):
         desired.setdefault("index", 0 if tunnel else _NO_INDEX)
     if tunnel:
@@ -52,10 +54,10 @@ def _check_tunnel(type_: str, row: dict[str, Any]) -> None:
     try:
         syntax.ip(row.get("sink", ""))
     except ValueError as e:
-        raise ValueError(f"sink: {e}, which is required for the type {type_}") from None
+        raise InvalidRow(f"{e}, which is required for the type {type_}", option="sink") from None
     index = row["index"]
     if not 0 <= index <= _LARGEST[type_]:
-        raise ValueError(f"index: {index} must be between 0 and {_LARGEST[type_]} for the type {type_}")
+        raise InvalidRow(f"{index} must be between 0 and {_LARGEST[type_]} for the type {type_}", option="index")
 
 
 MIRROR = Entity(

@@ -9,39 +9,54 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Parent, Ref
+from .declare import Children, Column, Entity, InvalidRow, Parent, Ref
 from .forms import Form
 from .router_keys import NAT_RULE
 
 
-def _check_nat(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
+def _prepare_nat(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
+    _set_stateless(desired, is_new=current is None)
+    existing = current or {}
+    row = {**existing, **desired}
+    _check_columns(row)
+    _check_options(row["type"], {**existing.get("options", {}), **desired.get("options", {})})
+
+
+def _set_stateless(desired: dict[str, Any], is_new: bool) -> None:
+    """Ensure that the row has options:stateless. ovn-nbctl lr-nat-add crashes on a dnat_and_snat row without it."""
     options = desired.get("options") or {}
-    cleared = "options" in desired and (not options or options.get("stateless", "") is None)
-    if current is None or cleared:
-        # ovn-nbctl lr-nat-add crashes on a dnat_and_snat row that lacks the key
+    is_cleared = "options" in desired and (not options or options.get("stateless", "") is None)
+    if is_new or is_cleared:
         desired["options"] = {**options, "stateless": options.get("stateless") or "false"}
-    row = {**(current or {}), **desired}
+
+
+def _check_columns(row: dict[str, Any]) -> None:
     if row.get("external_mac") and not row.get("logical_port"):
-        raise ValueError(
-            "external_mac: has no effect without logical_port; set both, for a distributed floating address"
+        raise InvalidRow(
+            "has no effect without logical_port",
+            option="external_mac",
+            remedy="set both, for a distributed floating address",
         )
     if row.get("logical_port") and row["type"] != "dnat_and_snat":
-        raise ValueError(f"logical_port: only for the type dnat_and_snat, not {row['type']}")
+        raise InvalidRow(f"only for the type dnat_and_snat, not {row['type']}", option="logical_port")
     if row["type"] != "snat" and "/" in row["logical_ip"]:
-        raise ValueError(
-            f"logical_ip: {row['logical_ip']!r} is a network; must be a single address for the type {row['type']}"
+        raise InvalidRow(
+            f"{row['logical_ip']!r} is a network; must be a single address for the type {row['type']}",
+            option="logical_ip",
         )
     if row.get("allowed_ext_ips") and row.get("exempted_ext_ips"):
-        raise ValueError("allowed_ext_ips and exempted_ext_ips: mutually exclusive; set only one of them")
+        raise InvalidRow("allowed_ext_ips and exempted_ext_ips: mutually exclusive", remedy="set only one of them")
     if (":" in row["external_ip"]) != (":" in row["logical_ip"]):
-        raise ValueError("external_ip and logical_ip: must both be IPv4, or both IPv6")
+        raise InvalidRow("external_ip and logical_ip: must both be IPv4, or both IPv6")
     if row.get("priority") and not row.get("match"):
-        raise ValueError("priority: only for a rule with match; set match too, or remove priority")
-    options = {**(current or {}).get("options", {}), **desired.get("options", {})}
-    if options.get("stateless") == "true" and row["type"] != "dnat_and_snat":
-        raise ValueError("options: stateless: only for the type dnat_and_snat")
-    if options.get("add_route") == "true" and row["type"] == "snat":
-        raise ValueError("options: add_route: only for the types dnat and dnat_and_snat")
+        raise InvalidRow("only for a rule with match", option="priority", remedy="set match too, or remove priority")
+
+
+def _check_options(type_: str, options: dict[str, Any]) -> None:
+    if options.get("stateless") == "true" and type_ != "dnat_and_snat":
+        raise InvalidRow("stateless: only for the type dnat_and_snat", option="options")
+    if options.get("add_route") == "true" and type_ == "snat":
+        raise InvalidRow("add_route: only for the types dnat and dnat_and_snat", option="options")
 
 
 def _nat_rivals(desired: dict[str, Any]) -> dict[str, Any]:
@@ -59,10 +74,8 @@ def _nat_rivals(desired: dict[str, Any]) -> dict[str, Any]:
         "exempted_ext_ips": "",
     }
     address = "logical_ip" if desired["type"] == "snat" else "external_ip"
-    return {
-        **conditions,
-        **{column: desired[column] for column in ("type", address, *conditions) if desired.get(column)},
-    }
+    given = {column: desired[column] for column in ("type", address, *conditions) if desired.get(column)}
+    return {**conditions, **given}
 
 
 NAT = Entity(
@@ -84,6 +97,6 @@ NAT = Entity(
         Column("options", "dict", keys=NAT_RULE),
         EXTERNAL_IDS,
     ),
-    prepare=_check_nat,
+    prepare=_prepare_nat,
     rivals=_nat_rivals,
 )

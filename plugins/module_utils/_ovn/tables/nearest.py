@@ -9,8 +9,24 @@ import difflib
 from collections.abc import Iterable
 
 
-def hint(name: str, existing: Iterable[str]) -> str:
-    """Return the end of a message about the name of a row that does not exist."""
+def nearest(name: str, existing: Iterable[str]) -> str | None:
+    """Return the existing name that is most like a misspelled one; `None` if none is similar."""
     alike = [other for other in existing if abs(len(other) - len(name)) <= 2]  # there can be 100,000 names
-    near = difflib.get_close_matches(name, alike, 1)
-    return f'; did you mean "{near[0]}"?' if near else "; create it, or check the spelling"
+    matches = difflib.get_close_matches(name, alike, 1)
+    return matches[0] if matches else None
+
+
+def suggestion(name: str, existing: Iterable[str], create: str = "create it") -> str:
+    """Return the remedy for the name of a row that does not exist.
+
+    :param create: how the user can create the row.
+    """
+    similar = nearest(name, existing)
+    if similar is None:
+        return f"{create}, or check the spelling"
+    return f'did you mean "{similar}"?'
+
+
+def hint(name: str, existing: Iterable[str], create: str = "create it") -> str:
+    """Return the `suggestion` as the end of a message."""
+    return f"; {suggestion(name, existing, create)}"

@@ -55,6 +55,12 @@ def _switch_port(row: Row) -> Iterator[str]:
 
 def _switch(row: Row) -> Iterator[str]:
     config = row.get("other_config", {})
+    yield from _multicast(config)
+    yield from _excluded_addresses(config)
+    yield from _evpn(config)
+
+
+def _multicast(config: Mapping[str, str]) -> Iterator[str]:
     if config.get("mcast_snoop") == "true" and config.get("mcast_querier", "true") == "true":
         source = config.get("mcast_ip4_src") or config.get("mcast_ip6_src")
         if not (source and config.get("mcast_eth_src")):
@@ -62,6 +68,9 @@ def _switch(row: Row) -> Iterator[str]:
                 "other_config: mcast_querier is enabled by default, but sends no queries without mcast_eth_src and "
                 "mcast_ip4_src or mcast_ip6_src; set them, or set mcast_querier to false"
             )
+
+
+def _excluded_addresses(config: Mapping[str, str]) -> Iterator[str]:
     if "exclude_ips" in config and "subnet" not in config:
         yield "other_config: exclude_ips has no effect without subnet; set both"
     elif "exclude_ips" in config:
@@ -71,6 +80,9 @@ def _switch(row: Row) -> Iterator[str]:
                 f"other_config: exclude_ips: {outside} is outside of subnet {config['subnet']}, so OVN ignores it; "
                 "remove it"
             )
+
+
+def _evpn(config: Mapping[str, str]) -> Iterator[str]:
     devices = [f"dynamic-routing-{name}-ifname" for name in ("bridge", "vxlan", "advertise")]
     missing = [key for key in devices if key not in config]
     if "dynamic-routing-vni" in config and missing:
@@ -107,9 +119,9 @@ def _router_port(row: Row) -> Iterator[str]:
         ("routing-protocol-redirect", "routing-protocols"),
         ("gateway_mtu_bypass", "gateway_mtu"),
     )
-    for one, other in pairs:
-        if one in options and other not in options:
-            yield f"options: {one} has no effect without {other}; set both"
+    for key, needed in pairs:
+        if key in options and needed not in options:
+            yield f"options: {key} has no effect without {needed}; set both"
 
 
 def _load_balancer(row: Row) -> Iterator[str]:
@@ -127,7 +139,8 @@ def _load_balancer(row: Row) -> Iterator[str]:
 
 def _templates(row: Row) -> Iterator[str]:
     options = row.get("options", {})
-    vips, template = row.get("vips") or {}, options.get("template") == "true"
+    vips = row.get("vips") or {}
+    template = options.get("template") == "true"
     for key, value in (("add_route", "true"), ("neighbor_responder", "reachable")):
         if template and options.get(key) == value:
             yield f"options: {key}: OVN does not support {value} for templates, and ignores it; remove it"

@@ -10,7 +10,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Child, Children, Column, Entity, Ref
+from .declare import Child, Children, Column, Entity, InvalidRow, Ref
 from .service_keys import HEALTH_CHECK
 
 NETWORK_FUNCTION_HEALTH_CHECK = Entity(
@@ -23,7 +23,9 @@ NETWORK_FUNCTION_HEALTH_CHECK = Entity(
 
 def _check_function(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     if any(check.get("name") == "" for check in children.get("health_check", [])):
-        raise ValueError("health_check: name: must not be empty; remove it to use the name of the network function")
+        raise InvalidRow(
+            "name: must not be empty", option="health_check", remedy="remove it to use the name of the network function"
+        )
 
 
 def _name_health_check(function: dict[str, Any], check: dict[str, Any]) -> dict[str, Any]:

@@ -62,14 +62,18 @@ def arrange(members: Iterable[GatewayMember], drained: Iterable[str]) -> dict[st
     """Return the priority and the note of each row, by uuid, if exactly these chassis are drained."""
     drained = set(drained)
     ordered = sorted(members, key=lambda member: (member.original, member.chassis))
-    last = [member for member in ordered if member.chassis in drained]
-    found: dict[str, tuple[int, Optional[str]]] = {}
-    for priority, member in enumerate(last):
-        found[member.uuid] = priority, f"{DRAINED} {member.original} {priority}"
-    before, now = -1, len(last) - 1
-    for member in ordered:
-        if member.chassis not in drained:
-            if member.original != before:  # equal priorities stay equal
-                before, now = member.original, max(member.original, now + 1)
-            found[member.uuid] = now, None if now == member.original else f"{RAISED} {member.original} {now}"
-    return found
+    lowest = [member for member in ordered if member.chassis in drained]
+    others = [member for member in ordered if member.chassis not in drained]
+    arranged: dict[str, tuple[int, Optional[str]]] = {}
+    for priority, member in enumerate(lowest):
+        arranged[member.uuid] = priority, f"{DRAINED} {member.original} {priority}"
+
+    priority = len(lowest) - 1
+    previous = -1
+    for member in others:
+        if member.original != previous:  # equal priorities stay equal
+            previous = member.original
+            priority = max(member.original, priority + 1)
+        note = None if priority == member.original else f"{RAISED} {member.original} {priority}"
+        arranged[member.uuid] = priority, note
+    return arranged

@@ -9,7 +9,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Parent
+from .declare import Children, Column, Entity, InvalidRow, Parent
 from .keys import TEMPLATES
 
 _RANGES = {"dscp": range(64), "mark": range(1, 1 << 32)}  # newer schemas allow the range of mark for dscp too
@@ -24,13 +24,17 @@ def _check_qos(desired: dict[str, Any], current: dict[str, Any] | None, children
     for key, value in desired.get("action", {}).items():
         values = _RANGES[key]
         if value is not None and value not in values:
-            raise ValueError(f"action: {key}: {value} must be between {values[0]} and {values[-1]}")
+            raise InvalidRow(f"{key}: {value} must be between {values[0]} and {values[-1]}", option="action")
     bandwidth = merged("bandwidth")
     if "burst" in bandwidth and "rate" not in bandwidth:
-        raise ValueError("bandwidth: burst: has no effect without rate; set both, or remove burst with null")
+        raise InvalidRow(
+            "burst: has no effect without rate", option="bandwidth", remedy="set both, or remove burst with null"
+        )
     given = "action" in desired or "bandwidth" in desired
     if (given or current is None) and not merged("action") and not bandwidth:
-        raise ValueError("action, bandwidth: a rule needs at least one of them; to remove the rule, use state: absent")
+        raise InvalidRow(
+            "action, bandwidth: a rule needs at least one of them", remedy="to remove the rule, use state: absent"
+        )
 
 
 QOS = Entity(

@@ -54,7 +54,8 @@ def needs(database: str, release: str, has: str) -> str:
     :param has: the server's schema version.
     """
     version = VERSIONS.get(database, {}).get(release)
-    return f"needs OVN {release} or newer{f' (schema {version})' if version else ''}; this server has {has}"
+    schema = f" (schema {version})" if version else ""
+    return f"needs OVN {release} or newer{schema}; this server has {has}"
 
 
 def release(database: str, version: str) -> str:
@@ -64,9 +65,7 @@ def release(database: str, version: str) -> str:
 
 
 def parse_version(text: str) -> Version:
-    """Return the numbers at the start of a version of OVN, such as `25.03.0` or the `northd_internal_version`; none if
-    it has another form.
-    """
+    """Return the numbers at the start of a version such as `25.03.0`; empty if the text has another form."""
     numbers = re.match(r"[0-9]+(\.[0-9]+)*", text)
     if not numbers:
         return ()
@@ -80,13 +79,14 @@ def northd_version(options: Mapping[str, str]) -> str:
 
 @cache
 def lacks(database: str, since: str, until: str, has: str) -> bool:
-    """Whether a server with the schema version `has` is older than the release `since`, or newer than `until`, if that
-    is not empty.
+    """Whether a server with the schema version `has` is older than the release `since`, or newer than `until`.
+
+    :param until: empty if there is no last release.
     """
     if _numbers(has) > _numbers(list(VERSIONS[database].values())[-1]):
         return bool(until)  # a release that is newer than all known ones
-    own = _numbers(release(database, has) or "0")
-    return own < _numbers(since or "0") or bool(until and own > _numbers(until))
+    server = _numbers(release(database, has) or "0")
+    return server < _numbers(since or "0") or bool(until and server > _numbers(until))
 
 
 def _numbers(version: str) -> list[int]:

@@ -8,13 +8,15 @@ from __future__ import annotations
 from typing import Any
 
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Ref
+from .declare import Children, Column, Entity, InvalidRow, Ref
 
 
 def _check_collector(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     if desired.get("probability") == 0:  # ovn-controller would ignore the ACLs that use the collector
-        raise ValueError(
-            "probability: 0 must be between 1 and 65535; to stop sampling, remove the samples from the ACLs"
+        raise InvalidRow(
+            "0 must be between 1 and 65535",
+            option="probability",
+            remedy="to stop sampling, remove the samples from the ACLs",
         )
 
 

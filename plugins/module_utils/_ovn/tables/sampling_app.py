@@ -8,12 +8,12 @@ from __future__ import annotations
 from typing import Any
 
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity
+from .declare import Children, Column, Entity, InvalidRow
 
 
 def _check_app(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     if desired.get("id") == 255 and desired.get("type", (current or {}).get("type")) == "drop":
-        raise ValueError("id: 255 must be between 1 and 254 for the type drop")
+        raise InvalidRow("255 must be between 1 and 254 for the type drop", option="id")
 
 
 SAMPLING_APP = Entity(

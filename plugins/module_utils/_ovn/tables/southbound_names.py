@@ -47,9 +47,7 @@ PROBLEMS = {
 
 
 class UniqueName(NamedTuple):
-    """A unique name: its kind, which is a table of the Southbound or one of the other keys of `PROBLEMS`, and the
-    text.
-    """
+    """A unique name. Its kind is a table of the Southbound, or one of the other keys of `PROBLEMS`."""
 
     kind: str
     name: str
@@ -62,8 +60,9 @@ def _value(row: Mapping[str, Any], source: str) -> Any:
 
 @dataclass(frozen=True, eq=False)
 class NameSource:
-    """The rows of a Northbound table that lead to a name: the text of `source`, between `prefix` and `suffix`, and the
-    number in `number`.
+    """The rows of a Northbound table that lead to a name.
+
+    The name is the text of `source` between `prefix` and `suffix`, followed by the number in `number`.
 
     :param source: the column, or `column:key` for a key of a map.
     :param number: a column that must not be empty or 0.
@@ -97,25 +96,34 @@ class NameSource:
             return ""
         if (self.number and not row.get(self.number)) or (self.unless and row.get(self.unless)):
             return ""
-        return f"{self.prefix}{text}{self.suffix}{f' {row[self.number]}' if self.number else ''}"
+        name = f"{self.prefix}{text}{self.suffix}"
+        return f"{name} {row[self.number]}" if self.number else name
 
     def has_group(self, row: Mapping[str, Any]) -> bool:
-        """Whether the port has a chassis group, which ovn-northd keeps if another port takes over the name in the same
-        transaction.
+        """Whether the port has a chassis group.
+
+        ovn-northd keeps the group if another port takes over the name in the same transaction.
         """
         return any(row.get(column) for column in self.group)
 
     def origin(self, name: str) -> tuple[tuple[str, str, Any], ...]:
         """Return the conditions for the rows that can have a name; empty if there cannot be one."""
-        name, number = name.rsplit(" ", 1) if self.number else (name, "0")
-        text = (
-            name[len(self.prefix) : len(name) - len(self.suffix)]
-            if name.startswith(self.prefix) and name.endswith(self.suffix)
-            else ""
-        )
+        conditions: list[tuple[str, str, Any]] = []
+        if self.number:
+            name, number = name.rsplit(" ", 1)
+        if not name.startswith(self.prefix) or not name.endswith(self.suffix):
+            return ()
+        text = name[len(self.prefix) : len(name) - len(self.suffix)]
+        if not text:
+            return ()
         column, _colon, key = self.source.partition(":")
-        condition = (column, "includes", ["map", [[key, text]]]) if key else (column, "==", text)
-        return (condition, *([(self.number, "==", int(number))] if self.number else [])) if text else ()
+        if key:
+            conditions.append((column, "includes", ["map", [[key, text]]]))
+        else:
+            conditions.append((column, "==", text))
+        if self.number:
+            conditions.append((self.number, "==", int(number)))
+        return tuple(conditions)
 
 
 _GATEWAY = ("gateway_chassis", "ha_chassis_group")

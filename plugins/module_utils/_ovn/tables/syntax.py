@@ -212,7 +212,9 @@ set_address = unless(rf"-|{_SHORT_MAC}|/0\d", _set_address)
 
 def kind(text: str) -> str:
     """The type of an element of an address set, in the plural."""
-    return "MAC addresses" if is_mac(text) else "IPv6 addresses" if ":" in text else "IPv4 addresses"
+    if is_mac(text):
+        return "MAC addresses"
+    return "IPv6 addresses" if ":" in text else "IPv4 addresses"
 
 
 def _port_range(text: str) -> str:

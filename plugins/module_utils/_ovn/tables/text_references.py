@@ -54,16 +54,28 @@ class TextReference:
 
     def found(self, columns: Mapping[str, Any]) -> Iterator[str]:
         """Return the names in the columns of a row."""
-        key = self.column.partition(":")[2]
         value = columns.get(self.name)
-        if not value or (self.only[0] and columns.get(self.only[0], self.only[1]) != self.only[1]):
+        if not value or not self._applies_to(columns):
             return
-        if isinstance(value, dict):
-            value = [value.get(key)] if key else value.values()
-        for text in [value] if isinstance(value, str) else value:
-            for name in self.names(text) if text else ():
+        for text in self._texts(value):
+            if not text:
+                continue
+            for name in self.names(text):
                 if name and not name.startswith("^"):  # a template variable
                     yield name
+
+    def _applies_to(self, columns: Mapping[str, Any]) -> bool:
+        column, needed = self.only
+        return not column or columns.get(column, needed) == needed
+
+    def _texts(self, value: Any) -> Any:
+        """Return the texts in the value of the column."""
+        if isinstance(value, str):
+            return [value]
+        if not isinstance(value, dict):
+            return value
+        key = self.column.partition(":")[2]
+        return [value.get(key)] if key else value.values()
 
 
 _SWITCH_PORT = Ref("Logical_Switch_Port")
