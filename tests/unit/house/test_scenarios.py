@@ -13,7 +13,8 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.scenarios import OPTIONAL, Tree
+from ansible_collections.northbound.ovn.tests.support.references import OPTIONAL, Tree
+from ansible_collections.northbound.ovn.tests.support.scenarios import concerned, every_scenario, nearest_scenarios
 
 SCENARIOS = sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
 INDIRECT = [
@@ -49,21 +50,39 @@ UNEXPLAINED = [
 TEXTS = ["docs/releases.md", "roles/ovn_pki/README.md", "tests/unit/house/test_house.py", "CHANGELOG.md"]
 
 
+NEAREST = {
+    "plugins/plugin_utils/_diagnose/explain/answer.py": "explain",
+    "plugins/plugin_utils/_manage/kubernetes/controller.py": "kubernetes",
+    "roles/ovn_relay/tasks/main.yml": "relay",
+    "playbooks/upgrade.yml": "upgrade",
+    "molecule/vtep/molecule.yml": "vtep",
+    "tools/images": "basic",
+}
+
+
 def test_concerned_scenarios() -> None:
     """One test, since reading all files takes seconds in each worker."""
     tree = Tree(ROOT)
-    concerned = tree.concerned([*tree.files, *UNEXPLAINED])
-    assert [file for file, scenario in INDIRECT if scenario not in concerned[file] or "dpdk" in concerned[file]] == []
-    assert [file for file in SHARED + UNEXPLAINED if concerned[file] != SCENARIOS] == []
-    assert [file for file in TEXTS if concerned[file]] == []
-    without = {
-        file
-        for file in concerned
-        if re.fullmatch(r"playbooks/\w+\.yml|roles/\w+/tasks/main\.yml", file) and not concerned[file]
+    users = concerned(tree, [*tree.files, *UNEXPLAINED])
+    assert [file for file, scenario in INDIRECT if scenario not in users[file] or "dpdk" in users[file]] == []
+    assert [file for file in SHARED + UNEXPLAINED if list(users[file]) != SCENARIOS] == []
+    assert [file for file in TEXTS if users[file]] == []
+    unused = {file for file in users if not users[file]}
+    without_scenario = set(filter(re.compile(r"playbooks/\w+\.yml|roles/\w+/tasks/main\.yml").fullmatch, unused))
+    assert without_scenario <= {"playbooks/drift.yml", "playbooks/undo.yml"}, "integration tests run only these two"
+    for file, scenario in NEAREST.items():
+        assert nearest_scenarios({file: users[file]}) == {scenario: [file]}
+
+
+def test_one_scenario_serves_several_files() -> None:
+    changes = {
+        "a": {"bgp": 1, "evpn": 1, "basic": 2},
+        "b": {"evpn": 3, "sid": 3},
+        "c": {"sid": 1, "evpn": 2},
+        "unused": {},
     }
-    assert without <= {"playbooks/drift.yml", "playbooks/undo.yml"}, (
-        "each playbook and role needs a scenario; integration tests run these two"
-    )
+    assert nearest_scenarios(changes) == {"evpn": ["a", "b"], "sid": ["c"]}
+    assert sorted(every_scenario(changes)) == ["basic", "bgp", "evpn", "sid"]
 
 
 def test_optional_roles_depend_on_their_word() -> None:
@@ -109,14 +128,16 @@ def test_all_kinds_of_changes_count(tmp_path: Path) -> None:
     for file, text in ((new, ""), (".config/molecule/config.yml", "ansible: {playbooks: {}}")):
         (tmp_path / file).parent.mkdir(parents=True)
         (tmp_path / file).write_text(text)
-    assert Tree(tmp_path).concerned([new]) == {new: ["new"]}
+    assert concerned(Tree(tmp_path), [new]) == {new: {"new": 0}}
 
 
 def _list(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([ROOT / "tools/test", "--list", *arguments], capture_output=True, text=True, check=False)
 
 
-@pytest.mark.parametrize("arguments", [[], ["no-such-commit"]])
+@pytest.mark.parametrize(
+    "arguments", [[], ["--all"], ["HEAD", "HEAD"], ["no-such-commit"], ["--all", "no-such-commit"]]
+)
 def test_wrong_commit(arguments: list[str]) -> None:
     done = _list("since", *arguments)
     assert (done.returncode, done.stdout) == (2, "")
