@@ -92,16 +92,13 @@ def _release_and_test(item: pytest.Item) -> tuple[int, str]:
     """Return the position of the test's OVN release, oldest first, and the test with its other parameters."""
     known = list(suites().values())
     release, others = 0, []
-    for name, value in (
-        item.callspec.params.items() if isinstance(item, pytest.Function) and hasattr(item, "callspec") else ()
-    ):
-        suite = (
-            value.parent.name
-            if isinstance(value, Path)
-            else suites().get(value, value)
-            if isinstance(value, str)
-            else None
-        )
+    parameters = item.callspec.params if hasattr(item, "callspec") else {}
+    for name, value in parameters.items():
+        suite = None
+        if isinstance(value, Path):
+            suite = value.parent.name
+        elif isinstance(value, str):
+            suite = suites().get(value, value)
         if suite in known:
             release = known.index(suite)
         else:

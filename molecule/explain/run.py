@@ -102,7 +102,9 @@ def shell(host: str, script: str) -> subprocess.CompletedProcess[str]:
         f"--env=OVN_SBCTL_OPTIONS={CTL_OPTIONS}",
         f"{PREFIX}-{host}",
     ]
-    command = [*([] if host == "localhost" else enter), "timeout", str(PATIENCE), "sh", "-ec", script]
+    command = ["timeout", str(PATIENCE), "sh", "-ec", script]
+    if host != "localhost":
+        command = enter + command
     return subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
 
 
@@ -155,25 +157,33 @@ def missing(words: list[str], text: str) -> list[str]:
     return [word for word in words if not re.search(word, text, re.IGNORECASE)]
 
 
-def mistakes(case: Case, answer: dict[str, Any], output: str) -> Iterator[str]:
-    """Yield the differences between the answer of `explain` and the expected one."""
+def wrong_verdict(case: Case, answer: dict[str, Any]) -> Iterator[str]:
+    """Yield how the cause, the faults and `connects` differ from the expected ones."""
     cause, faults, connects = answer["cause"], answer.get("faults", []), answer.get("connects")
     got = f"connects {connects}, cause {cause and cause['code']}, faults {[fault['code'] for fault in faults]}"
-    if case.cause or case.fault:
-        named = [one for one in ([cause] if cause else faults) if one["code"] == (case.cause if cause else case.fault)]
-        chassis = case.chassis if isinstance(case.chassis, list) else [case.chassis]
-        if not named:
-            yield f"expected cause {case.cause} or fault {case.fault}; got {got}"
-        elif not any(one["chassis"] in chassis for one in named):
-            yield f"expected the chassis {case.chassis}; got {named[0]['chassis']}"
-        if (cause and connects) or (case.traffic == "flows" and not connects):
-            yield f"connects is {connects}"
-    elif cause or not connects or (faults and case.file == "healthy"):
-        yield f"expected that it connects; got {got}"
+    if not case.cause and not case.fault:
+        if cause or not connects or (faults and case.file == "healthy"):
+            yield f"expected that it connects; got {got}"
+        return
+    candidates, code = ([cause], case.cause) if cause else (faults, case.fault)
+    named = [fault for fault in candidates if fault["code"] == code]
+    chassis = case.chassis if isinstance(case.chassis, list) else [case.chassis]
+    if not named:
+        yield f"expected cause {case.cause} or fault {case.fault}; got {got}"
+    elif not any(fault["chassis"] in chassis for fault in named):
+        yield f"expected the chassis {case.chassis}; got {named[0]['chassis']}"
+    if (cause and connects) or (case.traffic == "flows" and not connects):
+        yield f"connects is {connects}"
+
+
+def mistakes(case: Case, answer: dict[str, Any], output: str) -> Iterator[str]:
+    """Yield the differences between the answer of `explain` and the expected one."""
+    yield from wrong_verdict(case, answer)
     if case.file == "healthy":
-        contacted, way = set(re.findall(r"(?m)^(\w+) +: ok=", output)) - {"localhost"}, set(PATHS[case.path]["way"])
-        if not any(contacted == way | {central} for central in CENTRAL):
-            yield f"expected {sorted(way)} and one central host to be contacted; got {sorted(contacted)}"
+        contacted = set(re.findall(r"(?m)^(\w+) +: ok=", output)) - {"localhost"}
+        on_path = set(PATHS[case.path]["way"])
+        if not any(contacted == on_path | {central} for central in CENTRAL):
+            yield f"expected {sorted(on_path)} and one central host to be contacted; got {sorted(contacted)}"
     if lacking := missing(case.says, "\n".join(lines(answer["summary"]))):
         yield f"the summary lacks {lacking}"
     if not output.endswith("exit status 0"):
@@ -210,6 +220,19 @@ def judge_health(case: Case) -> tuple[list[str], list[str]]:
     return [f"the first problem of health lacks {lacking}"] if lacking else [], problems
 
 
+def break_site(case: Case) -> None:
+    """Cause the fault of a case, and wait for its effect on a real connection."""
+    path = PATHS[case.path]
+    if error := failures(case.damage):
+        raise LabError(f"the break failed: {error}")
+    wait("the fault has no effect", lambda: failures(case.evidence))
+    traffic = case.traffic or ("fails" if case.cause or case.fault else "flows")
+    if traffic == "fails":
+        wait("the fault has no effect", lambda: "" if connection_error(path) else "the connection works")
+    elif traffic == "flows":
+        wait("the connection fails", lambda: connection_error(path))
+
+
 def run(case: Case, options: argparse.Namespace) -> bool:
     """Break the site, ask, and repair it. Print the verdict, and return whether it is right."""
     path, begin = PATHS[case.path], time.monotonic()
@@ -219,14 +242,7 @@ def run(case: Case, options: argparse.Namespace) -> bool:
     wrong, said, seconds = [], [], []
     wait("the connection fails before the case", lambda: connection_error(path))
     try:
-        if error := failures(case.damage):
-            raise LabError(f"the break failed: {error}")
-        wait("the fault has no effect", lambda: failures(case.evidence))
-        traffic = case.traffic or ("fails" if case.cause or case.fault else "flows")
-        if traffic == "fails":
-            wait("the fault has no effect", lambda: "" if connection_error(path) else "the connection works")
-        elif traffic == "flows":
-            wait("the connection fails", lambda: connection_error(path))
+        break_site(case)
         for name, judge in judges.items():
             asked = time.monotonic()
             found, text = judge(case)

@@ -162,13 +162,13 @@ def measure(count: int, relays: int, everything: bool) -> Iterator[tuple[Any, ..
                 sum(cpu_seconds(server.pid) for server in servers) for servers in ([leader.daemon], members, copies)
             ]
 
-        def line(step: str, begin: float, end: float, before: list[float]) -> tuple[Any, ...]:
-            spent = [after - earlier for after, earlier in zip(costs(), before)]
+        def line(step: str, begin: float, end: float, before: list[float], repetitions: int = 1) -> tuple[Any, ...]:
+            spent = [(after - earlier) / repetitions for after, earlier in zip(costs(), before)]
             return (
                 count,
                 relays,
                 step,
-                end - begin,
+                (end - begin) / repetitions,
                 *spent,
                 megabytes(leader.daemon),
                 max(map(megabytes, copies), default=0.0),
@@ -200,8 +200,7 @@ def measure(count: int, relays: int, everything: bool) -> Iterator[tuple[Any, ..
             }
             run_module("logical_switch_port", arguments)
         end = time.time()
-        spent = line("change", begin, end, before)
-        yield (*spent[:3], *(figure / 2 for figure in spent[3:7]), *spent[7:])
+        yield line("change", begin, end, before, repetitions=2)
         while json.loads(light.stdout.readline())["number"] < nb.row("NB_Global")["nb_cfg"]:
             pass
 

@@ -112,7 +112,7 @@ class Competitor(ABC):
         with lines.open("w") as file:
             file.writelines(json.dumps(argv) + "\n" for argv in self.commands(step))
         self.output.touch()
-        before = [cpu_seconds(pid) for pid in (self.server.daemon.pid, *([self.helper] if self.helper else []))]
+        before = [cpu_seconds(pid) for pid in (self.server.daemon.pid, self.helper) if pid]
         done = subprocess.run(
             [sys.executable, "-S", HERE / "stopwatch.py", lines, self.output],
             capture_output=True,

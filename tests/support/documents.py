@@ -73,6 +73,24 @@ def with_random_rows(data: st.DataObject, network: Document, schema: Schema, pla
     return document
 
 
+def _change_row(data: st.DataObject, kind: Kind, row: Document, schema: Schema) -> None:
+    for option, value in data.draw(options(kind.entity, schema, required=False)).items():
+        if option in kind.branches and option in row:  # inline rows keep the columns that are not given
+            continue
+        if _is_map(kind, option) and value:
+            row[option] = {**dict.fromkeys(row.get(option, {})), **value}
+        else:
+            row[option] = value
+
+
+def _change_inline_rows(data: st.DataObject, kind: Kind, row: Document, schema: Schema) -> None:
+    for branch in kind.branches.values():
+        if branch.child and row.get(branch.option):
+            children = [row[branch.option]] if branch.child.single else row[branch.option]
+            for child in children:
+                child.update(data.draw(options(branch.kind.entity, schema, required=False)))
+
+
 def changed(data: st.DataObject, document: Document, schema: Schema, inline: bool = False) -> Document:
     """Generate a later version of a document: some rows are removed, others are changed.
 
@@ -89,16 +107,12 @@ def changed(data: st.DataObject, document: Document, schema: Schema, inline: boo
             siblings.remove(data.draw(st.sampled_from(siblings)))
     for number in data.draw(st.lists(some, max_size=3)):
         kind, siblings = lists[number]
-        row = data.draw(st.sampled_from(siblings)) if siblings else {}
-        for option, value in data.draw(options(kind.entity, schema, required=False)).items() if siblings else ():
-            if option not in kind.branches or option not in row:  # inline rows keep the columns that are not given
-                row[option] = (
-                    {**dict.fromkeys(row.get(option, {})), **value} if _is_map(kind, option) and value else value
-                )
-    for kind, row in [(kind, row) for kind, siblings in lists for row in siblings] if inline else ():
-        for branch in (branch for branch in kind.branches.values() if branch.child and row.get(branch.option)):
-            for one in [row[branch.option]] if branch.child.single else row[branch.option]:
-                one.update(data.draw(options(branch.kind.entity, schema, required=False)))
+        if siblings:
+            _change_row(data, kind, data.draw(st.sampled_from(siblings)), schema)
+    if inline:
+        for kind, siblings in lists:
+            for row in siblings:
+                _change_inline_rows(data, kind, row, schema)
     return later
 
 

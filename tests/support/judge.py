@@ -183,7 +183,10 @@ class Judge:
 
         def cfg() -> list[int]:
             row = nb.row("NB_Global")
-            return [row["sb_cfg"], sb.row("SB_Global")["nb_cfg"], *([row["hv_cfg"]] if reports else [])]
+            counters = [row["sb_cfg"], sb.row("SB_Global")["nb_cfg"]]
+            if reports:
+                counters.append(row["hv_cfg"])
+            return counters
 
         try:
             wait_for(lambda: set(cfg()) == {wanted} or not self._running, "", _PATIENCE)
@@ -307,7 +310,8 @@ def _remove(document: Document, refused: str) -> bool:
         with contextlib.suppress(LookupError, TypeError):
             for step in text.split(": ")[:2]:  # the option of a row, and the key of a map
                 inner = _get(shorter, path)
-                path += [step] if isinstance(inner, dict) and step in inner else []
+                if isinstance(inner, dict) and step in inner:
+                    path.append(step)
             _put(shorter, path, None)
     shorter = _without_none(shorter)
     if shorter == document:

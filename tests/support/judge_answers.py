@@ -98,7 +98,7 @@ DIFFERENCES: dict[str, Callable[[Case], bool]] = {
     "ovn-trace does not know the connection of a host that reaches itself through NAT": lambda case: (
         case.arrived in ([], [case.port]) and any("reaches itself" in limit for limit in case.limits)
     ),
-    "connection tracking takes the answer to a packet that it does not know for invalid, and ovn-trace does not": lambda case: (
+    "connection tracking marks the answer to an unknown packet as invalid, and ovn-trace does not": lambda case: (
         not case.allowed["passed"] and any("does not know the packet" in limit for limit in case.limits)
     ),
     (

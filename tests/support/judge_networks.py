@@ -154,6 +154,33 @@ class Generator:
         )
         return name
 
+    def _gateway_router(self, router: Row) -> None:
+        """Put a gateway router between the router and the physical network."""
+        self._edge = {
+            "name": "g",
+            "ports": [],
+            "static_routes": [],
+            "nat": [],
+            "policies": [],
+            "load_balancer": [],
+            "options": {"chassis": "gw1"},
+        }
+        self.document["logical_routers"].append(self._edge)
+        transit: Row = {"name": "join", "ports": [], "acls": [], "load_balancer": []}
+        self.document["logical_switches"].append(transit)
+        self._join(transit, router, ["100.64.0.1/24", "fd64::1/64"], "02:00:00:00:64:01")
+        self._join(transit, self._edge, ["100.64.0.2/24", "fd64::2/64"], "02:00:00:00:64:02")
+        router["static_routes"] += [
+            {"ip_prefix": "0.0.0.0/0", "nexthop": "100.64.0.2"},
+            {"ip_prefix": "::/0", "nexthop": "fd64::2"},
+        ]
+        self._edge["static_routes"] += [
+            {"ip_prefix": "10.0.0.0/8", "nexthop": "100.64.0.1"},
+            {"ip_prefix": "fd00::/16", "nexthop": "fd64::1"},
+        ]
+        if self._some(0.5):
+            self._edge["options"]["lb_force_snat_ip"] = "router_ip"
+
     def _routers(self) -> None:
         """Connect the switches, and the physical network through one of the kinds of gateways."""
         dice, switches = self._dice, self.document["logical_switches"]
@@ -164,13 +191,14 @@ class Generator:
                     switch, router, [f"10.{number}.0.1/24", f"fd00:{number}::1/64"], f"02:00:00:00:{number:02x}:01"
                 )
                 self.addresses += [f"10.{number}.0.1", f"fd00:{number}::1"]
-        routers = self.document["logical_routers"] = [router]
+        self.document["logical_routers"] = [router]
         self._edge: Row = router
         if self._feature(0.25):
             self._transit(router)
-        kind = dice.choice(
-            ["port", "port", "port", "router", "router", *([] if self._is_rich else ["none", "distributed"])]
-        )
+        kinds = ["port", "port", "port", "router", "router"]
+        if not self._is_rich:
+            kinds += ["none", "distributed"]
+        kind = dice.choice(kinds)
         if kind == "none":
             return
         wire = _localnet(OUTSIDE, "physical", 20 if self._some(0.3) else None)
@@ -188,30 +216,7 @@ class Generator:
                 ) and self._some(0.5):
                     row["options"] = {"reside-on-redirect-chassis": "true"}
         if kind == "router":
-            self._edge = {
-                "name": "g",
-                "ports": [],
-                "static_routes": [],
-                "nat": [],
-                "policies": [],
-                "load_balancer": [],
-                "options": {"chassis": "gw1"},
-            }
-            routers.append(self._edge)
-            transit: Row = {"name": "join", "ports": [], "acls": [], "load_balancer": []}
-            switches.append(transit)
-            self._join(transit, router, ["100.64.0.1/24", "fd64::1/64"], "02:00:00:00:64:01")
-            self._join(transit, self._edge, ["100.64.0.2/24", "fd64::2/64"], "02:00:00:00:64:02")
-            router["static_routes"] += [
-                {"ip_prefix": "0.0.0.0/0", "nexthop": "100.64.0.2"},
-                {"ip_prefix": "::/0", "nexthop": "fd64::2"},
-            ]
-            self._edge["static_routes"] += [
-                {"ip_prefix": "10.0.0.0/8", "nexthop": "100.64.0.1"},
-                {"ip_prefix": "fd00::/16", "nexthop": "fd64::1"},
-            ]
-            if self._some(0.5):
-                self._edge["options"]["lb_force_snat_ip"] = "router_ip"
+            self._gateway_router(router)
         gateway = self._join(public, self._edge, ["192.0.2.1/24", "2001:db8::1/64"], "02:00:00:00:ff:01", **more)
         self.addresses += ["192.0.2.1", "2001:db8::1", *STRANGERS, *FAR]
         if self._feature(0.3):
@@ -392,11 +397,11 @@ class Generator:
             "tcp.dst >= 80",
             "ip.ttl == 64",
         ]
-        parts = [
-            port,
-            *([dice.choice(addresses)] if self._some(0.7) else []),
-            *([dice.choice(protocols)] if self._some(0.6) else []),
-        ]
+        parts = [port]
+        if self._some(0.7):
+            parts.append(dice.choice(addresses))
+        if self._some(0.6):
+            parts.append(dice.choice(protocols))
         return " && ".join(parts if len(parts) > 1 else [port, "ip"])
 
     def _acl(self, to: bool, end: str) -> Row:
@@ -495,11 +500,16 @@ class Generator:
             or None
         )
 
+    def _workloads(self, ports: dict[str, Row]) -> dict[str, list[str]]:
+        """Return the IP addresses of the workloads, by port."""
+        plain = {name: row["addresses"][0].split()[1:] for name, row in ports.items() if "type" not in row}
+        virtual = {name: [row["options"]["virtual-ip"]] for name, row in ports.items() if row.get("type") == "virtual"}
+        return plain | virtual
+
     def requests(self, limit: int) -> list[Request]:
         """Return a sample of the packets from each port to each other port and address, with both IP versions."""
         ports = {row["name"]: row for switch in self.document["logical_switches"] for row in switch["ports"]}
-        own = {name: row["addresses"][0].split()[1:] for name, row in ports.items() if "type" not in row}
-        own |= {name: [row["options"]["virtual-ip"]] for name, row in ports.items() if row.get("type") == "virtual"}
+        own = self._workloads(ports)
         hosts = {name: ports[name]["options"].get("virtual-parents", name) for name in own}
         targets = [
             *((name, ip) for name, ips in own.items() for ip in ips),

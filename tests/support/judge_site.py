@@ -17,8 +17,8 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 Row = dict[str, Any]
 # ovn-northd only uses the actions that all chassis support.
-_FEATURES = """port-up-notif ct-no-masked-label ovn-ct-lb-related mac-binding-timestamp fdb-timestamp ls-dpg-column ct-commit-nat-v2 ct-commit-to-zone
-ct-next-zone ct-label-flush ct-state-save ovn-sample-with-registers"""
+_FEATURES = """port-up-notif ct-no-masked-label ovn-ct-lb-related mac-binding-timestamp fdb-timestamp
+ls-dpg-column ct-commit-nat-v2 ct-commit-to-zone ct-next-zone ct-label-flush ct-state-save ovn-sample-with-registers"""
 
 
 def _homes(document: Row) -> dict[str, str]:
@@ -127,7 +127,9 @@ def _neighbors(site: Site, document: Row) -> Iterator[Row]:
             known.setdefault(row["name"], {})[options["virtual-ip"]] = macs[options["virtual-parents"]]
     for binding in site.sb.rows("Port_Binding"):
         router, _dash, switch = binding["logical_port"].partition("-")
-        for address, mac in known.get(switch, {}).items() if router in ("r", "g") else ():
+        if router not in ("r", "g"):
+            continue
+        for address, mac in known.get(switch, {}).items():
             row = {"logical_port": binding["logical_port"], "datapath": binding["datapath"], "ip": address, "mac": mac}
             yield {"op": "insert", "table": "MAC_Binding", "row": row}
 

@@ -21,7 +21,10 @@ from ansible_collections.northbound.ovn.tests.support.wire import Wire, control
 # The packets in the syntax of Open vSwitch, which builds them. The tests recognise them by the last bytes of eth.src.
 _ETHER = "in_port(0),eth(src={src},dst={dst}),"
 _IP4 = "eth_type(0x0800),ipv4(src={ip4.src},dst={ip4.dst},proto={proto},tos={tos},ttl={ttl},frag={frag})"
-_IP6 = "eth_type(0x86dd),ipv6(src={ip6.src},dst={ip6.dst},label={label},proto={proto},tclass={tos},hlimit={ttl},frag={frag})"
+_IP6 = (
+    "eth_type(0x86dd),"
+    "ipv6(src={ip6.src},dst={ip6.dst},label={label},proto={proto},tclass={tos},hlimit={ttl},frag={frag})"
+)
 _KINDS = {
     "tcp": (_IP4 + ",tcp(src={l4.src},dst={l4.dst}),tcp_flags({flags})", 6),
     "tcp6": (_IP6 + ",tcp(src={l4.src},dst={l4.dst}),tcp_flags({flags})", 6),

@@ -39,9 +39,10 @@ def _rules(tiers: bool) -> st.SearchStrategy[Document]:
     protocols = st.none() | st.sampled_from(
         ["tcp", "udp", "icmp4", "tcp.dst == 1", "tcp.dst == {1, 2}", "tcp.dst != 1", "tcp.dst >= 2"]
     )
-    actions = st.sampled_from(
-        ["drop", "reject", "allow", "allow-related", "allow-stateless", *(["pass"] if tiers else [])]
-    )
+    known_actions = ["drop", "reject", "allow", "allow-related", "allow-stateless"]
+    if tiers:
+        known_actions.append("pass")
+    actions = st.sampled_from(known_actions)
 
     def rule(port: str, address: str | None, protocol: str | None, action: str, tier: int, late: bool) -> Document:
         to = port.startswith("outport")

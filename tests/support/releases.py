@@ -40,16 +40,22 @@ _ADDED = {
             "ACL.sample_est ACL.sample_new DHCP_Relay Logical_Router_Port.dhcp_relay NAT.match NAT.priority Sample "
             "Sample_Collector Sampling_App"
         ),
-        "25.03": """Load_Balancer.selection_fields=ipv6_src Load_Balancer.selection_fields=ipv6_dst Logical_Router_Policy.action=jump
-            Logical_Router_Policy.chain Logical_Router_Policy.jump_chain Logical_Router_Static_Route.selection_fields Logical_Switch_Port.peer
-            SSL.ssl_ciphersuites""",
-        "26.03": """ACL.network_function_group Logical_Router_Policy.output_port Logical_Switch_Port.health_checks Logical_Switch_Port_Health_Check
-            Network_Function Network_Function_Group Network_Function_Health_Check""",
+        "25.03": (
+            "Load_Balancer.selection_fields=ipv6_src Load_Balancer.selection_fields=ipv6_dst "
+            "Logical_Router_Policy.action=jump Logical_Router_Policy.chain Logical_Router_Policy.jump_chain "
+            "Logical_Router_Static_Route.selection_fields Logical_Switch_Port.peer SSL.ssl_ciphersuites"
+        ),
+        "26.03": (
+            "ACL.network_function_group Logical_Router_Policy.output_port Logical_Switch_Port.health_checks "
+            "Logical_Switch_Port_Health_Check Network_Function Network_Function_Group Network_Function_Health_Check"
+        ),
         "26.09": "Address_Set.options Network_Function_Group.mode=vtap",
     },
     "ovn-sb": {
-        "22.06": """Port_Binding.additional_chassis Port_Binding.additional_encap Port_Binding.port_security Port_Binding.requested_additional_chassis
-            Static_MAC_Binding""",
+        "22.06": (
+            "Port_Binding.additional_chassis Port_Binding.additional_encap Port_Binding.port_security "
+            "Port_Binding.requested_additional_chassis Static_MAC_Binding"
+        ),
         "22.09": "Load_Balancer.datapath_group MAC_Binding.timestamp",
         "22.12": "Chassis_Template_Var Mirror Port_Binding.mirror_rules",
         "23.09": (
@@ -111,8 +117,9 @@ def schema_of(release: str, name: str, directory: Path) -> Path:
     schema = json.loads((CACHE / "schemas" / suites()[base] / f"{name}.ovsschema").read_text())
     tables, newer = schema["tables"], release > base
     for since, added in sorted(_ADDED[name].items(), reverse=not newer):
-        for item in added.split() if min(release, base) < since <= max(release, base) else ():
-            _change(tables, item, newer)
+        if min(release, base) < since <= max(release, base):
+            for item in added.split():
+                _change(tables, item, newer)
     for since, place, keys, before, after in _LIMITS.get(name, ()):
         if min(release, base) < since <= max(release, base):
             table, column = place.split(".")

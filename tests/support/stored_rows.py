@@ -18,62 +18,63 @@ from ansible_collections.northbound.ovn.tests.support.random_rows import type_of
 Document = dict[str, Any]
 
 
-def store(db: Ovsdb, document: Document) -> None:
-    """Insert the rows. Root rows whose name exists get the rows below them."""
-    names = (f"stored{number}" for number in itertools.count())
-    operations: list[Document] = []
+class _Transaction:
+    """The operations that store rows."""
 
-    def columns(kind: Kind, given: Document) -> Document:
+    def __init__(self, db: Ovsdb) -> None:
+        self._db = db
+        self._numbers = itertools.count()
+        self.operations: list[Document] = []
+
+    def _columns(self, kind: Kind, given: Document) -> Document:
         row: Document = {}
         for option, value in given.items():
             several = value if isinstance(value, list) else [value]
             branch, column = kind.branches.get(option), kind.options.get(option)
             if branch:
-                row[branch.column] = ["set", [insert(branch.kind, one) for one in several]]
+                row[branch.column] = ["set", [self.insert(branch.kind, child) for child in several]]
             elif column and column.key:
                 row.setdefault(column.name, ["map", []])[1].append([column.key, column.in_map(value)])
             elif column and column.ref:
-                row[column.name] = [
-                    "set",
-                    [_uuid(db, column.ref.table, column.ref.columns(), name) for name in several],
-                ]
+                uuids = [_uuid(self._db, column.ref.table, column.ref.columns(), name) for name in several]
+                row[column.name] = ["set", uuids]
             elif isinstance(value, dict):
                 row.setdefault(option, ["map", []])[1].extend([key, item] for key, item in value.items())
             else:
                 row[option] = ["set", several]
         return row
 
-    def insert(kind: Kind, given: Document) -> list[str]:
-        entity, name = kind.entity, next(names)
-        operations.append({"op": "insert", "table": entity.table, "uuid-name": name, "row": columns(kind, given)})
+    def insert(self, kind: Kind, given: Document) -> list[str]:
+        name = f"stored{next(self._numbers)}"
+        row = self._columns(kind, given)
+        self.operations.append({"op": "insert", "table": kind.entity.table, "uuid-name": name, "row": row})
         return ["named-uuid", name]
 
+    def extend(self, kind: Kind, existing: Document, given: Document) -> None:
+        table = kind.entity.table
+        target = {"table": table, "where": [["_uuid", "==", existing["_uuid"]]]}
+        children = {branch.column for branch in kind.branches.values()}
+        without_name = {option: value for option, value in given.items() if option != "name"}
+        for column, value in self._columns(kind, without_name).items():
+            if type_of(self._db, table, column).is_map or column in children:
+                self.operations.append({"op": "mutate", "mutations": [[column, "insert", value]], **target})
+            else:
+                self.operations.append({"op": "update", "row": {column: value}, **target})
+
+
+def store(db: Ovsdb, document: Document) -> None:
+    """Insert the rows. Root rows whose name exists get the rows below them."""
+    transaction = _Transaction(db)
     for table, rows in document.items():
         kind = ROOTS[table]
+        has_names = "name" in db.schema["tables"][kind.entity.table]["columns"]
         for given in rows:
-            existing = (
-                db.rows(kind.entity.table, ["name", "==", given["name"]])
-                if "name" in db.schema["tables"][kind.entity.table]["columns"]
-                else []
-            )
-            if not existing:
-                insert(kind, given)
-                continue
-            for column, value in columns(
-                kind, {option: value for option, value in given.items() if option != "name"}
-            ).items():
-                whole = type_of(db, kind.entity.table, column).is_map or column in {
-                    branch.column for branch in kind.branches.values()
-                }
-                change = (
-                    {"op": "mutate", "mutations": [[column, "insert", value]]}
-                    if whole
-                    else {"op": "update", "row": {column: value}}
-                )
-                operations.append(
-                    {**change, "table": kind.entity.table, "where": [["_uuid", "==", existing[0]["_uuid"]]]}
-                )
-    db.transact(*operations)
+            existing = db.rows(kind.entity.table, ["name", "==", given["name"]]) if has_names else []
+            if existing:
+                transaction.extend(kind, existing[0], given)
+            else:
+                transaction.insert(kind, given)
+    db.transact(*transaction.operations)
 
 
 def _uuid(db: Ovsdb, table: str, columns: tuple[str, ...], name: str) -> list[str]:

@@ -13,7 +13,9 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 
 def _tasks(data: Any) -> Iterator[dict[str, Any]]:
-    for entry in data if isinstance(data, list) else []:
+    if not isinstance(data, list):
+        return
+    for entry in data:
         yield entry
         for key in ("tasks", "pre_tasks", "post_tasks", "handlers", "block", "rescue", "always"):
             yield from _tasks(entry.get(key))

@@ -240,42 +240,41 @@ def options(entity: Entity, schema: Schema, *, required: bool) -> Strategy:
     return mostly(sensible, anyhow)
 
 
-def _options(entity: Entity, schema: Schema, *, required: bool) -> Strategy:
-    columns = [
-        column
-        for column in entity.columns
-        if _has(schema, entity.table, column.name) and column.option not in entity.identity
-    ]
-    columns = [column for column in columns if column.name != "dynamic_addresses"]  # an existing port keeps its own
+def _generated_columns(entity: Entity, schema: Schema) -> list[Column]:
     marks = {foreign.mark for foreign in entity.foreign}  # rows with these keys belong to other programs
-    columns = [
-        replace(column, choices=tuple(c for c in column.choices if c not in marks)) if column.choices else column
-        for column in columns
-    ]
-    optional: dict[str, Strategy] = {
-        column.option: _option(column, _type(schema, entity.table, column.name)) for column in columns
-    }
+    columns = []
+    for column in entity.columns:
+        if not _has(schema, entity.table, column.name) or column.option in entity.identity:
+            continue
+        if column.name == "dynamic_addresses":  # an existing port keeps its own
+            continue
+        if column.choices:
+            columns.append(replace(column, choices=tuple(choice for choice in column.choices if choice not in marks)))
+        else:
+            columns.append(column)
+    return columns
+
+
+def _options(entity: Entity, schema: Schema, *, required: bool) -> Strategy:
+    optional: dict[str, Strategy] = {}
+    needed = set()
+    for column in _generated_columns(entity, schema):
+        column_type = _type(schema, entity.table, column.name)
+        optional[column.option] = _option(column, column_type)
+        if column.required or (column_type["min"] > 0 and (column.type == "list" or column.ref)):
+            needed.add(column.option)
     for child in entity.children:
         if _has(schema, entity.table, child.column):
-            optional[child.option] = _inline(child, schema, _type(schema, entity.table, child.column)["min"])
-    optional.update({a.option: st.lists(st.sampled_from(NAMES[a.table]), max_size=3) for a in entity.attachments})
-    given = {
-        column.option
-        for column in columns
-        if column.required
-        or (_type(schema, entity.table, column.name)["min"] > 0 and (column.type == "list" or column.ref))
-    }
-    given |= {
-        child.option
-        for child in entity.children
-        if _has(schema, entity.table, child.column) and _type(schema, entity.table, child.column)["min"]
-    }
-    fixed = {option: optional.pop(option) for option in given} if required else {}
+            least = _type(schema, entity.table, child.column)["min"]
+            optional[child.option] = _inline(child, schema, least)
+            if least:
+                needed.add(child.option)
+    for attachment in entity.attachments:
+        optional[attachment.option] = st.lists(st.sampled_from(NAMES[attachment.table]), max_size=3)
+    fixed = {}
     if required:
-        fixed.update(NEEDED.get(entity.table, {}))
-    return st.fixed_dictionaries(
-        fixed, optional={option: values for option, values in optional.items() if option not in fixed}
-    )
+        fixed = {option: optional[option] for option in needed} | NEEDED.get(entity.table, {})
+    return st.fixed_dictionaries(fixed, optional={name: optional[name] for name in optional if name not in fixed})
 
 
 def identity(entity: Entity, schema: Schema) -> Strategy:

@@ -42,12 +42,8 @@ def _run(self: ActionBase, *arguments: Any, **options: Any) -> dict[str, Any]:
     number, variables = next(_commands), self._templar.available_variables
     if self._task.delegate_to:
         return _really_run(self, *arguments, **options)
-    path = (
-        _ANSWERS
-        / hashlib.sha256(
-            f"{self._task.get_path()} {number} {variables.get('simulated_as', variables['inventory_hostname'])}".encode()
-        ).hexdigest()
-    )
+    host = variables.get("simulated_as", variables["inventory_hostname"])
+    path = _ANSWERS / hashlib.sha256(f"{self._task.get_path()} {number} {host}".encode()).hexdigest()
     if "simulated_as" not in variables:
         answer = _really_run(self, *arguments, **options)
         path.with_suffix(".part").write_text(json.dumps(answer))

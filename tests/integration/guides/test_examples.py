@@ -144,7 +144,7 @@ def _play(
     (directory / "play.yml").write_text(yaml.safe_dump(PLAY))
     for name, listed in tasks.items():
         (directory / f"{name}.yml").write_text(yaml.safe_dump(listed))
-    environment = {**ansible(directory), "PATH": os.pathsep.join([*([path] if path else []), os.environ["PATH"]])}
+    environment = {**ansible(directory), "PATH": os.pathsep.join(filter(None, [path, os.environ["PATH"]]))}
     environment["HOME"] = str(directory)  # for backups
     command = [program("ansible-playbook"), "--forks=4", "--inventory=hosts.yml", "play.yml"]
     done = subprocess.run(

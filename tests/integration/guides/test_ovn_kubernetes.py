@@ -32,7 +32,8 @@ PODS = {
 }
 KUBECTL = """#!/bin/sh
 case "$*" in
-    "get pods --namespace openshift-ovn-kubernetes --selector app=ovnkube-node --output json") cat "${0%/*}/pods.json" ;;
+    "get pods --namespace openshift-ovn-kubernetes --selector app=ovnkube-node --output json")
+        cat "${0%/*}/pods.json" ;;
     "-n openshift-ovn-kubernetes exec -i ovnkube-node-x7k2p -c nbdb -- /bin/sh -c "*)
         for command; do :; done
         exec /bin/sh -c "$(printf %s "$command" | sed "s#/usr/bin/python3#$PYTHON#g")" ;; # the image has the libraries

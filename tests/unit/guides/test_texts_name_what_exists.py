@@ -252,7 +252,8 @@ def test_options_in_guides() -> None:
 
 
 def test_files() -> None:
-    pattern = r"(?<![\w/.<>*}-])(?:docs|playbooks|tools|molecule|examples|tests|roles|meta|plugins|changelogs)/[\w./*-]*[\w*/]"
+    directories = "docs|playbooks|tools|molecule|examples|tests|roles|meta|plugins|changelogs"
+    pattern = rf"(?<![\w/.<>*}}-])(?:{directories})/[\w./*-]*[\w*/]"
     named = _unknown(pattern, [], *TEXTS, "Makefile", "tools/*")
     # Paths are relative to the repository, or in a role to the role.
     assert not {
@@ -391,5 +392,6 @@ def test_changelog_lists_everything() -> None:
                     **release.get("plugins", {}),
                     **release.get("objects", {}),
                 }
-                missing += [name] if name not in {entry["name"] for entry in entries.get(kind, [])} else []
+                if name not in {entry["name"] for entry in entries.get(kind, [])}:
+                    missing.append(name)
     assert not missing, "add them with: tools/env antsibull-changelog release --update-existing --reload-plugins"

@@ -56,24 +56,29 @@ def is_raw(value: Any, names: set[str]) -> bool:
     )
 
 
+def _raw_variables(tasks) -> set[str]:
+    """Return the variables that have texts of hosts or databases: results of modules, and what is made from them."""
+    files = [*ROOT.glob("roles/*/vars/main.yml"), *ROOT.glob("playbooks/vars/*.yml")]
+    variables = []
+    for path in files:
+        variables += (yaml.safe_load(path.read_text()) or {}).items()
+    for task in tasks.values():
+        variables += task.get("vars", {}).items()
+    registering = [task for task in tasks.values() if "register" in task]
+    names = {task["register"] for task in registering if READERS & task.keys()}
+    names -= {task["register"] for task in registering if "northbound.ovn.plan" in task}
+    while more := {name for name, value in variables if is_raw(value, names)} - names:
+        names |= more
+    return names
+
+
 def test_names_of_others() -> None:
     """Ansible prints the labels of loops and the messages of failed tasks as they are.
 
     JSON has neither control characters nor line breaks.
     """
     found = named_tasks()
-    files = [*ROOT.glob("roles/*/vars/main.yml"), *ROOT.glob("playbooks/vars/*.yml")]
-    variables = [
-        entry
-        for given in [yaml.safe_load(path.read_text()) for path in files]
-        + [task.get("vars") for task in found.values()]
-        if given
-        for entry in given.items()
-    ]
-    names = {task["register"] for task in found.values() if "register" in task and READERS & task.keys()}
-    names -= {task["register"] for task in found.values() if "register" in task and "northbound.ovn.plan" in task}
-    while more := {name for name, value in variables if is_raw(value, names)} - names:
-        names |= more
+    names = _raw_variables(found)
     loops = {name: task for name, task in found.items() if is_raw(task.get("loop", ""), names)}
     labels = [name for name, task in loops.items() if "to_json" not in task.get("loop_control", {}).get("label", "")]
     messages = [

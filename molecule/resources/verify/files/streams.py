@@ -1,8 +1,8 @@
 """Evaluate the streams that ran during an operation, and print the result as JSON.
 
 usage: streams.py END FILE...     END: when the streams were stopped, in seconds since 1970
-                                  FILE: the output of ping -D (its name ends in -pings or -outside), conversation.py (-conversation) or writes.py
-                                  (-writes); missing files are skipped
+                                  FILE: the output of ping -D (its name ends in -pings or -outside),
+                                  conversation.py (-conversation) or writes.py (-writes); missing files are skipped
 
 `still` is the longest time in seconds without a reply.
 """
