@@ -526,7 +526,7 @@ END
         chmod +x /run/iptables-legacy-save
         PATH=/run:$PATH PYTHONPATH=$ANSIBLE_COLLECTIONS_PATH "$python" -c '
 import json, subprocess
-from ansible_collections.northbound.ovn.plugins.module_utils._vswitch._host_ports import translated
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host_ports import translated
 print(json.dumps(translated(lambda command: (0, subprocess.check_output(command, text=True), ""))))'
     """
     forward = [{"protocol": "tcp", "port": 9000, "to": "192.168.250.20", "to_port": 22}]

@@ -29,7 +29,7 @@ NEWEST = list(suites())[-1]
 STATE = """
 import json, os, subprocess, time
 from pathlib import Path
-from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons, NotIsolated
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons, NotIsolated
 try:
     with Daemons(subprocess.run, time.monotonic() + 60) as daemons:
         pid = daemons.start(daemons.folder, ["sleep", "60"])

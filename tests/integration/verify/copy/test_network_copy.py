@@ -260,7 +260,7 @@ def test_layout() -> None:
 
 START = """
 import subprocess, sys, time
-from ansible_collections.northbound.ovn.plugins.module_utils._program._daemons import Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
 daemons = Daemons(subprocess.run, time.monotonic() + 60)
 print(daemons.folder, *(daemons.start(daemons.folder, ["sleep", "1000"]) for _ in range(2)), flush=True)
 sys.stdin.readline()

@@ -580,7 +580,7 @@ def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> N
         net.router(chr(96 + node), (node, {}), *join, options={"chassis": f"node-{node}"}, static_routes=routes)
     monkeypatch.setattr(
         in_copy,
-        "Twin",
+        "NetworkCopy",
         lambda *given: (started.append([place.name for place in given[-1].chassis]), NetworkCopy(*given))[1],
     )
     given = options(NEWEST, tmp_path, net, monkeypatch)
