@@ -1,8 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judge the operations of a plan, for one row as for a document: refuse those with which ovn-northd would stop, or
-could no longer apply changes.
+"""Refuse plans with which ovn-northd would stop, or could no longer apply changes; for one row as for a document.
 
 Each rule compares what the database would contain after the operations with what it contains now. So existing problems
 do not prevent other changes.
@@ -11,44 +10,21 @@ do not prevent other changes.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
-from functools import partial
-from itertools import permutations
-from typing import Any, NamedTuple
+from itertools import chain, permutations
+from typing import NamedTuple
 
 from ..._base.errors import Conflict
-from ..._base.ovsdb.client import Client, Select
-from ..._ovn.southbound.equal_routes import CONCERNED, equal_routes, repeated_addresses
+from ..._base.ovsdb.changes import Changes, Operation
+from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.query import having, including, with_set
+from ..._base.ovsdb.view import Row, View
+from ..._ovn.southbound.equal_routes import COLUMNS, CONCERNED, equal_routes, repeated_addresses
 from ..._ovn.tables.releases import needs, older
-from .side_effects import caused, several_gateways, side_effects
-
-Operations = list[dict[str, Any]]
+from .side_effects import PORT, ROUTER, ROUTER_PORT, SWITCH, caused, new_routers_with_several_gateways, side_effects
 
 _BFD, _BINDING = "BFD", "Static_MAC_Binding"
-_DISABLED = {
-    _BFD: (
-        'the router of the BFD session of port "{}" is disabled, and ovn-northd would crash; enable the router, '
-        "or remove the session"
-    ),
-    _BINDING: (
-        'port "{}" has a static MAC binding, with which ovn-northd would stop if the router is disabled; '
-        "remove the binding first"
-    ),
-}
-_RELAYING = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router_Port", "DHCP_Relay")
-_UNFIXED = (["set", []], "unknown", "dynamic", ["set", ["unknown", "dynamic"]])  # addresses without a fixed one
-# The switches that announce IP addresses by EVPN. The server finds them by the whole value, so that a task does not
-# read all switches.
-_ANNOUNCING = tuple(
-    Select(
-        "Logical_Switch",
-        (("other_config", "includes", ["map", [["dynamic-routing-redistribute", ",".join(order)]]]),),
-        ("name", "other_config", "ports"),
-    )
-    for count in (1, 2, 3)
-    for order in permutations(("fdb", "ip", "nat"), count)
-    if "ip" in order
-)
 _ASSIGNS = ("subnet", "ipv6_prefix", "mac_only")  # with one of these keys, OVN assigns a MAC address to a dynamic port
+_UNFIXED = ((), ("unknown",), ("dynamic",), ("unknown", "dynamic"))  # addresses without a fixed one
 
 
 class PlanProblem(NamedTuple):
@@ -63,18 +39,32 @@ class PlanProblem(NamedTuple):
     value: str = ""
 
 
-def judge(client: Client, operations: Operations, tables: Collection[str]) -> tuple[list[PlanProblem], list[str]]:
-    """Return the problems that operations cause, and warnings: about equal routes that the database already has, and
-    about other side effects.
+class _PortInSwitch(NamedTuple):
+    """The names of a port and of its switch."""
+
+    switch: str
+    port: str
+
+
+def judge(client: Client, operations: list[Operation], tables: Collection[str]) -> tuple[list[PlanProblem], list[str]]:
+    """Return the problems that operations cause, and warnings about existing equal routes and about side effects.
 
     :param tables: those of the task, which may change nothing.
     """
     if client.database != "OVN_Northbound":
         return [], []
-    routes, known = _routes(client, operations, tables)
-    rules = (_disabled_routers, _ignored_nat, _ports_without_mac, _unfixed_ports)
-    problems = [*(problem for rule in rules for problem in rule(client, operations)), *map(PlanProblem, routes)]
-    return problems, known if problems else [*known, *side_effects(client, operations)]
+    changes = Changes(client.schema, operations)
+    new_routes, existing_routes = _equal_routes(client, changes, tables)
+    problems = [
+        *_disabled_routers(client, changes),
+        *_ignored_nat(client, changes),
+        *_relays_with_ports_without_mac(client, changes),
+        *_announced_ports_without_ip(client, changes),
+        *map(PlanProblem, new_routes),
+    ]
+    if problems:
+        return problems, existing_routes
+    return [], [*existing_routes, *side_effects(client, changes)]
 
 
 def refuse_problems(problems: Iterable[PlanProblem], what: str) -> None:
@@ -89,142 +79,150 @@ def refuse_problems(problems: Iterable[PlanProblem], what: str) -> None:
 # -- disabled routers ------------------------------------------------------------------
 
 
-def _disabled_routers(client: Client, operations: Operations) -> Iterator[PlanProblem]:
-    """Since OVN 24.09, ovn-northd crashes because of the BFD sessions of disabled routers, also after each restart.
+def _disabled_routers(client: Client, changes: Changes) -> Iterator[PlanProblem]:
+    """Find disabled routers with which ovn-northd fails, which depends on its release."""
+    disabled = [uuid for uuid, enabled in changes.assigned(ROUTER, "enabled").items() if enabled is False]
+    if not older(client.schema.name, "24.09", client.schema.version):
+        yield from _sessions_of_disabled_routers(client, changes, disables=bool(disabled))
+    elif any(uuid not in changes.inserted(ROUTER) for uuid in disabled):
+        yield from _bindings_of_disabled_routers(client, changes)
 
-    Earlier releases cannot remove a
-    router from the Southbound while one of its ports has a static MAC binding.
-    """
-    table = _BINDING if older(client.schema.name, "24.09", client.schema.version) else _BFD
-    disabling = [
-        operation
-        for operation in operations
-        if operation.get("table") == "Logical_Router" and operation.get("row", {}).get("enabled") is False
-    ]
-    adding = [
-        operation["row"].get("logical_port", "")
-        for operation in operations
-        if table == _BFD and operation["op"] == "insert" and operation["table"] == _BFD
-    ]
-    if not disabling and not (adding and client.select(_ROUTERS)[0]):
+
+def _sessions_of_disabled_routers(client: Client, changes: Changes, disables: bool) -> Iterator[PlanProblem]:
+    """Since OVN 24.09, ovn-northd crashes because of the BFD sessions of disabled routers, also after each restart."""
+    new_sessions = {insert["row"].get("logical_port", "") for insert in changes.inserted(_BFD).values()}
+    if not disables and not new_sessions:
         return
-    known = _blocked(client, [], table)
-    for port, router in sorted(_blocked(client, operations, table).items()):
-        if port not in known and (table == _BFD or any(operation["op"] == "update" for operation in disabling)):
-            row = (_BFD, "logical_port", port) if port in adding else ("Logical_Router", "name", router)
-            yield PlanProblem(_DISABLED[table].format(port), *row)
+    for port, router in _newly_blocked_ports(client, changes, _BFD):
+        text = (
+            f'the router of the BFD session of port "{port}" is disabled, and ovn-northd would crash; '
+            "enable the router, or remove the session"
+        )
+        if port in new_sessions:
+            yield PlanProblem(text, _BFD, "logical_port", port)
+        else:
+            yield PlanProblem(text, ROUTER, "name", router)
 
 
-_ROUTERS = Select("Logical_Router", (("enabled", "==", False),), ("name", "ports"))
+def _bindings_of_disabled_routers(client: Client, changes: Changes) -> Iterator[PlanProblem]:
+    """Earlier releases cannot remove a router from the Southbound while one of its ports has a static MAC binding."""
+    for port, router in _newly_blocked_ports(client, changes, _BINDING):
+        text = (
+            f'port "{port}" has a static MAC binding, with which ovn-northd would stop if the router is disabled; '
+            "remove the binding first"
+        )
+        yield PlanProblem(text, ROUTER, "name", router)
 
 
-def _blocked(client: Client, operations: Operations, table: str) -> dict[str, str]:
-    """Return the ports of disabled routers that rows of `table` name, each with its router, as they will be after the
-    operations.
-    """
-    routers, ports, rows = client.preview(
-        operations, _ROUTERS, Select("Logical_Router_Port", (), ("_uuid", "name")), Select(table, (), ("logical_port",))
+def _newly_blocked_ports(client: Client, changes: Changes, table: str) -> list[tuple[str, str]]:
+    """Return the items of `_blocked_ports` whose ports only the changes block."""
+    view = View(
+        client, {ROUTER: ("name", "ports", "enabled"), ROUTER_PORT: ("name",), table: ("logical_port",)}, changes
     )
-    held = client.schema.column("Logical_Router", "ports")
-    router_of = {uuid: router["name"] for router in routers for uuid in held.to_native(router["ports"])}
-    named = {row["logical_port"] for row in rows}
-    return {
-        port["name"]: router_of[port["_uuid"][1]]
-        for port in ports
-        if port["_uuid"][1] in router_of and port["name"] in named
-    }
+    blocked = _blocked_ports(view, table)
+    if not blocked:
+        return []
+    already_blocked = _blocked_ports(view.before(), table)
+    return sorted((port, router) for port, router in blocked.items() if port not in already_blocked)
+
+
+def _blocked_ports(view: View, table: str) -> dict[str, str]:
+    """Return the names of the ports of disabled routers that rows of `table` name, each with that of its router."""
+    routers = view.find(ROUTER, "enabled", [False])
+    view.follow(routers, "ports")
+    router_of = {}
+    for router in routers:
+        for port in router.ports:
+            router_of[port.name] = router.name
+    return {row.logical_port: router_of[row.logical_port] for row in view.find(table, "logical_port", router_of)}
 
 
 # -- NAT with several gateway ports ----------------------------------------------------
 
 
-def _ignored_nat(client: Client, operations: Operations) -> Iterator[PlanProblem]:
+def _ignored_nat(client: Client, changes: Changes) -> Iterator[PlanProblem]:
     """Before OVN 22.06, ovn-northd ignores all NAT rules of a router with several gateway ports."""
     schema = client.schema
-    if not older(schema.name, "22.06", schema.version) or not any(
-        one.get("table") in ("Logical_Router", "Logical_Router_Port") for one in operations
-    ):
+    if not older(schema.name, "22.06", schema.version) or not changes.touches(ROUTER, ROUTER_PORT):
         return
-    for name in caused(partial(several_gateways, columns=("nat",)), client, operations):
+    for name in new_routers_with_several_gateways(client, changes, ("nat",)):
         text = (
             f'router "{name}" would have NAT rules and several gateway ports, '
             f"which {needs(schema.name, '22.06', schema.version)}"
         )
-        yield PlanProblem(text, "Logical_Router", "name", name)
+        yield PlanProblem(text, ROUTER, "name", name)
 
 
 # -- DHCP relays -----------------------------------------------------------------------
 
+# The ports of switches are read only for the few switches that a rule finds.
+_SWITCH_COLUMNS = {SWITCH: ("name", "other_config"), PORT: ("name", "type", "addresses")}
 
-def _ports_without_mac(client: Client, operations: Operations) -> Iterator[PlanProblem]:
-    """In a switch with a DHCP relay, ovn-northd reads the MAC address of each port without checking that there is one,
-    and can crash.
-    """
-    tables = {operation.get("table") for operation in operations}
-    if not client.schema.has("DHCP_Relay", "servers") or tables.isdisjoint(_RELAYING):
+
+def _relays_with_ports_without_mac(client: Client, changes: Changes) -> Iterator[PlanProblem]:
+    """In a switch with a DHCP relay, ovn-northd reads the MAC address of each port, and can crash if there is none."""
+    if not client.schema.has("DHCP_Relay", "servers") or not changes.touches(SWITCH, PORT, ROUTER_PORT, "DHCP_Relay"):
         return
-    if "DHCP_Relay" not in tables and not client.select(Select("DHCP_Relay", (), ("_uuid",)))[0]:
+    view = View(client, {**_SWITCH_COLUMNS, ROUTER_PORT: ("name",)}, changes)
+    if not view.all("DHCP_Relay"):
         return
-    new = caused(_without_mac, client, operations)
-    for switch in dict.fromkeys(switch for switch, _port in new):
-        ports = ", ".join(f'"{port}"' for own, port in new if own == switch)
+    names_by_switch: dict[str, list[str]] = {}
+    for switch, port in caused(_relayed_ports_without_mac, view):
+        names_by_switch.setdefault(switch, []).append(f'"{port}"')
+    for switch, names in names_by_switch.items():
         yield PlanProblem(
-            f'switch "{switch}" would have a DHCP relay and ports without a MAC address ({ports}), '
-            "with which ovn-northd can crash; "
-            "give them a MAC address in addresses"
+            f'switch "{switch}" would have a DHCP relay and ports without a MAC address ({", ".join(names)}), '
+            "with which ovn-northd can crash; give them a MAC address in addresses"
         )
 
 
-def _without_mac(client: Client, operations: Operations) -> set[tuple[str, str]]:
-    """Return the names of the switches with a relay and of their ports without a MAC address, as they will be after the
-    operations.
-    """
-    relaying, peers, switches = client.preview(
-        operations,
-        Select("Logical_Router_Port", (("dhcp_relay", "!=", ["set", []]),), ("name",)),
-        Select("Logical_Switch_Port", (("type", "==", "router"),), ("name", "options")),
-        Select("Logical_Switch", (), ("name", "other_config")),
+def _relayed_ports_without_mac(view: View) -> set[_PortInSwitch]:
+    switches = _switches_with_relay(view)
+    if not switches:
+        return set()
+    without_address, dynamic = view.search(
+        with_set(PORT, "addresses", [[], ["unknown"]]), with_set(PORT, "addresses", [["dynamic"]])
     )
-    routers = {row["name"] for row in relaying}
-    relayed = {row["name"] for row in peers if dict(row["options"][1]).get("router-port") in routers}
-    settings = {row["name"]: dict(row["other_config"][1]) for row in switches}
-    names = [name for name, config in settings.items() if config.get("dhcp_relay_port") in relayed]
+    not_assigning = [switch for switch in switches if switch.other_config.keys().isdisjoint(_ASSIGNS)]
+    return _workloads_in(view, switches, without_address) | _workloads_in(view, not_assigning, dynamic)
+
+
+def _switches_with_relay(view: View) -> list[Row]:
+    router_ports, switch_ports = view.search(having(ROUTER_PORT, "dhcp_relay"), including(PORT, "type", ["router"]))
+    relaying = {port.name for port in router_ports}
+    if not relaying:
+        return []
+    relay_ports = [port.name for port in switch_ports if port.options.get("router-port") in relaying]
+    return view.find(SWITCH, "other_config", relay_ports, key="dhcp_relay_port")
+
+
+def _workloads_in(view: View, switches: list[Row], ports: list[Row]) -> set[_PortInSwitch]:
+    """Return those of some ports that belong to a workload and are in one of the switches."""
+    names = {port.uuid: port.name for port in ports if not port.type}
     if not names:
         return set()
-    empty, unknown, dynamic, *held = client.preview(
-        operations,
-        *_ports_with(["set", []], "unknown", "dynamic"),
-        *(Select("Logical_Switch", (("name", "==", name),), ("ports",)) for name in names),
-    )
-    found: set[tuple[str, str]] = set()
-    for name, rows in zip(names, held):
-        own = {uuid for row in rows for uuid in client.schema.column("Logical_Switch", "ports").to_native(row["ports"])}
-        without = [*empty, *unknown, *([] if any(key in settings[name] for key in _ASSIGNS) else dynamic)]
-        found.update((name, port["name"]) for port in without if port["_uuid"][1] in own)
-    return found
-
-
-def _ports_with(*addresses: Any) -> Iterator[Select]:
-    """Return the selects for the ports of workloads with one of these values of `addresses`."""
-    return (
-        Select("Logical_Switch_Port", (("type", "==", ""), ("addresses", "==", value)), ("_uuid", "name"))
-        for value in addresses
-    )
+    view.read(switches, "ports")
+    workloads: set[_PortInSwitch] = set()
+    for switch in switches:
+        workloads.update(_PortInSwitch(switch.name, names[uuid]) for uuid in switch["ports"] if uuid in names)
+    return workloads
 
 
 # -- IP addresses that EVPN announces --------------------------------------------------
 
 
-def _unfixed_ports(client: Client, operations: Operations) -> Iterator[PlanProblem]:
-    """ovn-northd reads the first address of each port that it announces with its IP address, without checking that
-    there is one.
+def _announced_ports_without_ip(client: Client, changes: Changes) -> Iterator[PlanProblem]:
+    """ovn-northd reads the first address of each port that it announces with its IP address.
 
-    It crashes, also after
-    each restart.
+    If there is none, it crashes, also after each restart.
     """
-    if older(client.schema.name, "26.03", client.schema.version) or not any(map(_can_unfix, operations)):
+    if older(client.schema.name, "26.03", client.schema.version):
         return
-    for switch, port in caused(_unfixed, client, operations):
+    switch_keys = changes.keys_written(SWITCH, "other_config")
+    changes_announcements = any(key.startswith("dynamic-routing") for key in switch_keys)
+    if not changes_announcements and not _writes_port_without_fixed_address(changes):
+        return
+    for switch, port in caused(_announced_unfixed_ports, View(client, _SWITCH_COLUMNS, changes)):
         yield PlanProblem(
             f'switch "{switch}" announces IP addresses (other_config: dynamic-routing-redistribute: ip), '
             f'and port "{port}" has no fixed one, with which '
@@ -233,54 +231,55 @@ def _unfixed_ports(client: Client, operations: Operations) -> Iterator[PlanProbl
         )
 
 
-def _can_unfix(operation: dict[str, Any]) -> bool:
-    """Whether an operation gives a port other addresses than fixed ones, or changes what a switch announces."""
-    row = operation.get("row", {})
-    if operation.get("table") == "Logical_Switch_Port":
-        addresses = row.get("addresses", ["set", []] if operation["op"] == "insert" or "type" in row else "fixed")
-        return {"unknown", "dynamic"}.issuperset(addresses[1] if isinstance(addresses, list) else [addresses])
-    return operation.get("table") == "Logical_Switch" and "dynamic-routing" in str(operation)
+def _writes_port_without_fixed_address(changes: Changes) -> bool:
+    """Whether a port gets no fixed address, or is new or gets another type without getting addresses."""
+    addresses = changes.assigned(PORT, "addresses")
+    if any({"unknown", "dynamic"}.issuperset(entries) for entries in addresses.values()):
+        return True
+    return any(uuid not in addresses for uuid in chain(changes.inserted(PORT), changes.updated_in(PORT, "type")))
 
 
-def _unfixed(client: Client, operations: Operations) -> set[tuple[str, str]]:
-    """Return the names of the switches that announce IP addresses and of their ports without a fixed one, as they will
-    be after the operations.
-    """
-    if not any(client.preview(operations, *_ANNOUNCING)):
+def _announced_unfixed_ports(view: View) -> set[_PortInSwitch]:
+    announcing = view.find(SWITCH, "other_config", _modes_with_ip(), key="dynamic-routing-redistribute")
+    switches = [switch for switch in announcing if "dynamic-routing-vni" in switch.other_config]
+    if not switches:
         return set()
-    # both at once, since a new port has another uuid in each preview
-    results = client.preview(operations, *_ANNOUNCING, *_ports_with(*_UNFIXED))
-    names = {port["_uuid"][1]: port["name"] for rows in results[len(_ANNOUNCING) :] for port in rows}
-    switches = [
-        row
-        for rows in results[: len(_ANNOUNCING)]
-        for row in rows
-        if "dynamic-routing-vni" in dict(row["other_config"][1])
-    ]
-    own = client.schema.column("Logical_Switch", "ports")
-    return {
-        (switch["name"], names[uuid]) for switch in switches for uuid in own.to_native(switch["ports"]) if uuid in names
-    }
+    (ports,) = view.search(with_set(PORT, "addresses", _UNFIXED))
+    return _workloads_in(view, switches, ports)
+
+
+def _modes_with_ip() -> Iterator[str]:
+    """Return each value of dynamic-routing-redistribute that contains `ip`.
+
+    The server finds switches by the whole value, so that a task does not read all of them.
+    """
+    for count in (1, 2, 3):
+        for modes in permutations(("fdb", "ip", "nat"), count):
+            if "ip" in modes:
+                yield ",".join(modes)
 
 
 # -- announced routes ------------------------------------------------------------------
 
 
-def _routes(client: Client, operations: Operations, tables: Collection[str]) -> tuple[list[str], list[str]]:
-    """Return the routes that ovn-northd would write twice because of the operations, and those that it already does."""
+def _equal_routes(client: Client, changes: Changes, tables: Collection[str]) -> tuple[list[str], list[str]]:
+    """Return the routes that ovn-northd would write twice because of the changes, and those that it already does."""
     concerned = CONCERNED.intersection(tables)
-    if not concerned or (concerned == {"Logical_Switch_Port"} and not any(map(_can_repeat, operations))):
+    if not concerned:
+        return [], []
+    if concerned == {PORT} and not _can_repeat_route(changes):
         return [], []  # most ports are not announced
-    with_hosts = not concerned.isdisjoint(("Logical_Router", "Logical_Router_Port", "Logical_Switch_Port"))
-    found = equal_routes(client, operations, with_hosts)
-    known = equal_routes(client, [], with_hosts) if found and operations else found
-    return sorted(found - known), sorted(found & known)
+    with_hosts = not concerned.isdisjoint((ROUTER, ROUTER_PORT, PORT))
+    view = View(client, COLUMNS, changes)
+    routes = equal_routes(view, with_hosts)
+    if not routes or not changes.tables:
+        return [], sorted(routes)
+    existing = equal_routes(view.before(), with_hosts)
+    return sorted(routes - existing), sorted(routes & existing)
 
 
-def _can_repeat(operation: dict[str, Any]) -> bool:
-    """Whether an operation connects a switch port to a router, or gives it an address twice."""
-    row = operation.get("row", {})
-    addresses = row.get("addresses", "")
-    return "router-port" in str(operation) or bool(
-        repeated_addresses(addresses[1] if isinstance(addresses, list) else [addresses])
-    )
+def _can_repeat_route(changes: Changes) -> bool:
+    """Whether a switch port is connected to a router, or gets an address twice."""
+    if "router-port" in changes.keys_written(PORT, "options"):
+        return True
+    return any(map(repeated_addresses, changes.assigned(PORT, "addresses").values()))

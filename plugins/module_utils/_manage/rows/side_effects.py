@@ -11,153 +11,87 @@ from functools import partial
 from typing import Any, NamedTuple, TypeVar
 
 from ..._base.addresses import ips_of, split_endpoint
-from ..._base.ovsdb.client import MANY, Client, Select
-from ..._ovn.graph.routers import balancers_of
+from ..._base.ovsdb.changes import Changes
+from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.query import all_rows, having, including
+from ..._base.ovsdb.view import Row, View
 from ..._ovn.match.check import check
 from ..._ovn.match.parser import excerpt
 from ..._ovn.match.warnings import needing_ports
 from ..._ovn.southbound.equal_routes import is_within
-from ..._ovn.southbound.read import Row, native_of
 from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
 from ..._ovn.tables.releases import needs, northd_version, older, parse_version
 from .advice import SHOWN
 
-Operations = list[dict[str, Any]]
-_Found = TypeVar("_Found", str, tuple[str, str])
+SWITCH, PORT, ROUTER, ROUTER_PORT = "Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port"
+_GATEWAY_PORTS = (having(ROUTER_PORT, "gateway_chassis"), having(ROUTER_PORT, "ha_chassis_group"))
 
-# of a backend to its switch port and the source of its health checks
-_MAPPING = re.compile(r"([^:]+):(\[[^]]+\]|[^:]+)")
-_NAT = (
-    "_uuid",
-    "type",
-    "external_ip",
-    "logical_ip",
-    "gateway_port",
-    "match",
-    "priority",
-    "allowed_ext_ips",
-    "exempted_ext_ips",
-)
-_GATEWAYS = tuple(
-    Select("Logical_Router_Port", ((column, "!=", ["set", []]),), ("_uuid", "networks"))
-    for column in ("gateway_chassis", "ha_chassis_group")
-)
-_BALANCING = re.compile("load_balancer|gateway_chassis|ha_chassis_group")
-_BALANCERS = Select("Load_Balancer", (("health_check", "!=", ["set", []]),), ("_uuid", "ip_port_mappings"))
-_CHECKED_PORTS = Select("Logical_Switch_Port", (("health_checks", "!=", ["set", []]),), ("name", "health_checks"))
-_PORT_CHECKS = Select("Logical_Switch_Port_Health_Check", (), ("_uuid", "src_ip"))
-_BALANCED = (
-    Select("Logical_Router", (), ("name", "load_balancer", "load_balancer_group")),
-    Select("Load_Balancer_Group", (), ("_uuid", "load_balancer")),
-)
-_ADDRESSED = (
-    Select(
-        "Logical_Router",
-        (("nat", "!=", ["set", []]),),
-        ("_uuid", "name", "nat", "ports", "options", "load_balancer", "load_balancer_group"),
-    ),
-    Select("Logical_Router_Port", (), ("_uuid", "networks")),
-)
-_VNI = "dynamic-routing-vni"
-_STATEFUL = Select("ACL", (("action", "==", "allow-related"),), ("_uuid",))
-_RULES = ("ACL", "QoS")
-_CHOICE = re.compile(r"\|\||!|\{[^}]*@")  # with one of these, packets can match without one of the port groups
-_GROUPED = (
-    Select("Logical_Switch", (), ("name", "ports", "acls", "qos_rules")),
-    Select("Port_Group", (), ("name", "ports", "acls")),
-)
-_NETWORK = (
-    Select("Logical_Router", (), ("name", "ports")),
-    Select("Logical_Switch", (), ("name", "ports")),
-    Select("Logical_Switch_Port", (), ("_uuid", "name", "type", "addresses", "dynamic_addresses", "options")),
-    Select("Logical_Router_Port", (), ("_uuid", "name", "networks")),
-)
+_Finding = TypeVar("_Finding", bound="str | tuple[str, str]")
 
 
-def side_effects(client: Client, operations: Operations) -> list[str]:
-    """Return the warnings about what operations cause."""
-    found = [
-        *_rules_without_ports(client, operations),
-        *_sources_of_hosts(client, operations),
-        *_addresses_of_routers(client, operations),
-        *_unsupported_balancers(client, operations),
-        *_addresses_of_probes(client, operations),
-        *_stateful_rules(client, operations),
+def side_effects(client: Client, changes: Changes) -> list[str]:
+    """Return the warnings about what changes cause."""
+    warnings = [
+        *_rules_without_ports(client, changes),
+        *_hosts_with_several_sources(client, changes),
+        *_floating_ips_of_routers(client, changes),
+        *_unsupported_balancers(client, changes),
+        *_taken_sources_of_probes(client, changes),
+        *_stateful_rules_with_evpn(client, changes),
     ]
-    more = len(found) - SHOWN
-    return (
-        [
-            *found[:SHOWN],
-            f"and {more} more warnings about port groups, NAT rules, load balancers, health checks and EVPN",
-        ]
-        if more > 0
-        else found
-    )
-
-
-def caused(find: Callable[[Client, Operations], set[_Found]], client: Client, operations: Operations) -> list[_Found]:
-    """Return what `find` finds after the operations, but not before."""
-    found = find(client, operations)
-    return sorted(found - find(client, [])) if found else []
-
-
-def _preview(client: Client, operations: Operations, *selects: Select) -> list[list[Row]]:
-    """Return rows as they will be after the operations, with native values.
-
-    Columns that the server's release lacks are omitted.
-    """
-    schema = client.schema
-    some = [
-        select._replace(
-            columns=tuple(name for name in select.columns if name == "_uuid" or schema.has(select.table, name))
-        )
-        for select in selects
+    more = len(warnings) - SHOWN
+    if more <= 0:
+        return warnings
+    return [
+        *warnings[:SHOWN],
+        f"and {more} more warnings about port groups, NAT rules, load balancers, health checks and EVPN",
     ]
-    return [native_of(schema, select, rows) for select, rows in zip(some, client.preview(operations, *some))]
+
+
+def caused(find: Callable[[View], set[_Finding]], view: View) -> list[_Finding]:
+    """Return what `find` finds after the changes of a view, but not before."""
+    findings = find(view)
+    if not findings:
+        return []
+    return sorted(findings - find(view.before()))
 
 
 # -- port groups -------------------------------------------------------------------------
 
+_CHOICE = re.compile(r"\|\||!|\{[^}]*@")  # with one of these, packets can match without one of the port groups
+_RULE_COLUMNS = {
+    SWITCH: ("name", "ports", "acls", "qos_rules"),
+    "Port_Group": ("name", "ports", "acls"),
+    "ACL": ("match",),
+    "QoS": ("match",),
+}
 
-def _rules_without_ports(client: Client, operations: Operations) -> Iterator[str]:
-    """OVN skips a rule in each switch where a port group of its match has no port, even if packets can match without
-    the group.
+
+def _rules_without_ports(client: Client, changes: Changes) -> Iterator[str]:
+    """OVN skips a rule in each switch where a port group of its match has no port.
+
+    It does so even if packets can match without the group.
     """
-    matches = {
-        operation["row"].get("match", "")
-        for operation in operations
-        if operation.get("table") in _RULES and "row" in operation
-    }
-    needing = {
-        match: found for match in matches if "@" in match and _CHOICE.search(match) and (found := _needing(match))
-    }
-    if not needing:
-        return
-    wheres = [(("match", "==", match),) for match in needing] if len(needing) <= MANY else [()]
-    rules = [Select(table, where, ("_uuid", "match")) for table in _RULES for where in wheres]
-    switches, groups, *results = _preview(client, operations, *_GROUPED, *rules)
-    switch_of = {port: switch["name"] for switch in switches for port in switch["ports"]}
-    present = {group["name"]: {switch_of[port] for port in group["ports"] if port in switch_of} for group in groups}
-    places = {rule: {switch["name"]} for switch in switches for rule in (*switch["acls"], *switch["qos_rules"])}
-    places.update((rule, present[group["name"]]) for group in groups for rule in group["acls"])
-    skipped: dict[tuple[str, str], set[str]] = {}
-    for rule in (rule for rows in results for rule in rows):
-        for name in needing.get(rule["match"], ()):
-            if present.get(name):  # an empty group has a warning of its own
-                skipped.setdefault((name, rule["match"]), set()).update(
-                    places.get(rule["_uuid"], set()) - present[name]
-                )
-    for (name, match), names in sorted(skipped.items()):
+    needed_groups = {}  # by match
+    for match in {*changes.assigned("ACL", "match").values(), *changes.assigned("QoS", "match").values()}:
+        names = _needed_groups(match)
         if names:
-            where = f'switch "{min(names)}"' + (f" and {len(names) - 1} more" if len(names) > 1 else "")
-            yield (
-                f'port group {name} has no port in {where}, so OVN skips the whole rule "{excerpt(match)}" there; '
-                "write a rule for each port group"
-            )
+            needed_groups[match] = names
+    if not needed_groups:
+        return
+    skipping = _skipping_switches(View(client, _RULE_COLUMNS, changes), needed_groups)
+    for (group, match), switches in sorted(skipping.items()):
+        more = f" and {len(switches) - 1} more" if len(switches) > 1 else ""
+        yield (
+            f'port group {group} has no port in switch "{min(switches)}"{more}, '
+            f'so OVN skips the whole rule "{excerpt(match)}" there; write a rule for each port group'
+        )
 
 
-def _needing(match: str) -> list[str]:
+def _needed_groups(match: str) -> list[str]:
     """Return the port groups without whose ports OVN skips a match that packets can fit nevertheless."""
+    if "@" not in match or not _CHOICE.search(match):
+        return []
     try:
         expression = check(match)
     except ValueError:
@@ -165,172 +99,261 @@ def _needing(match: str) -> list[str]:
     return list(needing_ports(expression)) if expression else []
 
 
+def _skipping_switches(view: View, needed_groups: dict[str, list[str]]) -> dict[tuple[str, str], set[str]]:
+    """Return the names of the switches that skip a rule, by the port group that they lack and the rule's match."""
+    switches, groups, acls, qos_rules = view.search(
+        all_rows(SWITCH),
+        all_rows("Port_Group"),
+        including("ACL", "match", needed_groups),
+        including("QoS", "match", needed_groups),
+    )
+    switch_of_port: dict[str, str] = {}
+    switches_of_rule: dict[str, set[str]] = {}
+    for switch in switches:
+        switch_of_port.update(dict.fromkeys(switch["ports"], switch.name))
+        switches_of_rule.update({uuid: {switch.name} for uuid in switch["acls"] + switch["qos_rules"]})
+    switches_of_group = {}
+    for group in groups:
+        switches_of_group[group.name] = {switch_of_port[port] for port in group["ports"] if port in switch_of_port}
+        switches_of_rule.update(dict.fromkeys(group["acls"], switches_of_group[group.name]))
+
+    skipping: dict[tuple[str, str], set[str]] = {}
+    for rule in acls + qos_rules:
+        for name in needed_groups[rule.match]:
+            if not switches_of_group.get(name):
+                continue  # an empty group has a warning of its own
+            lacking = switches_of_rule.get(rule.uuid, set()) - switches_of_group[name]
+            if lacking:
+                skipping.setdefault((name, rule.match), set()).update(lacking)
+    return skipping
+
+
 # -- EVPN --------------------------------------------------------------------------------
 
+_VNI = "dynamic-routing-vni"
+_EVPN_COLUMNS = {"NB_Global": ("options",), SWITCH: ("name", "other_config"), "Port_Group": ("ports", "acls")}
 
-def _stateful_rules(client: Client, operations: Operations) -> Iterator[str]:
-    """Before ovn-controller 26.03.2, a stateful ACL in a switch stops the packets to the fabric that EVPN connects to
-    it.
-    """
-    if older(client.schema.name, "26.03", client.schema.version) or not any(map(_can_stop_evpn, operations)):
+
+def _stateful_rules_with_evpn(client: Client, changes: Changes) -> Iterator[str]:
+    """Before ovn-controller 26.03.2, a stateful ACL in a switch stops the packets to its EVPN fabric."""
+    if older(client.schema.name, "26.03", client.schema.version):
         return
-    (options,) = _preview(client, operations, Select("NB_Global", (), ("options",)))
-    if not any(STATEFUL_ACL_STOPS_EVPN.affects(parse_version(northd_version(row["options"]))) for row in options):
+    writes_stateful_acl = "allow-related" in changes.assigned("ACL", "action").values()
+    if not writes_stateful_acl and _VNI not in changes.keys_written(SWITCH, "other_config"):
         return
-    (switches,) = _preview(client, operations, Select("Logical_Switch", (), ("name", "other_config")))
-    connected = {row["name"] for row in switches if _VNI in row["other_config"]}
-    if not connected:
+    view = View(client, _EVPN_COLUMNS, changes)
+    versions = [parse_version(northd_version(row.options)) for row in view.all("NB_Global")]
+    if not any(map(STATEFUL_ACL_STOPS_EVPN.affects, versions)):
         return
-    switches, groups, stateful = _preview(client, operations, *_GROUPED, _STATEFUL)
-    rules = {row["_uuid"] for row in stateful}
-    ports = {port for group in groups if not rules.isdisjoint(group["acls"]) for port in group["ports"]}
+    connected = [switch for switch in view.all(SWITCH) if _VNI in switch.other_config]
+    for switch in _with_stateful_acls(view, connected):
+        yield (
+            f'switch "{switch.name}" is connected to the fabric by EVPN, '
+            "and has ACLs with the action allow-related, with which ovn-controller "
+            "before 26.03.2 drops the packets to the fabric; upgrade it, or use allow-stateless"
+        )
+
+
+def _with_stateful_acls(view: View, switches: list[Row]) -> Iterator[Row]:
+    """Return those of some switches that have a stateful ACL, or a port in a port group with one."""
+    if not switches:
+        return
+    acls, groups = view.search(including("ACL", "action", ["allow-related"]), all_rows("Port_Group"))
+    stateful_acls = {acl.uuid for acl in acls}
+    stateful_ports = set()
+    for group in groups:
+        if stateful_acls.intersection(group["acls"]):
+            stateful_ports.update(group["ports"])
+    view.read(switches, "acls")
+    view.read(switches, "ports")
     for switch in switches:
-        if switch["name"] in connected and not (rules.isdisjoint(switch["acls"]) and ports.isdisjoint(switch["ports"])):
-            yield (
-                f'switch "{switch["name"]}" is connected to the fabric by EVPN, '
-                "and has ACLs with the action allow-related, with which ovn-controller "
-                "before 26.03.2 drops the packets to the fabric; upgrade it, or use allow-stateless"
-            )
-
-
-def _can_stop_evpn(operation: dict[str, Any]) -> bool:
-    """Whether an operation writes a stateful ACL, or connects a switch to the fabric."""
-    table = operation.get("table")
-    return (table == "ACL" and operation.get("row", {}).get("action") == "allow-related") or (
-        table == "Logical_Switch" and _VNI in str(operation)
-    )
+        if stateful_acls.intersection(switch["acls"]) or stateful_ports.intersection(switch["ports"]):
+            yield switch
 
 
 # -- NAT rules ---------------------------------------------------------------------------
 
+_SOURCE_COLUMNS = {
+    ROUTER: ("name", "nat", "ports"),
+    ROUTER_PORT: ("networks",),
+    "NAT": (
+        "type",
+        "external_ip",
+        "logical_ip",
+        "gateway_port",
+        "match",
+        "priority",
+        "allowed_ext_ips",
+        "exempted_ext_ips",
+    ),
+}
+_FLOATING_IP_COLUMNS = {
+    ROUTER: ("name", "nat", "ports", "options", "load_balancer", "load_balancer_group"),
+    ROUTER_PORT: ("networks",),
+    "NAT": ("type", "external_ip"),
+}
 
-def _sources_of_hosts(client: Client, operations: Operations) -> Iterator[str]:
+
+class _Translation(NamedTuple):
+    """The packets of one host whose source address a NAT rule translates. Rules with equal ones compete."""
+
+    router: str
+    host: str
+    gateway_port: str
+    match: Any
+    priority: Any
+
+
+def _hosts_with_several_sources(client: Client, changes: Changes) -> Iterator[str]:
     """Several rules can translate the source address of one host: with equal priority, OVN uses either."""
-    written = {
-        operation["row"]["logical_ip"]
-        for operation in operations
-        if operation.get("table") == "NAT" and "logical_ip" in operation.get("row", {})
-    }
-    hosts = {_host(address) for address in written} - {""}
+    hosts = {_host(address) for address in changes.assigned("NAT", "logical_ip").values()} - {""}
     if not hosts:
         return
-    spellings = [f"{host}{length}" for host in hosts for length in ("", "/128" if ":" in host else "/32")]
-    wheres = [(("logical_ip", "==", text),) for text in spellings] if len(spellings) <= MANY else [()]
-    routers, *results = _preview(
-        client,
-        operations,
-        Select("Logical_Router", (("nat", "!=", ["set", []]),), ("name", "nat", "ports")),
-        *_GATEWAYS,
-        *(Select("NAT", where, _NAT) for where in wheres),
-    )
-    gateways = {row["_uuid"]: row["networks"] for rows in results[:2] for row in rows}
-    router_of = {uuid: router for router in routers for uuid in router["nat"]}
-    rules: dict[tuple[Any, ...], dict[str, str]] = {}
-    for row in (row for rows in results[2:] for row in rows):
-        limited = row.get("allowed_ext_ips") or row.get("exempted_ext_ips")
-        if row["type"] != "dnat" and not limited and _host(row["logical_ip"]) in hosts and row["_uuid"] in router_of:
-            router = router_of[row["_uuid"]]
-            port = row.get("gateway_port") or _gateway(
-                row["external_ip"], {port: gateways[port] for port in router["ports"] if port in gateways}
-            )
-            key = (router["name"], _host(row["logical_ip"]), port, row.get("match"), row.get("priority"))
-            rules.setdefault(key, {})[row["external_ip"]] = row["type"]
-    for (name, host, *_rest), types in rules.items():
-        if len(types) > 1:
-            names = " and ".join(f"{type_} {address}" for address, type_ in sorted(types.items()))
+    types: dict[_Translation, dict[str, str]] = {}  # by external address
+    for translation, rule in _translations(View(client, _SOURCE_COLUMNS, changes), hosts):
+        types.setdefault(translation, {})[rule.external_ip] = rule.type
+    for translation, competing in types.items():
+        if len(competing) > 1:
+            names = " and ".join(f"{type_} {address}" for address, type_ in sorted(competing.items()))
             yield (
-                f'router "{name}": {names} both translate the source address of {host}, and OVN uses either of them; '
-                "keep one, and remove the others or change their type to dnat"
+                f'router "{translation.router}": {names} both translate the source address of {translation.host}, '
+                "and OVN uses either of them; keep one, and remove the others or change their type to dnat"
             )
 
 
-def _addresses_of_routers(client: Client, operations: Operations) -> Iterator[str]:
-    """OVN drops packets to a router's own address, also if a floating IP is the same, unless source NAT or a load
-    balancer uses the address as well.
-    """
-    rows = [operation.get("row", {}) for operation in operations if operation.get("table") == "NAT"]
-    written = {row["external_ip"] for row in rows if "external_ip" in row and row.get("type") != "snat"}
-    if not written:
-        return
-    wheres = [(("external_ip", "==", address),) for address in written] if len(written) <= MANY else [()]
-    routers, ports, *results = _preview(
-        client, operations, *_ADDRESSED, *(Select("NAT", where, ("_uuid", "type", "external_ip")) for where in wheres)
+def _translations(view: View, hosts: set[str]) -> Iterator[tuple[_Translation, Row]]:
+    """Return the NAT rules that translate the source address of one of the hosts for all destinations."""
+    spellings = [*hosts, *(f"{host}/{_address_length(host)}" for host in hosts)]
+    rules, routers, with_chassis, with_group = view.search(
+        including("NAT", "logical_ip", spellings), having(ROUTER, "nat"), *_GATEWAY_PORTS
     )
-    router_of = {uuid: router["_uuid"] for router in routers for uuid in router["nat"]}
-    types: dict[tuple[str, str], set[str]] = {}
-    for rule in (rule for rules in results for rule in rules):
-        types.setdefault((router_of.get(rule["_uuid"], ""), rule["external_ip"]), set()).add(rule["type"])
-    networks = {row["_uuid"]: row["networks"] for row in ports}
+    gateways = {port.uuid: port for port in with_chassis + with_group}
+    router_of = _router_of_rules(routers)
+    for rule in rules:
+        is_limited = rule["allowed_ext_ips"] or rule["exempted_ext_ips"]
+        if rule.type == "dnat" or is_limited or rule.uuid not in router_of:
+            continue
+        router = router_of[rule.uuid]
+        port = rule["gateway_port"] or _implied_gateway(rule, router, gateways)
+        yield _Translation(router.name, _host(rule.logical_ip), port, rule.match, rule.priority), rule
+
+
+def _router_of_rules(routers: list[Row]) -> dict[str, Row]:
+    """Return the routers by the uuids of their NAT rules."""
+    router_of: dict[str, Row] = {}
     for router in routers:
-        accepted = set(ips_of(text for key, text in router["options"].items() if key.endswith("_force_snat_ip")))
-        own = {ip for port in router["ports"] for ip in ips_of(networks[port])}
-        for address in sorted(written & own - accepted):
-            if (
-                "snat" not in types.get((router["_uuid"], address), {"snat"})
-                and not router["load_balancer"]
-                and not router["load_balancer_group"]
-            ):
-                yield (
-                    f'router "{router["name"]}": {address} is its own address, '
-                    "so it drops the packets to this floating IP; "
-                    "use another address, or add a rule of the type snat with the same external_ip"
-                )
+        router_of.update(dict.fromkeys(router["nat"], router))
+    return router_of
 
 
-def _gateway(address: str, networks: dict[str, list[str]]) -> str:
-    """Return the gateway port of a rule that names none: the only one, or that with the network of the external
-    address.
-    """
-    return next((port for port, some in networks.items() if len(networks) == 1 or is_within(address, some)), "")
+def _implied_gateway(rule: Row, router: Row, gateways: dict[str, Row]) -> str:
+    """Return the gateway port of a rule that names none: the only one, or that in the external address's network."""
+    ports = [gateways[uuid] for uuid in router["ports"] if uuid in gateways]
+    for port in ports:
+        if len(ports) == 1 or is_within(rule.external_ip, port.networks):
+            return port.uuid
+    return ""
 
 
 def _host(address: str) -> str:
     """Return a single address without the length of its prefix; empty for a network."""
     host, _slash, length = address.partition("/")
-    return host if length in ("", "128" if ":" in host else "32") else ""
+    return host if length in ("", _address_length(host)) else ""
+
+
+def _address_length(address: str) -> str:
+    return "128" if ":" in address else "32"
+
+
+def _floating_ips_of_routers(client: Client, changes: Changes) -> Iterator[str]:
+    """OVN drops packets to a router's own address, also if a floating IP is the same.
+
+    It accepts them if source NAT or a load balancer uses the address as well.
+    """
+    written_types = changes.assigned("NAT", "type")
+    external_ips = changes.assigned("NAT", "external_ip")
+    floating_ips = {address for uuid, address in external_ips.items() if written_types.get(uuid) != "snat"}
+    if not floating_ips:
+        return
+    view = View(client, _FLOATING_IP_COLUMNS, changes)
+    rules, routers, _ports = view.search(
+        including("NAT", "external_ip", floating_ips), having(ROUTER, "nat"), all_rows(ROUTER_PORT)
+    )
+    router_of = _router_of_rules(routers)
+    types: dict[Row, dict[str, set[str]]] = {}  # of the rules, by router and external address
+    for rule in rules:
+        if rule.uuid in router_of:
+            types.setdefault(router_of[rule.uuid], {}).setdefault(rule.external_ip, set()).add(rule.type)
+    for router, types_by_address in types.items():
+        for address in sorted(_dropped_addresses(router).intersection(types_by_address)):
+            if "snat" not in types_by_address[address]:
+                yield (
+                    f'router "{router.name}": {address} is its own address, '
+                    "so it drops the packets to this floating IP; "
+                    "use another address, or add a rule of the type snat with the same external_ip"
+                )
+
+
+def _dropped_addresses(router: Row) -> set[str]:
+    """Return the addresses of a router to which it drops packets, unless a rule for source NAT uses them."""
+    if router["load_balancer"] or router["load_balancer_group"]:
+        return set()
+    addresses = set()
+    for port in router.ports:
+        addresses.update(ips_of(port.networks))
+    forced_sources = [text for key, text in router.options.items() if key.endswith("_force_snat_ip")]
+    return addresses.difference(ips_of(forced_sources))
 
 
 # -- several gateway ports ---------------------------------------------------------------
 
+_BALANCER_COLUMNS = ("load_balancer", "load_balancer_group")
 
-def _unsupported_balancers(client: Client, operations: Operations) -> Iterator[str]:
+
+def _unsupported_balancers(client: Client, changes: Changes) -> Iterator[str]:
     """Before OVN 25.03, load balancers work on one gateway port of a router at most."""
     schema = client.schema
-    concerned = (
-        one
-        for one in operations
-        if one.get("table") in ("Logical_Router", "Logical_Router_Port") and _BALANCING.search(str(one))
-    )
-    if older(schema.name, "25.03", schema.version) and any(concerned):
-        for name in caused(
-            partial(several_gateways, columns=("load_balancer", "load_balancer_group")), client, operations
-        ):
-            yield (
-                f'router "{name}" has load balancers and several gateway ports, '
-                f"which {needs(schema.name, '25.03', schema.version)}"
-            )
+    if not older(schema.name, "25.03", schema.version):
+        return
+    writes_gateway = changes.writes(ROUTER_PORT, "gateway_chassis", "ha_chassis_group")
+    if not writes_gateway and not changes.writes(ROUTER, *_BALANCER_COLUMNS):
+        return
+    for name in new_routers_with_several_gateways(client, changes, _BALANCER_COLUMNS):
+        yield (
+            f'router "{name}" has load balancers and several gateway ports, '
+            f"which {needs(schema.name, '25.03', schema.version)}"
+        )
 
 
-def several_gateways(client: Client, operations: Operations, columns: tuple[str, ...]) -> set[str]:
-    """Return the routers with several gateway ports and with rows in one of these columns, as they will be after the
-    operations.
-    """
-    results = _preview(
-        client,
-        operations,
-        *_GATEWAYS,
-        *(Select("Logical_Router", ((column, "!=", ["set", []]),), ("name", "ports")) for column in columns),
-    )
-    gateways = {port["_uuid"] for rows in results[: len(_GATEWAYS)] for port in rows}
-    return {
-        router["name"]
-        for rows in results[len(_GATEWAYS) :]
-        for router in rows
-        if len(gateways.intersection(router["ports"])) > 1
-    }
+def new_routers_with_several_gateways(client: Client, changes: Changes, columns: tuple[str, ...]) -> list[str]:
+    """Return the routers that only after the changes have both several gateway ports and rows in one of the columns."""
+    view = View(client, {ROUTER: ("name", "ports", *columns)}, changes)
+    return caused(partial(_routers_with_several_gateways, columns=columns), view)
+
+
+def _routers_with_several_gateways(view: View, columns: tuple[str, ...]) -> set[str]:
+    with_chassis, with_group, *results = view.search(*_GATEWAY_PORTS, *(having(ROUTER, column) for column in columns))
+    gateways = {port.uuid for port in with_chassis + with_group}
+    names: set[str] = set()
+    for routers in results:
+        names.update(router.name for router in routers if len(gateways.intersection(router["ports"])) > 1)
+    return names
 
 
 # -- health checks -----------------------------------------------------------------------
+
+# of a backend to its switch port and the source of its health checks
+_MAPPING = re.compile(r"(?P<port>[^:]+):(?P<source>\[[^]]+\]|[^:]+)")
+_PORT_CHECK = "Logical_Switch_Port_Health_Check"
+_PROBE_COLUMNS = {
+    "Load_Balancer": ("ip_port_mappings",),
+    "Load_Balancer_Group": ("load_balancer",),
+    _PORT_CHECK: ("src_ip",),
+    SWITCH: ("name", "ports"),
+    PORT: ("name", "type", "addresses", "dynamic_addresses", "options", "health_checks"),
+    ROUTER: ("name", *_BALANCER_COLUMNS),
+    ROUTER_PORT: ("name", "networks"),
+}
 
 
 class _Probe(NamedTuple):
@@ -338,75 +361,91 @@ class _Probe(NamedTuple):
 
     port: str
     source: str
-    routers: frozenset[str]
+    routers: frozenset[str] = frozenset()
 
 
-def _addresses_of_probes(client: Client, operations: Operations) -> Iterator[str]:
+def _taken_sources_of_probes(client: Client, changes: Changes) -> Iterator[str]:
     """OVN responds to ARP requests for the source address of health checks.
 
     If a host has this address, the others cannot reach it.
     """
-    tables = {operation.get("table") for operation in operations}
-    changed = not tables.isdisjoint(("Load_Balancer", "Load_Balancer_Health_Check", "Logical_Switch_Port_Health_Check"))
-    if not changed and "Logical_Switch_Port" not in tables:
+    changes_probes = changes.touches("Load_Balancer", "Load_Balancer_Health_Check", _PORT_CHECK)
+    if not changes_probes and not changes.touches(PORT):
         return
-    known = _probes(client, [])
-    probes = _probes(client, operations) if changed else known
-    new = _port_addresses(operations) if probes else set()
-    probes = {probe for probe in probes if probe not in known or probe.source in new}
+    view = View(client, _PROBE_COLUMNS, changes)
+    existing = _probes(view.before())
+    probes = _probes(view) if changes_probes else existing
     if not probes:
         return
-    routers, switches, ports, router_ports = _preview(client, operations, *_NETWORK)
-    router_of = {uuid: router["name"] for router in routers for uuid in router["ports"]}
-    owner = {row["name"]: router_of.get(row["_uuid"], "") for row in router_ports}
-    networks = {row["name"]: ips_of(row["networks"]) for row in router_ports}
-    by_uuid = {row["_uuid"]: row for row in ports}
+    written_addresses = set()
+    for entries in changes.assigned(PORT, "addresses").values():
+        written_addresses.update(ips_of(entries))
+    concerned = [probe for probe in probes if probe not in existing or probe.source in written_addresses]
+
+    ports = view.find(PORT, "name", [probe.port for probe in concerned])
+    switches = view.find(SWITCH, "ports", [port.uuid for port in ports])
+    peers = [_router_port_name(port) for port in view.follow(switches, "ports")]
+    router_ports = {port.name: port for port in view.find(ROUTER_PORT, "name", filter(None, peers))}
     for switch in switches:
-        own = [by_uuid[uuid] for uuid in switch["ports"]]
-        concerned = [probe for probe in probes if any(row["name"] == probe.port for row in own)]
-        for row in own if concerned else ():
-            peer = row["options"].get("router-port", "") if row["type"] == "router" else ""
-            addresses = networks.get(peer, []) if peer else ips_of([*row["addresses"], row["dynamic_addresses"]])
-            taken = {
-                probe.source: probe.port
-                for probe in concerned
-                if probe.source in addresses and owner.get(peer) not in probe.routers
-            }
-            for source, port in sorted(taken.items()):
+        yield from _taken_sources_in(switch, concerned, router_ports)
+
+
+def _taken_sources_in(switch: Row, probes: list[_Probe], router_ports: dict[str, Row]) -> Iterator[str]:
+    """Return a warning for each port of a switch that has the source address of a probe in this switch."""
+    names = {port.name for port in switch.ports}
+    probes_by_source: dict[str, list[_Probe]] = {}
+    for probe in probes:
+        if probe.port in names:
+            probes_by_source.setdefault(probe.source, []).append(probe)
+    for port in switch.ports:
+        peer = _router_port_name(port)
+        router_port = router_ports.get(peer)
+        if not peer:
+            addresses = ips_of([*port.addresses, port.dynamic_addresses])
+        else:
+            addresses = ips_of(router_port.networks) if router_port else []
+        for source in sorted(probes_by_source.keys() & addresses):
+            routers = {router.name for router in router_port.referrers(ROUTER, "ports")} if router_port else set()
+            checked_ports = [probe.port for probe in probes_by_source[source] if routers.isdisjoint(probe.routers)]
+            if checked_ports:
                 yield (
-                    f'switch "{switch["name"]}": {source} is the source of health checks of port "{port}", '
-                    f'and the address of port "{row["name"]}", '
+                    f'switch "{switch.name}": {source} is the source of health checks of port "{min(checked_ports)}", '
+                    f'and the address of port "{port.name}", '
                     "which other hosts therefore cannot reach: OVN responds to ARP requests for it; "
                     "use an address that no port has"
                 )
 
 
-def _probes(client: Client, operations: Operations) -> set[_Probe]:
-    """Return the ports that have health checks after the operations."""
-    schema = client.schema
-    has_port_checks = schema.has("Logical_Switch_Port", "health_checks")
-    balancers, routers, groups, *others = _preview(
-        client, operations, _BALANCERS, *_BALANCED, *((_CHECKED_PORTS, _PORT_CHECKS) if has_port_checks else ())
-    )
-    members = {group["_uuid"]: group["load_balancer"] for group in groups}
-    found = set()
-    for row in balancers:
-        # Since OVN 26.03, the address can be that of a router that has the load balancer, too.
-        own = () if older(schema.name, "26.03", schema.version) else routers
-        with_it = frozenset(router["name"] for router in own if row["_uuid"] in balancers_of(router, members))
-        mappings = filter(None, map(_MAPPING.match, row["ip_port_mappings"].values()))
-        found |= {_Probe(mapping[1], split_endpoint(mapping[2])[0], with_it) for mapping in mappings}
-    if others:
-        sources = {row["_uuid"]: row["src_ip"] for row in others[1]}
-        found |= {_Probe(row["name"], sources[uuid], frozenset()) for row in others[0] for uuid in row["health_checks"]}
-    return found
+def _router_port_name(port: Row) -> str:
+    """Return the name of the router port that a switch port attaches; empty for other types of ports."""
+    return str(port.options.get("router-port", "")) if port.type == "router" else ""
 
 
-def _port_addresses(operations: Operations) -> set[str]:
-    """Return the addresses that operations give to switch ports."""
-    given = (
-        operation["row"].get("addresses", "")
-        for operation in operations
-        if operation.get("table") == "Logical_Switch_Port" and "row" in operation
+def _probes(view: View) -> set[_Probe]:
+    """Return the health checks of load balancers and of switch ports."""
+    balancers, ports, _checks = view.search(
+        having("Load_Balancer", "health_check"), having(PORT, "health_checks"), all_rows(_PORT_CHECK)
     )
-    return set(ips_of(text for value in given for text in (value[1] if isinstance(value, list) else [value])))
+    routers: dict[str, set[str]] = {}
+    # Since OVN 26.03, the address can be that of a router that has the load balancer, too.
+    if balancers and not older(view.schema.name, "26.03", view.schema.version):
+        routers = _routers_by_balancer(view)
+    probes = set()
+    for balancer in balancers:
+        names = frozenset(routers.get(balancer.uuid, ()))
+        for mapping in filter(None, map(_MAPPING.match, balancer.ip_port_mappings.values())):
+            probes.add(_Probe(mapping["port"], split_endpoint(mapping["source"])[0], names))
+    for port in ports:
+        probes.update(_Probe(port.name, health_check.src_ip) for health_check in port.health_checks)
+    return probes
+
+
+def _routers_by_balancer(view: View) -> dict[str, set[str]]:
+    """Return the names of the routers that have a load balancer, directly or by a group, by its uuid."""
+    routers, _groups = view.search(all_rows(ROUTER), all_rows("Load_Balancer_Group"))
+    names: dict[str, set[str]] = {}
+    for router in routers:
+        for holder in (router, *router.load_balancer_group):
+            for uuid in holder["load_balancer"]:
+                names.setdefault(uuid, set()).add(router.name)
+    return names

@@ -16,68 +16,77 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from ipaddress import ip_interface, ip_network
-from typing import Any
+from typing import NamedTuple, Optional
 
 from ..._base.addresses import ips_of, split_endpoint
-from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.query import all_rows, including
+from ..._base.ovsdb.view import Row, View
 from ..tables.known_bugs import ROUTE_FOR_EACH_REASON
 from ..tables.releases import northd_version, older, parse_version, release
-from .read import Row, items, native_of
+from .read import items
 
 KEY = "dynamic-routing-redistribute"
 HOSTS = "connected-as-host"
 _STOPS = "the Southbound rejects the second one, and ovn-northd can then no longer apply changes"
 _UPGRADE = "or upgrade ovn-northd to OVN 25.03.2, 25.09.1 or later"
-ROUTERS = Select(
-    "Logical_Router",
-    (),
-    ("_uuid", "name", "ports", "options", "nat", "static_routes", "load_balancer", "load_balancer_group"),
-)
-TABLES = (
-    ROUTERS,
-    Select("Logical_Router_Port", (), ("_uuid", "name", "networks", "options", "peer")),
-    Select("Logical_Router_Static_Route", (), ("_uuid", "ip_prefix", "nexthop", "output_port", "options")),
-    Select("NAT", (), ("_uuid", "external_ip")),
-    Select("Load_Balancer", (), ("_uuid", "vips")),
-    Select("Load_Balancer_Group", (), ("_uuid", "load_balancer")),
-    Select("Logical_Switch", (), ("_uuid", "name", "ports")),
-    Select("Logical_Switch_Port", (("type", "==", "router"),), ("_uuid", "name", "options")),
-    Select("NB_Global", (), ("_uuid", "options")),
-)
-ADDRESSES = Select("Logical_Switch_Port", (("type", "!=", "router"),), ("_uuid", "name", "addresses"))
-DYNAMIC = Select("Logical_Router", (("options", "includes", ["map", [["dynamic-routing", "true"]]]),), ("_uuid",))
-MONITORED = Select(
-    "NB_Global", (("options", "includes", ["map", [["ecmp_nexthop_monitor_enable", "true"]]]),), ("_uuid",)
-)
-CONCERNED = frozenset(select.table for select in TABLES) - {"Logical_Switch"}
+_ROUTER, _ROUTER_PORT, _PORT = "Logical_Router", "Logical_Router_Port", "Logical_Switch_Port"
+COLUMNS = {
+    _ROUTER: ("name", "ports", "options", "nat", "static_routes", "load_balancer", "load_balancer_group"),
+    _ROUTER_PORT: ("name", "networks", "options", "peer"),
+    "Logical_Router_Static_Route": ("ip_prefix", "nexthop", "output_port", "options"),
+    "NAT": ("external_ip",),
+    "Load_Balancer": ("vips",),
+    "Load_Balancer_Group": ("load_balancer",),
+    "Logical_Switch": ("ports",),
+    _PORT: ("name", "type", "options", "addresses"),
+    "NB_Global": ("options",),
+}
+CONCERNED = frozenset(COLUMNS) - {"Logical_Switch"}  # the tables in which a change can cause equal routes
+_DYNAMIC_ROUTERS = including(_ROUTER, "options", ["true"], key="dynamic-routing")
+_ROUTER_TYPE_PORTS = including(_PORT, "type", ["router"])
 
 
-def equal_routes(client: Client, operations: list[dict[str, Any]], with_hosts: bool = True) -> set[str]:
-    """Return a text for each route that ovn-northd will write twice after the operations.
+class _Announcer(NamedTuple):
+    """A port of a router with dynamic routing.
 
-    :param with_hosts: also read the addresses of all switch ports, if a router announces them.
+    :param modes: the kinds of addresses that it announces.
     """
-    if older(client.schema.name, "25.03", client.schema.version) or not (
-        any(map(_enables, operations)) or any(client.select(DYNAMIC, MONITORED))
-    ):
+
+    router: Row
+    port: Row
+    modes: frozenset[str]
+
+
+def stored_equal_routes(client: Client) -> set[str]:
+    """Return a text for each route that ovn-northd writes twice for the Northbound as it is."""
+    return equal_routes(View(client, COLUMNS))
+
+
+def equal_routes(view: View, with_hosts: bool = True) -> set[str]:
+    """Return a text for each route that ovn-northd writes twice.
+
+    :param view: with the columns of `COLUMNS`.
+    :param with_hosts: also read the addresses of switch ports, if a router announces them.
+    """
+    schema = view.schema
+    if older(schema.name, "25.03", schema.version):
         return set()
-    selects = (*TABLES, *([ADDRESSES] if with_hosts else []))
-    rows = [
-        native_of(client.schema, select, some) for select, some in zip(selects, client.preview(operations, *selects))
-    ]
-    return set(_Network(rows, release(client.schema.name, client.schema.version)).problems())
+    dynamic_routers, global_rows = view.search(_DYNAMIC_ROUTERS, all_rows("NB_Global"))
+    settings = global_rows[0].options if global_rows else {}
+    monitors_next_hops = settings.get("ecmp_nexthop_monitor_enable") == "true"
+    if not dynamic_routers and not monitors_next_hops:
+        return set()
 
-
-def _enables(operation: dict[str, Any]) -> bool:
-    """Whether an operation can enable dynamic routing, or the monitor of next hops."""
-    options = operation.get("row", {}).get("options"), operation.get("mutations")
-    return operation.get("table") in ("Logical_Router", "NB_Global") and any(
-        key in str(options) for key in ("dynamic-routing", "ecmp_nexthop_monitor")
-    )
-
-
-def _repeated(values: Iterable[str]) -> list[str]:
-    return [value for value, count in Counter(values).items() if count > 1]
+    # in one transaction, instead of one for each reference that is followed
+    view.search_uuids(_ROUTER_TYPE_PORTS, *(all_rows(table) for table in COLUMNS if table != _PORT))
+    texts: set[str] = set()
+    if monitors_next_hops:
+        for router in view.all(_ROUTER):
+            texts.update(_next_hops_monitored_twice(router))
+    version = parse_version(northd_version(settings) or release(schema.name, schema.version))
+    texts.update(_announced_twice(view, dynamic_routers, with_hosts, ROUTE_FOR_EACH_REASON.affects(version)))
+    return texts
 
 
 def repeated_addresses(addresses: Iterable[str]) -> list[str]:
@@ -85,114 +94,161 @@ def repeated_addresses(addresses: Iterable[str]) -> list[str]:
     return _repeated(ips_of(addresses))
 
 
-class _Network:
-    """The routers, and what surrounds them.
+def _repeated(values: Iterable[str]) -> list[str]:
+    return [value for value, count in Counter(values).items() if count > 1]
 
-    :param rows: the rows of `TABLES`, and possibly of `ADDRESSES`.
-    """
 
-    def __init__(self, rows: list[list[Row]], schema_release: str) -> None:
-        self._routers, ports, routes, nat, balancers, groups, switches, peers, (settings, *_more), *hosts = rows
-        self._rows = {row["_uuid"]: row for some in (ports, routes, nat, balancers, groups) for row in some}
-        self._settings = settings["options"]
-        self._router_of = {uuid: router for router in self._routers for uuid in router["ports"]}
-        by_name = {port["name"]: port for port in ports}
-        attached = {
-            port["_uuid"]: by_name[name] for port in peers if (name := port["options"].get("router-port")) in by_name
-        }
-        self._around: dict[str, list[Row]] = {
-            port["_uuid"]: [by_name[port["peer"]]] for port in ports if port["peer"] in by_name
-        }
-        self._hosts: dict[str, list[Row]] = {}
-        repeating = {port["_uuid"]: port for some in hosts for port in some if repeated_addresses(port["addresses"])}
+class _Neighbors:
+    """What is connected to each router port."""
+
+    def __init__(self, view: View) -> None:
+        self._view = view
+        self._named = {port.name: port for port in view.all(_ROUTER_PORT)}
+        self._router_of: dict[str, Row] = {}
+        for router in view.all(_ROUTER):
+            self._router_of.update(dict.fromkeys(router["ports"], router))
+        attached = {}  # the router ports, by the uuid of their switch port
+        for switch_port in view.search(_ROUTER_TYPE_PORTS)[0]:
+            name = switch_port.options.get("router-port")
+            if name in self._named:
+                attached[switch_port.uuid] = self._named[name]
+        self._router_ports_in: dict[Row, list[Row]] = {}
+        self._switch_of: dict[Row, Row] = {}
+        for switch in view.all("Logical_Switch"):
+            router_ports = [attached[uuid] for uuid in switch["ports"] if uuid in attached]
+            self._router_ports_in[switch] = router_ports
+            self._switch_of.update(dict.fromkeys(router_ports, switch))
+        self._repeating_hosts_in: dict[Row, list[Row]] = {}
+
+    def read_hosts(self, ports: list[Row]) -> None:
+        """Read the switch ports at some router ports, for `repeating_hosts`."""
+        switches = list({self._switch_of[port] for port in ports if port in self._switch_of})
+        uuids = []
         for switch in switches:
-            own = [attached[uuid] for uuid in switch["ports"] if uuid in attached]
-            for port in own:
-                self._around[port["_uuid"]] = own
-                self._hosts[port["_uuid"]] = (
-                    [repeating[uuid] for uuid in switch["ports"] if uuid in repeating] if repeating else []
-                )
-        version = parse_version(northd_version(self._settings) or schema_release)
-        self._corrected = not ROUTE_FOR_EACH_REASON.affects(version)
+            uuids += switch["ports"]
+        repeating = set()
+        for uuid, host in self._view.values(_PORT, uuids).items():
+            if host.get("type") != "router" and repeated_addresses(host.get("addresses", ())):
+                repeating.add(uuid)
+        for switch in switches:
+            self._repeating_hosts_in[switch] = self._view.get(_PORT, repeating.intersection(switch["ports"]))
 
-    def problems(self) -> Iterator[str]:
-        """Return a text for each route that is written twice."""
-        if self._settings.get("ecmp_nexthop_monitor_enable") == "true":
-            yield from self._monitored()
-        for router in self._routers:
-            for port in self._known(router["ports"]) if router["options"].get("dynamic-routing") == "true" else ():
-                modes = set(items(port["options"].get(KEY, router["options"].get(KEY))))
-                where = f'Logical_Router "{router["name"]}": options: {KEY}: {",".join(sorted(modes))}'
-                for address, owner in self._twice(port) if HOSTS in modes else ():
-                    yield (
-                        f'{where}: port "{port["name"]}" announces {address} twice, since {owner} has it twice; '
-                        f"{_STOPS}. Remove one of them"
-                    )
-                for address in () if self._corrected else self._several(router, port, modes):
-                    yield (
-                        f'{where}: port "{port["name"]}" announces {address} twice; {_STOPS}. Change {KEY}, {_UPGRADE}'
-                    )
+    def repeating_hosts(self, port: Row) -> list[Row]:
+        """Return the ports in the switch of a router port that have an address twice."""
+        if port not in self._switch_of:
+            return []
+        return self._repeating_hosts_in.get(self._switch_of[port], [])
 
-    def _known(self, uuids: Iterable[str]) -> list[Row]:
-        """Return the rows with these uuids. In check mode, some may not exist yet."""
-        return [self._rows[uuid] for uuid in uuids if uuid in self._rows]
+    def router_ports(self, port: Row) -> list[Row]:
+        """Return the router ports in the switch of a router port, including itself; without a switch, its peer."""
+        if port in self._switch_of:
+            return self._router_ports_in[self._switch_of[port]]
+        if port.peer in self._named:
+            return [self._named[port.peer]]
+        return []
 
-    def _monitored(self) -> Iterator[str]:
-        for router in self._routers:
-            ports: dict[str, list[Any]] = {}
-            for route in self._known(router["static_routes"]):
-                if route["options"].get("ecmp_symmetric_reply") == "true" and route["nexthop"] != "discard":
-                    ports.setdefault(route["nexthop"], []).append(route["output_port"])
-            for hop, found in ports.items():
-                if len(found) > max(1, len({port for port in found if port})):
-                    yield (
-                        f'Logical_Router "{router["name"]}": {len(found)} routes with ecmp_symmetric_reply have the '
-                        f"next hop {hop}, and each monitors it;"
-                        f" {_STOPS}. Use ecmp_symmetric_reply in one of them, "
-                        "or remove ecmp_nexthop_monitor_enable from the options of NB_Global"
-                    )
+    def routers(self, port: Row) -> set[Row]:
+        """Return the routers of `router_ports`."""
+        return {self._router_of[other.uuid] for other in self.router_ports(port) if other.uuid in self._router_of}
 
-    def _twice(self, port: Row) -> Iterator[tuple[str, str]]:
-        """Return the addresses that one of the connected ports has twice."""
-        for other in self._around.get(port["_uuid"], ()):
-            for address in repeated_addresses(other["networks"]):
-                yield address, f'Logical_Router_Port "{other["name"]}"'
-        for host in self._hosts.get(port["_uuid"], ()):
-            for address in repeated_addresses(host["addresses"]):
-                yield address, f'Logical_Switch_Port "{host["name"]}"'
 
-    def _several(self, router: Row, port: Row, modes: Collection[str]) -> list[str]:
-        """Return the addresses that a port announces for several reasons."""
-        around = self._around.get(port["_uuid"], [])
-        near = {
-            one["_uuid"]: one
-            for one in (
-                router,
-                *(self._router_of[other["_uuid"]] for other in around if other["_uuid"] in self._router_of),
+def _next_hops_monitored_twice(router: Row) -> Iterator[str]:
+    output_ports: dict[str, list[Optional[str]]] = {}  # of the monitored routes, by next hop
+    for route in router.static_routes:
+        if route.options.get("ecmp_symmetric_reply") == "true" and route.nexthop != "discard":
+            output_ports.setdefault(route.nexthop, []).append(route.output_port)
+    for hop, ports in output_ports.items():
+        distinct_ports = {port for port in ports if port}
+        if len(ports) > max(1, len(distinct_ports)):
+            yield (
+                f'Logical_Router "{router.name}": {len(ports)} routes with ecmp_symmetric_reply have the '
+                f"next hop {hop}, and each monitors it; {_STOPS}. Use ecmp_symmetric_reply in one of them, "
+                "or remove ecmp_nexthop_monitor_enable from the options of NB_Global"
             )
-        }.values()
-        translated = {row["external_ip"] for one in near for row in self._known(one["nat"])}
-        groups = {
-            balancer
-            for one in near
-            for group in self._known(one["load_balancer_group"])
-            for balancer in group["load_balancer"]
-        }
-        balanced = {
-            split_endpoint(vip)[0]
-            for row in self._known(groups.union(*(one["load_balancer"] for one in near)))
-            for vip in row["vips"]
-        }
-        found: list[str] = []
-        if HOSTS in modes:
-            own = {ip for other in around for ip in ips_of(other["networks"])}
-            found += [*(own | translated), *balanced]
-        elif "connected" in modes:
-            found += port["networks"]
-        if "static" in modes:
-            found += [route["ip_prefix"] for route in self._known(router["static_routes"]) if _leaves(route, port)]
-        found += [*(translated if "nat" in modes else ()), *(balanced if "lb" in modes else ())]
-        return _repeated(map(_network, found))
+
+
+def _announced_twice(view: View, routers: list[Row], with_hosts: bool, once_for_each_reason: bool) -> Iterator[str]:
+    """Return a text for each address that a port of one of the routers announces twice."""
+    neighbors = _Neighbors(view)
+    announcers = list(_announcers(routers))
+    if with_hosts:
+        neighbors.read_hosts([announcer.port for announcer in announcers if HOSTS in announcer.modes])
+    for announcer in announcers:
+        if HOSTS in announcer.modes:
+            yield from _addresses_of_one_port(announcer, neighbors)
+        if once_for_each_reason:
+            yield from _addresses_with_several_reasons(announcer, neighbors)
+
+
+def _announcers(routers: list[Row]) -> Iterator[_Announcer]:
+    for router in routers:
+        for port in router.ports:
+            modes = port.options.get(KEY, router.options.get(KEY))
+            yield _Announcer(router, port, frozenset(items(modes)))
+
+
+def _beginning(announcer: _Announcer, address: str) -> str:
+    """Return the beginning of the text about an address that is announced twice."""
+    return (
+        f'Logical_Router "{announcer.router.name}": options: {KEY}: {",".join(sorted(announcer.modes))}: '
+        f'port "{announcer.port.name}" announces {address} twice'
+    )
+
+
+def _addresses_of_one_port(announcer: _Announcer, neighbors: _Neighbors) -> Iterator[str]:
+    """Return a text for each address that one of the connected ports has twice."""
+    addresses = {port: port.networks for port in neighbors.router_ports(announcer.port)}
+    addresses.update({host: host.addresses for host in neighbors.repeating_hosts(announcer.port)})
+    for port, entries in addresses.items():
+        for address in repeated_addresses(entries):
+            yield (
+                f'{_beginning(announcer, address)}, since {port.table} "{port.name}" has it twice; '
+                f"{_STOPS}. Remove one of them"
+            )
+
+
+def _addresses_with_several_reasons(announcer: _Announcer, neighbors: _Neighbors) -> Iterator[str]:
+    """Return a text for each address that a port announces for several reasons."""
+    for address in _repeated(map(_network, _announced(announcer, neighbors))):
+        yield f"{_beginning(announcer, address)}; {_STOPS}. Change {KEY}, {_UPGRADE}"
+
+
+def _announced(announcer: _Announcer, neighbors: _Neighbors) -> Iterator[str]:
+    """Return the addresses that a port announces, each once for each reason."""
+    router, port, modes = announcer
+    routers = {router, *neighbors.routers(port)}
+    external_ips = _external_ips(routers)
+    vips = _vips(routers)
+    if HOSTS in modes:
+        router_ips = set()
+        for other in neighbors.router_ports(port):
+            router_ips.update(ips_of(other.networks))
+        yield from router_ips | external_ips
+        yield from vips
+    elif "connected" in modes:
+        yield from port.networks
+    if "static" in modes:
+        yield from (route.ip_prefix for route in router.static_routes if _leaves(route, port))
+    if "nat" in modes:
+        yield from external_ips
+    if "lb" in modes:
+        yield from vips
+
+
+def _external_ips(routers: Collection[Row]) -> set[str]:
+    addresses: set[str] = set()
+    for router in routers:
+        addresses.update(rule.external_ip for rule in router.nat)
+    return addresses
+
+
+def _vips(routers: Collection[Row]) -> set[str]:
+    addresses: set[str] = set()
+    for router in routers:
+        for holder in (router, *router.load_balancer_group):
+            for balancer in holder.load_balancer:
+                addresses.update(split_endpoint(vip)[0] for vip in balancer.vips)
+    return addresses
 
 
 def _network(text: str) -> str:
@@ -203,9 +259,11 @@ def _network(text: str) -> str:
 
 def _leaves(route: Row, port: Row) -> bool:
     """Whether packets of a static route leave through a port."""
-    if route["output_port"] or route["nexthop"] == "discard":
-        return bool(route["output_port"] == port["name"] and route["nexthop"] != "discard")
-    return is_within(route["nexthop"], port["networks"])
+    if route.nexthop == "discard":
+        return False
+    if route.output_port:
+        return bool(route.output_port == port.name)
+    return is_within(route.nexthop, port.networks)
 
 
 def is_within(address: str, networks: Iterable[str]) -> bool:

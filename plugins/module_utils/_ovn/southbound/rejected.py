@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from ..._base.ovsdb.client import Client, Select
 from ..tables.southbound_names import CLAIMS, PROBLEMS, UniqueName, is_reserved, names
-from .equal_routes import equal_routes
+from .equal_routes import stored_equal_routes
 from .read import native_rows
 
 
@@ -19,7 +19,7 @@ def rejected(northbound: Client) -> Iterator[str]:
     """Return a text for each route that ovn-northd writes twice, and for each row that leads to the same name in the
     Southbound as another one.
     """
-    yield from sorted(equal_routes(northbound, []))
+    yield from sorted(stored_equal_routes(northbound))
     columns: dict[str, dict[str, None]] = {}
     for claim in CLAIMS:
         columns.setdefault(claim.table, {}).update(dict.fromkeys(claim.columns))

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.equal_routes import equal_routes
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.equal_routes import stored_equal_routes
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -95,7 +95,7 @@ def test_predictions(directory: Path, release: str) -> None:
                 "options:dynamic-routing=true",
                 f'options:dynamic-routing-redistribute="{modes}"',
             )
-            predicted = equal_routes(client, [])
+            predicted = stored_equal_routes(client)
             assert settled() != bool(predicted), (modes, rows, predicted)
             stopped += bool(predicted)
             site.nb.transact(
