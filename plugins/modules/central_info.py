@@ -141,55 +141,70 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run i
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import backup_files
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.listeners import is_foreign
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import database, observe
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import central as _central
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import host
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall import guard as _guard
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import central, host
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.difference import (
+    Difference,
+    DifferenceKind,
+    sentences,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall import guard
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
-def firewall(run: Run, guard: dict[str, Any]) -> list[str]:
-    """Return the reasons to run the role ovn_firewall."""
-    found = (
-        host.firewalls(run)
-        + host.packages(run, guard.get("packages", []))
-        + _central.files(guard.get("files", {}), {}, {})
-    )
-    found += host.units(run, {}, guard.get("enabled", {}))
-    if guard and not _guard.in_force(run, _guard.wanted(guard["ports"], guard["refused"]), guard["prune"]):
-        found.append("the rules that refuse chassis change")
-    return found
+def firewall_differences(run: Run, options: dict[str, Any]) -> list[Difference]:
+    """Return the reasons to run the role ovn_firewall.
+
+    :param options: the option `guard`.
+    """
+    differences = host.firewalls(run)
+    differences += host.packages(run, options.get("packages", []))
+    differences += central.files(options.get("files", {}), {}, {})
+    differences += host.units(run, {}, options.get("enabled", {}))
+    if options and not guard.in_force(run, guard.wanted(options["ports"], options["refused"]), options["prune"]):
+        differences.append(Difference(DifferenceKind.GUARD_RULES))
+    return differences
 
 
-def differences(run: Run, params: dict[str, Any], members: dict[str, Any]) -> dict[str, list[str]]:
-    """Return how the host differs from the options of the module."""
+def daemon_differences(run: Run, params: dict[str, Any], members: dict[str, Any]) -> list[Difference]:
+    """Return the reasons to run the roles ovn_databases and ovn_northd."""
     daemons = params["daemons"]
-    central = [
-        *(f"no interface has the address {address}" for address in params["addresses"] if is_foreign(address)),
-        *host.packages(run, params["packages"]),
-        *_central.files(
-            {**{one["file"]: one["text"] for one in daemons}, **params["files"]}, params["checksums"], params["links"]
-        ),
-        *host.units(run, {**{one["name"]: True for one in daemons}, **params["running"]}, params["enabled"]),
-        *_central.daemons(run, {one["name"]: one["text"] for one in daemons}),
-        *_central.listeners(run, members, params["listeners"]),
-        *_central.labels(run, params["selinux"]),
+    texts = {daemon["file"]: daemon["text"] for daemon in daemons} | params["files"]
+    running = {daemon["name"]: True for daemon in daemons} | params["running"]
+    differences = [
+        Difference(DifferenceKind.ADDRESS_MISSING, address) for address in params["addresses"] if is_foreign(address)
     ]
+    differences += host.packages(run, params["packages"])
+    differences += central.files(texts, params["checksums"], params["links"])
+    differences += host.units(run, running, params["enabled"])
+    differences += central.daemons(run, {daemon["name"]: daemon["text"] for daemon in daemons})
+    differences += central.listeners(run, members, params["listeners"])
+    differences += central.labels(run, params["selinux"])
+    return differences
+
+
+def compare(run: Run, params: dict[str, Any], members: dict[str, Any]) -> dict[str, list[str]]:
+    """Return the result `differences`."""
+    of_daemons = daemon_differences(run, params, members)
     # A server with another certificate gets time to load the new one. The roles wait for it, if they run anyway.
-    certificate = host.certificate(run, params["host_certificate"], [] if central else params["endpoints"])
-    found = {"certificate": certificate, "firewall": firewall(run, params["guard"]), "central": central}
-    return {part: reasons for part, reasons in found.items() if reasons}
+    endpoints = [] if of_daemons else params["endpoints"]
+    return sentences(
+        certificate=host.certificate(run, params["host_certificate"], endpoints),
+        firewall=firewall_differences(run, params["guard"]),
+        central=of_daemons,
+    )
 
 
 def look(run: Run, params: dict[str, Any]) -> dict[str, Any]:
     """Read the host, and compare it."""
     members = {name: observe(run, database(name)) for name in params["listeners"]}
+    has_database = any(member["storage"] != "none" for member in members.values())
+    has_unit = any(os.path.exists(daemon["file"]) for daemon in params["daemons"])
     return {
         "changed": False,
-        "differences": None if params["partial"] else differences(run, params, members),
-        "new": all(one["storage"] == "none" for one in members.values())
-        and not any(os.path.exists(one["file"]) for one in params["daemons"]),
+        "differences": None if params["partial"] else compare(run, params, members),
+        "new": not has_database and not has_unit,
         "members": members,
-        "northd": _central.northd(run),
+        "northd": central.northd(run),
         "backed_up": bool(backup_files("OVN_Northbound", params["backup_directory"])),
     }
 
@@ -205,14 +220,16 @@ def main() -> None:
         argument_spec={
             "listeners": {"type": "dict", "required": True},
             "daemons": {"type": "list", "elements": "dict", "default": [], "options": daemon},
-            **{
-                name: {"type": "list", "elements": "str", "default": []}
-                for name in ("addresses", "packages", "selinux", "endpoints")
-            },
-            **{
-                name: {"type": "dict", "default": {}}
-                for name in ("running", "enabled", "files", "checksums", "links", "guard")
-            },
+            "addresses": {"type": "list", "elements": "str", "default": []},
+            "packages": {"type": "list", "elements": "str", "default": []},
+            "selinux": {"type": "list", "elements": "str", "default": []},
+            "endpoints": {"type": "list", "elements": "str", "default": []},
+            "running": {"type": "dict", "default": {}},
+            "enabled": {"type": "dict", "default": {}},
+            "files": {"type": "dict", "default": {}},
+            "checksums": {"type": "dict", "default": {}},
+            "links": {"type": "dict", "default": {}},
+            "guard": {"type": "dict", "default": {}},
             "host_certificate": {"type": "dict"},
             "backup_directory": {"type": "path", "default": "/var/backups/ovn"},
             "partial": {"type": "bool", "default": False},

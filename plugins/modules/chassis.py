@@ -346,15 +346,15 @@ release:
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import bridges as _bridges
+from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import (
+    bridges,
     controller_config,
     controller_options,
     ct_zone_range,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.controller_keys import KEYS
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import interfaces as _interfaces
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import snapshot
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import interfaces, snapshot
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import (
     LOCAL_SPEC,
     controller_runs,
@@ -377,6 +377,48 @@ BRIDGE = {
 }
 
 
+def configure(module: AnsibleModule) -> dict[str, Any]:
+    """Change the keys and bridges in one transaction, and bring the interfaces up."""
+    params = module.params
+    wanted_bridges = controller_options.validate(params["bridges"] or [])
+    interface_names = []
+    for bridge in wanted_bridges:
+        if bridge["state"] == "present":
+            interface_names += bridge["interfaces"]
+    version = running_version(module.run_command)
+    with open_vswitch(params) as client:
+        were_down = interfaces.down(interfaces.read(client, interface_names))
+
+        def attempt() -> snapshot.Attempt:
+            now = bridges.read(client, wanted_bridges)
+            defaults = ct_zone_range.default_keys(client, now, params, version)
+            return controller_config.attempt(params, wanted_bridges, now, controller_runs(params), defaults)
+
+        changed, done = snapshot.change(client, attempt, "ansible northbound.ovn.chassis", module.check_mode)
+        if changed and wanted_bridges and not module.check_mode:
+            snapshot.wait_applied(client)
+        interface_rows = interfaces.read(client, interface_names)
+    if not module.check_mode:
+        for name in interfaces.down(interface_rows):
+            ip = module.get_bin_path("ip", required=True)
+            module.run_command([ip, "link", "set", "dev", name, "up"], check_rc=True)
+    interfaces.refuse_broken(interface_rows, "bridges")
+    warn(module, controller_config.warnings(params, done.row["external_ids"], version))
+    result = {
+        "changed": changed or bool(were_down),
+        "row": {"external_ids": done.row["external_ids"]},
+        "uuid": done.row["_uuid"],
+        "others": done.row["others"],
+        "release": version.rpartition(".")[0],
+    }
+    if module._diff:
+        result["diff"] = {"before": dict(done.before), "after": dict(done.after)}
+        if were_down:
+            result["diff"]["before"]["down"] = were_down
+            result["diff"]["after"]["down"] = []
+    return result
+
+
 def main() -> None:
     """Run the module."""
     module = start(
@@ -391,46 +433,7 @@ def main() -> None:
             "bridges": {"type": "list", "elements": "dict", "options": BRIDGE},
         }
     )
-    params = module.params
-
-    def work() -> dict[str, Any]:
-        bridges = controller_options.validate(params["bridges"] or [])
-        names = [name for bridge in bridges if bridge["state"] == "present" for name in bridge["interfaces"]]
-        version = running_version(module.run_command)
-        with open_vswitch(params) as client:
-            down = _interfaces.down(_interfaces.read(client, names))
-
-            def attempt() -> snapshot.Attempt:
-                now = _bridges.read(client, bridges)
-                defaults = ct_zone_range.default_keys(client, now, params, version)
-                return controller_config.attempt(params, bridges, now, controller_runs(params), defaults)
-
-            changed, done = snapshot.change(client, attempt, "ansible northbound.ovn.chassis", module.check_mode)
-            if changed and bridges and not module.check_mode:
-                snapshot.wait_applied(client)
-            interfaces = _interfaces.read(client, names)
-        for name in _interfaces.down(interfaces) if not module.check_mode else ():
-            module.run_command(
-                [module.get_bin_path("ip", required=True), "link", "set", "dev", name, "up"], check_rc=True
-            )
-        _interfaces.refuse_broken(interfaces, "bridges")
-        warn(module, controller_config.warnings(params, done.row["external_ids"], version))
-        row = {"external_ids": done.row["external_ids"]}
-        result = {
-            "changed": changed or bool(down),
-            "row": row,
-            "uuid": done.row["_uuid"],
-            "others": done.row["others"],
-            "release": version.rpartition(".")[0],
-        }
-        if module._diff:
-            result["diff"] = {
-                "before": {**done.before, **({"down": down} if down else {})},
-                "after": {**done.after, **({"down": []} if down else {})},
-            }
-        return result
-
-    guarded(module, work)
+    guarded(module, lambda: configure(module))
 
 
 if __name__ == "__main__":

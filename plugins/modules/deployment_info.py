@@ -97,6 +97,18 @@ differences:
       elements: str
       sample: [ufw is active]
     chassis: {description: Reasons to run the role., type: list, elements: str, sample: [ovn-controller is not running]}
+differing_files:
+  description: The files of O(files) and O(drop_ins) that have to be written or removed.
+  returned: success
+  type: list
+  elements: str
+  sample: [/etc/openvswitch/system-id.conf]
+differing_features:
+  description: The features whose tasks have to run, among V(offload) and V(uplinks).
+  returned: success
+  type: list
+  elements: str
+  sample: [uplinks]
 complete:
   description: Whether the host has the Python package C(netaddr). Without it, Open vSwitch is not compared, and the
     controller checks the settings.
@@ -127,9 +139,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import Run
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import chassis_plan
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import chassis as _chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import host
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import chassis, host, host_facts
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.difference import (
+    Difference,
+    DifferenceKind,
+    sentences,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import uplink_findings
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import other_options
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import (
@@ -154,57 +171,78 @@ DEFAULTS: dict[str, Any] = {
 }
 
 
-def differences(module: AnsibleModule) -> dict[str, Any]:
+def installation_differences(
+    run: Run, params: dict[str, Any], settings: dict[str, Any], plan: dict[str, Any]
+) -> list[Difference]:
+    """Return the differences that can be found without the database of Open vSwitch."""
+    units = dict.fromkeys(params["units"], True)
+    differences = host.packages(run, params["packages"])
+    differences += host.units(run, running=units, enabled=units)
+    differences += host.files(params["files"])
+    differences += host.drop_ins(params["drop_ins"])
+    differences += [Difference(DifferenceKind.FAULT, "ovn-underlay", text) for text in plan["underlay_differences"]]
+    differences += chassis.uplink_service(run, plan["uplinks"])
+    if plan["dpdk"]:
+        differences.append(Difference(DifferenceKind.DPDK_NOT_COMPARED))
+    if settings["ipsec"]:
+        differences.append(Difference(DifferenceKind.IPSEC_NOT_COMPARED))
+    return differences
+
+
+def tls_option_differences(params: dict[str, Any]) -> list[Difference]:
+    """Compare the running ovn-controller: an interrupted run may have written its files without restarting it."""
+    wanted = [
+        f"--{name.replace('_', '-')}={params[name]}"
+        for name in ("private_key", "certificate", "ca_cert")
+        if params[name]
+    ]
+    differing = other_options(PID_FILE, wanted, "--(private-key|certificate|ca-cert)=")
+    return host.daemon_options("ovn-controller", differing, wanted)
+
+
+def compare(module: AnsibleModule) -> dict[str, Any]:
     """Compare the host with the options of the module."""
-    params, run = module.params, module.run_command
+    params = module.params
+    run = module.run_command
     settings = {**DEFAULTS, **params["settings"]}
-    settings.update(host.readings(run, settings, params["packages"]))
-    plan = chassis_plan.plan(host.facts(run, settings), settings)
+    settings.update(host_facts.readings(run, settings, params["packages"]))
+    plan = chassis_plan.plan(host_facts.facts(run, settings), settings)
     running = controller_runs(params)
     result: dict[str, Any] = {
         "changed": False,
         "plan": plan,
-        "options": _chassis.options(settings, plan),
+        "options": chassis.options(settings, plan),
         "complete": importlib.util.find_spec("netaddr") is not None,
         "running": running,
         "new": not running and not os.path.exists(DROP_IN) and settings["state"] != "absent",
+        "differing_files": [],
+        "differing_features": [],
     }
     if settings["state"] == "absent":
-        return {**result, "differences": {"chassis": ["the chassis is to be removed"]}}
-    units = dict.fromkeys(params["units"], True)
-    chassis = [*host.packages(run, params["packages"]), *host.units(run, units, units), *host.files(params["files"])]
-    chassis += host.drop_ins(params["drop_ins"])
-    chassis += plan["underlay_differences"]
-    chassis += host.uplinks(run, plan["uplinks"])
-    chassis += ["only the role compares the DPDK settings"] if plan["dpdk"] else []
-    chassis += ["only the role ovn_ipsec compares the IPsec settings"] if settings["ipsec"] else []
+        result["differences"] = sentences(chassis=[Difference(DifferenceKind.REMOVAL)])
+        return result
+
+    differences = installation_differences(run, params, settings, plan)
     if result["complete"] and importlib.util.find_spec("ovs"):
-        wanted = [
-            f"--{name.replace('_', '-')}={params[name]}"
-            for name in ("private_key", "certificate", "ca_cert")
-            if params[name]
-        ]
-        refused, changed, warnings = _chassis.compare(
-            run, params, result["options"], plan["needed"], tls(params), running
-        )
-        # An interrupted run may have written files without restarting the daemon.
-        others = other_options(PID_FILE, wanted, "--(private-key|certificate|ca-cert)=")
-        chassis += [
-            f"the running ovn-controller {'lacks' if option in wanted else 'has'} {option}" for option in others
-        ] + changed
-        plan["problems"] += refused
-        plan["warnings"] += warnings
+        comparison = chassis.compare(run, params, result["options"], plan["needed"], tls(params), running)
+        differences += tls_option_differences(params)
+        differences += comparison.differences
+        plan["problems"] += comparison.problems
+        plan["warnings"] += comparison.warnings
     if plan["problems"]:
         module.fail_json(msg=printable(" ".join(plan["problems"])))
     for device in uplink_findings.vlan_devices(run, plan["uplinks"]):
         plan["warnings"].append(f"ovn_controller_bridge_mappings: {device.warning}")
     warn(module, plan["warnings"])
-    found = {
-        "certificate": host.certificate(run, params["host_certificate"]),
-        "firewall": host.firewalls(run),
-        "chassis": chassis,
-    }
-    return {**result, "differences": {part: reasons for part, reasons in found.items() if reasons}}
+
+    result["differences"] = sentences(
+        certificate=host.certificate(run, params["host_certificate"]),
+        firewall=host.firewalls(run),
+        chassis=differences,
+    )
+    result["differing_files"] = chassis.differing_files(differences)
+    result["differing_features"] = chassis.differing_features(differences)
+    return result
 
 
 def main() -> None:
@@ -222,7 +260,7 @@ def main() -> None:
         },
         libraries=("netaddr",),
     )
-    guarded(module, lambda: differences(module))
+    guarded(module, lambda: compare(module))
 
 
 if __name__ == "__main__":

@@ -5,17 +5,17 @@
 
 - name: Keep the Open vSwitch database when Proxmox VE boots
   ansible.builtin.include_tasks: proxmox.yml
-  when: (__ovn_controller_proxmox_drop_in ~ ' differs') in __ovn_controller_found.differences.chassis | default([])
+  when: __ovn_controller_proxmox_drop_in in __ovn_controller_found.differing_files | default([])
 
 - name: Configure hardware offload
   ansible.builtin.include_tasks: offload.yml
   when: >-
     __ovn_controller_offload_settings.hardware_offload is not none or ovn_controller_tc_policy is truthy
-    or __ovn_controller_found.differences.chassis | default([]) | select('search', 'offload') | length > 0
+    or 'offload' in __ovn_controller_found.differing_features | default([])
 
 - name: Connect the uplinks into a Linux bridge and through the host
   ansible.builtin.include_tasks: "{{ 'uplinks.yml' if __ovn_controller_paired else 'remove_uplinks.yml' }}"
-  when: __ovn_controller_found.differences.chassis | default([]) | select('search', 'ovn-uplinks') | length > 0
+  when: "'uplinks' in __ovn_controller_found.differing_features | default([])"
 
 - name: Configure ovn-controller and its bridges
   northbound.ovn.chassis:

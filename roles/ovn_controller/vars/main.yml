@@ -241,7 +241,7 @@ __ovn_controller_unwanted: "{{ __ovn_controller_removable | dict2items | rejecta
 __ovn_controller_driver_keys: {docker: docker_endpoint, cni: cni_network}
 # The unwanted files that the host has.
 __ovn_controller_removed: >-
-  {{ __ovn_controller_unwanted | selectattr('key', 'in', __ovn_controller_found.differences.chassis | default([]) | map('regex_replace', ' differs$', '')) }}
+  {{ __ovn_controller_unwanted | selectattr('key', 'in', __ovn_controller_found.differing_files | default([])) }}
 
 # The files of the role. They are no templates in files of their own, because a lookup of those copies all variables, for each chassis.
 __ovn_controller_files: >-

@@ -42,41 +42,63 @@ def compare(bridge: Mapping[str, Any], now: OvsSnapshot) -> BridgePortChanges:
 
     :raises Conflict: an interface belongs to another bridge, or to a port that is not the module's to change.
     """
-    name, listed = bridge["name"], bridge["interfaces"]
-    existing = [
-        port
-        for port in now.ports_of.get(name, [])
-        if port["members"].keys() & listed or (bridge.get("prune") and is_added(port))
-    ]
-    present = {interface: row for port in existing for interface, row in port["members"].items()}
-    for interface in (one for one in listed if one not in present and one in now.rows["Interface"]):
-        other = now.bridge_of.get(interface)
-        where, command = (
-            (f"bridge {other}", f"del-port {other}") if other else ("a bond of another bridge", "del-bond-iface")
-        )
+    listed = bridge["interfaces"]
+    existing = []
+    present: dict[str, Row] = {}
+    for port in now.ports_of.get(bridge["name"], []):
+        if port["members"].keys() & listed or _may_prune(bridge, port):
+            existing.append(port)
+            present.update(port["members"])
+    for interface in listed:
+        if interface not in present and interface in now.rows["Interface"]:
+            raise _belongs_to_other_bridge(bridge["name"], interface, now.bridge_of.get(interface))
+
+    wanted = _wanted_ports(bridge)
+    new = dict(wanted)
+    removed = []
+    for port in existing:
+        if set(wanted.get(port["name"], ())) == set(port["members"]):
+            new.pop(port["name"], None)
+        else:
+            _check_removal(bridge, port)
+            removed.append(port)
+    bonds = [port for port in existing if len(port["members"]) > 1]
+    return BridgePortChanges(new, removed, present, bonds[0] if bonds else None)
+
+
+def _wanted_ports(bridge: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Return the interfaces of each port that the bridge must have."""
+    if bridge.get("bond"):
+        return {bond(bridge["name"]): bridge["interfaces"]}
+    return {interface: [interface] for interface in bridge["interfaces"]}
+
+
+def _may_prune(bridge: Mapping[str, Any], port: Row) -> bool:
+    return bool(bridge.get("prune")) and is_added(port)
+
+
+def _check_removal(bridge: Mapping[str, Any], port: Row) -> None:
+    """Refuse to remove a port of others, unless all its interfaces continue in the bond."""
+    joins_bond = bridge.get("bond") and port["members"].keys() <= set(bridge["interfaces"])
+    if not joins_bond and not _may_prune(bridge, port):
         raise _conflict(
-            name,
-            (
-                f"{interface} belongs to {where}; remove it there first (ovs-vsctl {command} {interface}), "
-                f"or remove it from {name} in the task"
-            ),
+            bridge["name"],
+            f"the port {port['name']} has {', '.join(port['members'])}",
+            f"list them all and set bond, or remove it (ovs-vsctl del-port {bridge['name']} {port['name']})",
         )
-    wanted = {bond(name): listed} if bridge.get("bond") else {interface: [interface] for interface in listed}
-    removed = [port for port in existing if set(wanted.get(port["name"], ())) != set(port["members"])]
-    for port in (one for one in removed if not (bridge.get("prune") and is_added(one))):
-        if not bridge.get("bond") or port["members"].keys() - listed:
-            members = ", ".join(port["members"])
-            raise _conflict(
-                name,
-                (
-                    f"the port {port['name']} has {members}; list them all and set bond, "
-                    f"or remove it (ovs-vsctl del-port {name} {port['name']})"
-                ),
-            )
-    kept = {port["name"] for port in existing if port not in removed}
-    bonds = (port for port in existing if len(port["members"]) > 1)
-    return BridgePortChanges(
-        {port: members for port, members in wanted.items() if port not in kept}, removed, present, next(bonds, None)
+
+
+def _belongs_to_other_bridge(bridge: str, interface: str, other: Optional[str]) -> Conflict:
+    if other:
+        owner = f"bridge {other}"
+        command = f"del-port {other}"
+    else:
+        owner = "a bond of another bridge"
+        command = "del-bond-iface"
+    return _conflict(
+        bridge,
+        f"{interface} belongs to {owner}",
+        f"remove it there first (ovs-vsctl {command} {interface}), or remove it from {bridge} in the task",
     )
 
 
@@ -85,8 +107,8 @@ def is_added(port: Row) -> bool:
     return bool(ADDED.items() <= port["external_ids"].items())
 
 
-def _conflict(bridge: str, text: str) -> Conflict:
-    return Conflict(text, option="bridges", table="Bridge", column="ports", object=bridge)
+def _conflict(bridge: str, problem: str, remedy: str) -> Conflict:
+    return Conflict(problem, option="bridges", remedy=remedy, table="Bridge", column="ports", object=bridge)
 
 
 def kind(port: Row) -> str:
@@ -96,14 +118,23 @@ def kind(port: Row) -> str:
 
 def columns(bridge: Mapping[str, Any], ports: BridgePortChanges, members: list[str]) -> dict[str, Any]:
     """Return the columns of a new port in JSON form. It has the VLANs of a port that it replaces."""
-    row: dict[str, Any] = {"external_ids": _map(ADDED)} if bridge.get("prune") else {}
-    for old in [port for port in ports.removed if port["members"].keys() & members][:1]:
-        row |= {
-            column: ["set", list(old[column])] if column == "trunks" else old[column]
-            for column in _VLANS
-            if old[column] is not None
-        }
-    return {**row, **_BONDS[bridge["bond"]], "other_config": _map(_LACP)} if bridge.get("bond") else row
+    row: dict[str, Any] = {}
+    if bridge.get("prune"):
+        row["external_ids"] = _map(ADDED)
+    replaced = [port for port in ports.removed if port["members"].keys() & members]
+    if replaced:
+        row |= _vlan_columns(replaced[0])
+    if bridge.get("bond"):
+        row |= _BONDS[bridge["bond"]]
+        row["other_config"] = _map(_LACP)
+    return row
+
+
+def _vlan_columns(port: Row) -> dict[str, Any]:
+    row = {column: port[column] for column in _VLANS if port[column] is not None}
+    if "trunks" in row:
+        row["trunks"] = ["set", list(row["trunks"])]
+    return row
 
 
 def change_bond(bridge: Mapping[str, Any], ports: BridgePortChanges) -> Iterator[dict[str, Any]]:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, map_mutations
 from ..ovs import snapshot
@@ -21,11 +21,23 @@ _PATCH_KEYS = {"ovn-localnet-port", "ovn-l2gateway-port"}
 _DEVICE = "dpdk-devargs"  # key in the options of an interface
 
 
+class BridgePlan(NamedTuple):
+    """The operations that change bridges, and each bridge before and after them, for a diff."""
+
+    operations: list[Operation]
+    before: dict[str, Any]
+    after: dict[str, Any]
+
+
 def read(client: Client, bridges: list[Mapping[str, Any]]) -> OvsSnapshot:
     """Read the rows that the plan needs."""
-    now = snapshot.read(client, [b["name"] for b in bridges], [i for b in bridges for i in b["interfaces"]])
-    names = {b["name"] for b in bridges if b["interfaces"] or b.get("prune")}
-    snapshot.read_ports(client, now, sorted({*names, *mappings(now.root["external_ids"]).values()}))
+    interfaces = []
+    for bridge in bridges:
+        interfaces += bridge["interfaces"]
+    now = snapshot.read(client, [bridge["name"] for bridge in bridges], interfaces)
+    with_ports = {bridge["name"] for bridge in bridges if bridge["interfaces"] or bridge.get("prune")}
+    with_ports.update(mappings(now.root["external_ids"]).values())
+    snapshot.read_ports(client, now, sorted(with_ports))
     return now
 
 
@@ -35,21 +47,18 @@ def stale_patches(now: OvsSnapshot, keys: Mapping[str, str]) -> list[Operation]:
     ovn-controller cannot move them.
     """
     wanted = mappings(keys)
-    left = {
-        bridge
-        for network, bridge in mappings(now.root["external_ids"]).items()
-        if wanted.get(network, bridge) != bridge
-    }
-    return [
-        unplug(bridge, port["_uuid"])
-        for bridge in sorted(left)
-        for port in now.ports_of.get(bridge, [])
-        if _PATCH_KEYS & port["external_ids"].keys()
-    ]
+    current = mappings(now.root["external_ids"])
+    abandoned = {bridge for network, bridge in current.items() if wanted.get(network, bridge) != bridge}
+    operations = []
+    for bridge in sorted(abandoned):
+        for port in now.ports_of.get(bridge, []):
+            if _PATCH_KEYS & port["external_ids"].keys():
+                operations.append(unplug(bridge, port["_uuid"]))
+    return operations
 
 
-def plan(bridges: list[Mapping[str, Any]], now: OvsSnapshot) -> tuple[list[Operation], dict[str, Any], dict[str, Any]]:
-    """Return the operations that create, change or remove the bridges, and their state before and after."""
+def plan(bridges: list[Mapping[str, Any]], now: OvsSnapshot) -> BridgePlan:
+    """Plan to create, change or remove the bridges."""
     operations: list[Operation] = []
     before: dict[str, Any] = {}
     after: dict[str, Any] = {}
@@ -61,36 +70,50 @@ def plan(bridges: list[Mapping[str, Any]], now: OvsSnapshot) -> tuple[list[Opera
                 before[name] = {"name": name}
                 operations.append(_root([["bridges", "delete", ["uuid", row["_uuid"]]]]))
             continue
-        ports, wanted = bridge_ports.compare(bridge, now), _columns(bridge)
+        ports = bridge_ports.compare(bridge, now)
+        operations += _ensure(bridge, row, ports, f"b{number}")
         if row:
-            names = [
-                *(i for i in bridge["interfaces"] if i in ports.present),
-                *(i for i in ports.present if i not in bridge["interfaces"]),
-            ]
-            devices = {i: ports.present[i]["options"].get(_DEVICE) for i in names}
-            before[name] = _shown(row, bridge, devices, bridge_ports.kind(ports.bond) if ports.bond else None)
-            operations += [
-                *_update(name, row, wanted),
-                *_set_devices(bridge["devices"], ports.present),
-                *bridge_ports.change_bond(bridge, ports),
-            ]
-        operations += [unplug(name, port["_uuid"]) for port in ports.removed]
-        symbols = {f"b{number}p{index}": port for index, port in enumerate(ports.new)}
-        operations += [
-            operation for symbol, port in symbols.items() for operation in _new_port(bridge, ports, port, symbol)
-        ]
-        uuids = [["named-uuid", symbol] for symbol in symbols]
-        if row is None:
-            operations += _create(name, wanted, uuids, f"b{number}")
-        elif uuids:
-            operations.append(_mutate("Bridge", name, [["ports", "insert", ["set", uuids]]]))
-        after[name] = _shown(
-            {**(row or {}), **wanted},
-            bridge,
-            {i: bridge["devices"].get(i) for i in bridge["interfaces"]},
-            bridge.get("bond"),
-        )
-    return operations, before, after
+            before[name] = _shown_before(row, bridge, ports)
+        devices = {interface: bridge["devices"].get(interface) for interface in bridge["interfaces"]}
+        after[name] = _shown({**(row or {}), **_columns(bridge)}, bridge, devices, bridge.get("bond"))
+    return BridgePlan(operations, before, after)
+
+
+def _ensure(
+    bridge: Mapping[str, Any], row: Optional[Mapping[str, Any]], ports: bridge_ports.BridgePortChanges, symbol: str
+) -> Iterator[Operation]:
+    """Yield the operations that create or change one bridge and its ports.
+
+    :param symbol: the `uuid-name` of the bridge, with which those of its new rows begin.
+    """
+    name = bridge["name"]
+    wanted = _columns(bridge)
+    if row:
+        yield from _update(name, row, wanted)
+        yield from _set_devices(bridge["devices"], ports.present)
+        yield from bridge_ports.change_bond(bridge, ports)
+    for port in ports.removed:
+        yield unplug(name, port["_uuid"])
+    new_ports = []
+    for index, port_name in enumerate(ports.new):
+        port_symbol = f"{symbol}p{index}"
+        yield from _new_port(bridge, ports, port_name, port_symbol)
+        new_ports.append(["named-uuid", port_symbol])
+    if row is None:
+        yield from _create(name, wanted, new_ports, symbol)
+    elif new_ports:
+        yield _mutate("Bridge", name, [["ports", "insert", ["set", new_ports]]])
+
+
+def _shown_before(
+    row: Mapping[str, Any], bridge: Mapping[str, Any], ports: bridge_ports.BridgePortChanges
+) -> dict[str, Any]:
+    """Return an existing bridge for a diff. The listed interfaces come first, in their order."""
+    names = [name for name in bridge["interfaces"] if name in ports.present]
+    names += [name for name in ports.present if name not in bridge["interfaces"]]
+    devices = {name: ports.present[name]["options"].get(_DEVICE) for name in names}
+    bond = bridge_ports.kind(ports.bond) if ports.bond else None
+    return _shown(row, bridge, devices, bond)
 
 
 def _new_port(
@@ -142,7 +165,10 @@ def _shown(
         shown["mac"] = (row.get("other_config") or {}).get("hwaddr")
     if bridge["devices"]:
         shown["devices"] = {name: interfaces[name] for name in bridge["devices"] if interfaces.get(name)}
-    return {**shown, **({"bond": bond} if bond else {}), "interfaces": [*interfaces]}
+    if bond:
+        shown["bond"] = bond
+    shown["interfaces"] = list(interfaces)
+    return shown
 
 
 def _update(name: str, row: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[Operation]:

@@ -6,15 +6,16 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import map_mutations
 from ..ovs.snapshot import Attempt, OvsSnapshot, notify
-from . import bridges as _bridges
 from . import controller_keys as model
+from .bridges import plan as plan_bridges
+from .bridges import stale_patches
 from .controller_options import desired
 
 Keys = Mapping[str, "str | None"]  # text by key of external_ids; None removes the key
@@ -40,41 +41,62 @@ class KeyPlan:
 
 
 def removal_keys(current: Mapping[str, str]) -> dict[str, str | None]:
-    """Return the keys to remove with a chassis: all that ovn-controller reads, except those that Open vSwitch also
-    uses.
-    """
-    return {name: None for key in model.KEYS if not key.foreign for name in (key.key, key.record) if name in current}
+    """Return the keys to remove with a chassis: those of ovn-controller that Open vSwitch does not use too."""
+    names = []
+    for key in model.KEYS:
+        if not key.foreign:
+            names += [key.key, key.record]
+    return {name: None for name in names if name in current}
 
 
 def keep_others(
     keys: Keys, current: Mapping[str, str], named: Mapping[str, Any]
 ) -> tuple[dict[str, str | None], dict[str, list[str]]]:
-    """Keep the items that other programs have added to shared lists, and record those that this module adds, since it
-    removes only these.
+    """Keep the items that other programs have added to shared lists.
+
+    The items that this module adds are recorded, since it removes only these.
 
     :param named: the option `external_ids`. A shared list that is `None` there is removed as a whole.
     :returns: the complete keys, and the items that stay for others, by key.
     """
-    complete, others = dict(keys), {}
+    complete = dict(keys)
+    others = {}
     for key in model.KEYS:
-        if not key.shared or key.key not in keys or (key.key in named and keys[key.key] is None):
+        if not key.shared or key.key not in keys:
             continue
-        wanted, now, added = (
-            [item for item in (text or "").split(",") if item]
-            for text in (keys[key.key], current.get(key.key), current.get(key.record))
-        )
-        names = {key.name_of(item) for item in wanted}
-        kept = [item for item in now if item not in added and key.name_of(item) not in names]
+        if key.key in named and keys[key.key] is None:
+            continue
+        wanted = _items(keys[key.key])
+        kept = _items_of_others(key, wanted, current)
         complete[key.key] = ",".join([*wanted, *kept]) or None
-        complete[key.record] = ",".join(item for item in wanted if item in added or item not in now) or None
+        complete[key.record] = ",".join(_items_to_record(key, wanted, current)) or None
         if kept:
             others[key.key] = kept
     return complete, others
 
 
+def _items(text: str | None) -> list[str]:
+    return [item for item in (text or "").split(",") if item]
+
+
+def _items_of_others(key: model.ControllerKey, wanted: list[str], current: Mapping[str, str]) -> list[str]:
+    """Return the current items that this module has not added, and that no wanted item replaces."""
+    recorded = _items(current.get(key.record))
+    replaced = {key.name_of(item) for item in wanted}
+    return [item for item in _items(current.get(key.key)) if item not in recorded and key.name_of(item) not in replaced]
+
+
+def _items_to_record(key: model.ControllerKey, wanted: list[str], current: Mapping[str, str]) -> list[str]:
+    """Return the wanted items that this module has added, or adds now."""
+    recorded = _items(current.get(key.record))
+    existing = _items(current.get(key.key))
+    return [item for item in wanted if item in recorded or item not in existing]
+
+
 def plan(keys: Keys, current: Mapping[str, str]) -> KeyPlan:
     """Return the changes that bring `keys` into `current`. A text with the same meaning stays unchanged."""
-    delete, insert = [], {}
+    delete = []
+    insert = {}
     for name, text in keys.items():
         if text is None:
             if name in current:
@@ -115,8 +137,8 @@ def attempt(
     elif params["keep_others"]:
         keys, others = keep_others(keys, current, params["external_ids"] or {})
     step = plan(keys, current)
-    operations, before, after = _bridges.plan(bridges, now)
-    operations += _bridges.stale_patches(now, step.applied(current))
+    operations, before, after = plan_bridges(bridges, now)
+    operations += stale_patches(now, step.applied(current))
     if operations:
         operations += notify()
     if step.mutations:
@@ -135,11 +157,12 @@ def _refuse_new_encap_types(keys: Keys, current: Mapping[str, str]) -> None:
     old, new = current.get(name), keys.get(name)
     if old and new and not _same(name, new, old):
         raise Conflict(
-            f"encap_types: this chassis has {old}; changing it to {new} would disconnect it from all chassis without "
+            f"this chassis has {old}; changing it to {new} would disconnect it from all chassis without "
             f"a common type. Keep {old} (with the role ovn_controller: ovn_controller_encap_types), "
             "or change all chassis in turn with the playbook northbound.ovn.migrate_encap. "
             f"If the others already have {new}, run on this host: ovs-vsctl set Open_vSwitch . "
             f"'external_ids:{name}=\"{new}\"'",
+            option="encap_types",
             table="Open_vSwitch",
             column="external_ids",
             object="encap_types",
@@ -169,51 +192,62 @@ def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) 
     :param after: all external_ids after the change.
     :param running: the OVN release on this host, empty if unknown.
     """
-    keys = desired(params, after.get("system-id", ""))
-    found = overrides(keys, after)
+    chassis = after.get("system-id", "")
+    keys = desired(params, chassis)
+    messages = overrides(keys, after)
     for name in sorted(keys):
-        key = model.find(name, after.get("system-id", ""))
-        if key is None and name.startswith("ovn-") and keys[name] is not None:
-            similar = difflib.get_close_matches(name, model.BY_KEY, 1, 0.8)
-            found.append(
-                "external_ids: ovn-controller does not read a key "
-                f"{name}{f'; did you mean {similar[0]}?' if similar else ''}"
-            )
-        if key and running and keys[name] is not None:
-            found += _release_warnings(key, name, running)
+        if keys[name] is None:
+            continue
+        key = model.find(name, chassis)
+        if key is None and name.startswith("ovn-"):
+            messages.append(_unknown_key_warning(name))
+        if key and running:
+            messages += _release_warnings(key, name, running)
+    messages += _encap_warnings(keys, after, running)
+    return messages
+
+
+def _unknown_key_warning(name: str) -> str:
+    message = f"external_ids: ovn-controller does not read a key {name}"
+    similar = difflib.get_close_matches(name, model.BY_KEY, 1, 0.8)
+    if similar:
+        message += f"; did you mean {similar[0]}?"
+    return message
+
+
+def _encap_warnings(keys: Keys, after: Mapping[str, str], running: str) -> Iterator[str]:
     default = after.get("ovn-encap-ip-default")
-    if default and default not in after.get("ovn-encap-ip", "").split(","):
-        found.append(
+    if default and default not in _items(after.get("ovn-encap-ip")):
+        yield (
             f"encap_ip_default: {default} is not in encap_ips ({after.get('ovn-encap-ip', 'none')}); "
             "ovn-controller ignores it"
         )
     if ("ovn-encap-type" in after) != ("ovn-encap-ip" in after):
         missing = "encap_ips" if "ovn-encap-type" in after else "encap_types"
-        found.append(
-            f"{missing}: not set; ovn-controller registers the chassis only if encap_types and encap_ips are both set"
-        )
-    if (
-        "stt" in (keys.get("ovn-encap-type") or "").split(",")
-        and running
-        and model.release(running) > model.release(model.STT_UNTIL)
-    ):
-        found.append(
+        yield f"{missing}: not set; ovn-controller registers the chassis only if encap_types and encap_ips are both set"
+    wants_stt = "stt" in _items(keys.get("ovn-encap-type"))
+    if wants_stt and running and model.release(running) > model.release(model.STT_UNTIL):
+        yield (
             f"encap_types: OVN {running} does not support stt, which was removed after {model.STT_UNTIL}; "
             "ovn-controller ignores it"
         )
-    return found
 
 
 def overrides(keys: Keys, after: Mapping[str, str]) -> list[str]:
     """Return warnings about keys `KEY-SYSTEM_ID` that the options do not name, and that contradict them."""
     chassis = after.get("system-id", "")
-    return [
-        f"{key.option}: since OVN 23.03, {name}={after[name]} overrides this setting on {chassis}. "
-        "Name this key in external_ids: with null to remove it, or with its value to keep it."
-        for key in model.KEYS
-        if key.per_chassis and (text := keys.get(key.key)) and (name := f"{key.key}-{chassis}") in after
-        if name not in keys and not key.same(text, after[name])
-    ]
+    messages = []
+    for key in model.KEYS:
+        text = keys.get(key.key)
+        if not key.per_chassis or not text:
+            continue
+        name = f"{key.key}-{chassis}"
+        if name in after and name not in keys and not key.same(text, after[name]):
+            messages.append(
+                f"{key.option}: since OVN 23.03, {name}={after[name]} overrides this setting on {chassis}. "
+                "Name this key in external_ids: with null to remove it, or with its value to keep it."
+            )
+    return messages
 
 
 def _release_warnings(key: model.ControllerKey, name: str, running: str) -> list[str]:

@@ -35,14 +35,15 @@ def desired(params: Mapping[str, Any], chassis: str) -> dict[str, str | None]:
     for name, value in (params.get("external_ids") or {}).items():
         if name in keys:
             raise _invalid(
-                "external_ids", f'"{name}" is also set by the option {model.BY_KEY[name].option}; set it only once'
+                "external_ids", f'"{name}" is also set by the option {model.BY_KEY[name].option}', "set it only once"
             )
         keys[name] = _free_key(name, value, keys.get("system-id") or chassis)
     for name in ("system-id", "hostname"):
         if name in keys and keys[name] is None:
             raise _invalid(
                 model.BY_KEY[name].option,
-                f"empty, but Open vSwitch needs {name}; set another value instead of removing it",
+                f"empty, but Open vSwitch needs {name}",
+                "set another value instead of removing it",
             )
     return keys
 
@@ -51,7 +52,7 @@ def _free_key(name: str, value: Any, chassis: str) -> str | None:
     """Return the text of a key from the option `external_ids`."""
     daemon = model.owner(name)
     if daemon:
-        raise _invalid("external_ids", f'"{name}" is written by {daemon}; remove it from the task')
+        raise _invalid("external_ids", f'"{name}" is written by {daemon}', "remove it from the task")
     if value is None or value == "":
         return None
     key = model.find(name, chassis)
@@ -62,8 +63,10 @@ def _free_key(name: str, value: Any, chassis: str) -> str | None:
         raise _invalid(f"external_ids.{name}", str(e)) from e
 
 
-def _invalid(option: str, reason: str) -> InvalidValue:
-    return InvalidValue(reason, option=option, table="Open_vSwitch", column="external_ids", object=option)
+def _invalid(option: str, problem: str, remedy: str | None = None) -> InvalidValue:
+    return InvalidValue(
+        problem, option=option, remedy=remedy, table="Open_vSwitch", column="external_ids", object=option
+    )
 
 
 def validate(bridges: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:

@@ -218,8 +218,8 @@ class Csv:
 
         :raises ValueError: the value is not valid.
         """
-        for item in value if self.choices else ():
-            if item not in self.choices:
+        for item in value:
+            if self.choices and item not in self.choices:
                 raise ValueError(f'"{item}" is not valid; it must be one of {", ".join(self.choices)}')
         items = [self.numbers.render(item) if self.numbers else self.check(item) for item in value]
         twice = sorted({item for item in items if items.count(item) > 1})
@@ -259,8 +259,10 @@ class Pairs:
 
         :raises ValueError: an item is not a pair, or is given twice.
         """
+        if not text:
+            return {}
         pairs = {}
-        for item in text.split(",") if text else []:
+        for item in text.split(","):
             left, separator, right = item.partition(self.separator)
             if not separator:
                 raise ValueError(f'"{item}" is not a valid pair; write two names with "{self.separator}" between them')

@@ -9,7 +9,7 @@ import ipaddress
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import Any, Union
+from typing import Any, NamedTuple, Union
 
 from ..ovs.host_ports import rule_for
 from .physical_interfaces import InvalidMapping, known_keys
@@ -23,6 +23,13 @@ _NULL_ROUTES = ("blackhole", "unreachable", "prohibit", "throw")
 _NARROWEST_DEFAULT = {4: 1, 6: 3}  # VPN clients replace the default route by two halves, or by 2000::/3
 
 
+class _UsedNetwork(NamedTuple):
+    """A network or address that the subnet of an uplink must not overlap."""
+
+    network: str
+    description: str
+
+
 def validate(host: Any, settings: Row, others: Sequence[Row]) -> dict[str, Any]:
     """Return the option `host` with canonical values.
 
@@ -34,31 +41,42 @@ def validate(host: Any, settings: Row, others: Sequence[Row]) -> dict[str, Any]:
     addresses = [_address(text) for text in _items(host, "addresses")]
     if not addresses:
         raise InvalidMapping(f"host.addresses: empty. Set the host's address in a new subnet, {_EXAMPLE}.")
-    earlier = [(other["network"], other["host"]) for other in others if "host" in other]
-    used = [(text, f"{text} of the network {name}") for name, other in earlier for text in other["addresses"]]
+
+    planned_subnets = []
+    planned_forwards = []
+    for other in others:
+        if "host" in other:
+            for text in other["host"]["addresses"]:
+                planned_subnets.append(_UsedNetwork(text, f"{text} of the network {other['network']}"))
+            planned_forwards += other["host"]["forward"]
+
     for address in addresses:
-        if address.version == 6 and settings.get("ipv6") is False:
-            raise InvalidMapping(
-                f"host.addresses: {address} needs IPv6, which this host's kernel lacks. Remove the address."
-            )
-        for text, what in (
-            used if str(address) in settings.get("uplink_addresses", ()) else [*_used(settings, address), *used]
-        ):
-            with suppress(ValueError):  # a host name
-                if address.network.overlaps(ipaddress.ip_network(text, strict=False)):
-                    raise InvalidMapping(
-                        f"host.addresses: {address} overlaps {what}. "
-                        "Choose a subnet that this host does not use or reach."
-                    )
-        used.append((str(address), f"{address} in the same list"))
-    forward: list[dict[str, Any]] = []
+        _check_subnet(address, settings, planned_subnets)
+        planned_subnets.append(_UsedNetwork(str(address), f"{address} in the same list"))
+    forwards: list[dict[str, Any]] = []
     for entry in _items(host, "forward"):
-        forward.append(
-            _forward(
-                entry, addresses, settings, [*forward, *(one for _name, other in earlier for one in other["forward"])]
-            )
+        forwards.append(_forward(entry, addresses, settings, forwards + planned_forwards))
+    return {"addresses": [str(address) for address in addresses], "forward": forwards}
+
+
+def _check_subnet(address: Address, settings: Row, planned_subnets: Sequence[_UsedNetwork]) -> None:
+    """Refuse a subnet that the host cannot have, or that overlaps something in use."""
+    if address.version == 6 and settings.get("ipv6") is False:
+        raise InvalidMapping(
+            f"host.addresses: {address} needs IPv6, which this host's kernel lacks. Remove the address."
         )
-    return {"addresses": [str(address) for address in addresses], "forward": forward}
+    in_use: list[_UsedNetwork] = []
+    if str(address) not in settings.get("uplink_addresses", ()):
+        in_use += _routed(settings, address)
+        in_use += _peers(settings)
+    in_use += planned_subnets
+    for used in in_use:
+        with suppress(ValueError):  # a host name
+            if address.network.overlaps(ipaddress.ip_network(used.network, strict=False)):
+                raise InvalidMapping(
+                    f"host.addresses: {address} overlaps {used.description}. "
+                    "Choose a subnet that this host does not use or reach."
+                )
 
 
 def _items(host: Row, key: str) -> list[Any]:
@@ -104,70 +122,88 @@ def _is_host(ip: Any, subnet: Address) -> bool:
     )
 
 
-def _used(settings: Row, address: Address) -> Iterator[tuple[str, str]]:
-    """Yield the networks and addresses that the host must still reach, and the null routes that would hide the subnet,
-    each with its description.
-    """
+def _routed(settings: Row, address: Address) -> Iterator[_UsedNetwork]:
+    """Yield the destinations and next hops of the host's routes, and the null routes that would hide the subnet."""
     for route in settings.get("routes") or []:
-        length = 0 if route["dst"] == "default" else ipaddress.ip_network(route["dst"], strict=False).prefixlen
+        destination = route["dst"]
+        length = 0 if destination == "default" else ipaddress.ip_network(destination, strict=False).prefixlen
+        version = 6 if ":" in destination else 4
         if route.get("type") in _NULL_ROUTES:
-            yield from (
-                [(route["dst"], f"this host's {route['type']} route to {route['dst']}")]
-                if length >= address.network.prefixlen
-                else ()
-            )
-        elif length > _NARROWEST_DEFAULT[6 if ":" in route["dst"] else 4]:
-            yield (
-                route["dst"],
-                f"this host's route to {route['dst']}" + (f" on {route['dev']}" if route.get("dev") else ""),
-            )
+            if length >= address.network.prefixlen:
+                yield _UsedNetwork(destination, f"this host's {route['type']} route to {destination}")
+        elif length > _NARROWEST_DEFAULT[version]:
+            on_device = f" on {route['dev']}" if route.get("dev") else ""
+            yield _UsedNetwork(destination, f"this host's route to {destination}{on_device}")
         if route.get("gateway"):
-            yield route["gateway"], f"this host's next hop {route['gateway']}"
-    for client in str(settings.get("ssh_connection") or "").split()[:1]:
-        yield client, f"the address {client}, from which Ansible connects"
+            yield _UsedNetwork(route["gateway"], f"this host's next hop {route['gateway']}")
+
+
+def _peers(settings: Row) -> Iterator[_UsedNetwork]:
+    """Yield the addresses that the host must still reach."""
+    ssh_connection = str(settings.get("ssh_connection") or "").split()
+    if ssh_connection:
+        client = ssh_connection[0]
+        yield _UsedNetwork(client, f"the address {client}, from which Ansible connects")
     for remote in settings.get("sb_remotes") or []:
-        yield re.sub(r"^\w+:\[?|\]?:\d+$", "", str(remote)), f"the Southbound at {remote}"
-    yield from ((resolver, f"this host's DNS server {resolver}") for resolver in settings.get("resolvers") or [])
+        yield _UsedNetwork(re.sub(r"^\w+:\[?|\]?:\d+$", "", str(remote)), f"the Southbound at {remote}")
+    for resolver in settings.get("resolvers") or []:
+        yield _UsedNetwork(resolver, f"this host's DNS server {resolver}")
 
 
 def _forward(entry: Any, addresses: Sequence[Address], settings: Row, earlier: Sequence[Row]) -> dict[str, Any]:
+    """Return an item of `host.forward` with canonical values."""
     known_keys("host.forward: ", entry, ("port", "to"), ("to_port", "protocol"))
-    protocol, port = entry.get("protocol") or "tcp", _port(entry, "port")
+    protocol = entry.get("protocol") or "tcp"
+    port = _port(entry, "port")
     if protocol not in tuple(_OVN_PORTS):
         raise InvalidMapping(f"host.forward: protocol: {protocol} must be one of {', '.join(_OVN_PORTS)}.")
-    try:
-        to = ipaddress.ip_address(str(entry["to"]))
-    except ValueError:
-        to = None
-    if to is None or "%" in str(to) or not any(_is_host(to, address) and to != address.ip for address in addresses):
-        subnets = " or ".join(str(address.network) for address in addresses)
+    target = _target(entry["to"], addresses)
+    reason = _why_port_is_taken(port, protocol, settings)
+    if not reason and any(_forwards_same_port(other, port, protocol, target) for other in earlier):
+        reason = "it is listed twice"
+    if reason:
         raise InvalidMapping(
-            f"host.forward: to: {entry['to']} must be the address of a floating IP, "
-            f"load balancer or router in {subnets}."
-        )
-    ssh = [*str(settings.get("ssh_connection") or "").split()[3:], str(settings.get("ansible_port"))]
-    name = f"{port}/{protocol}"
-    is_new, rule = name not in settings.get("uplink_ports", ()), rule_for(settings.get("translated") or [], name)
-    users = {
-        "Ansible connects to it": protocol == "tcp" and str(port) in ssh,
-        "OVN uses it": port in _OVN_PORTS[protocol],
-        "a program of this host listens on it": is_new and name in (settings.get("listening") or []),
-        f"a NAT rule of this host has it: {rule}": is_new and rule,
-        "it is listed twice": any(
-            (one["port"], one["protocol"], ":" in one["to"]) == (port, protocol, to.version == 6) for one in earlier
-        ),
-    }
-    for reason in (reason for reason, found in users.items() if found):
-        raise InvalidMapping(
-            f"host.forward: port: {name} cannot be forwarded, because {reason}. Choose another port; "
+            f"host.forward: port: {port}/{protocol} cannot be forwarded, because {reason}. Choose another port; "
             "to_port sets that of the workload."
         )
-    return {
-        "protocol": protocol,
-        "port": port,
-        "to": str(to),
-        "to_port": port if entry.get("to_port") is None else _port(entry, "to_port"),
-    }
+    to_port = port if entry.get("to_port") is None else _port(entry, "to_port")
+    return {"protocol": protocol, "port": port, "to": target, "to_port": to_port}
+
+
+def _target(text: Any, addresses: Sequence[Address]) -> str:
+    """Return the canonical address to which a port is forwarded. It must be another host in one of the subnets."""
+    with suppress(ValueError):
+        target = ipaddress.ip_address(str(text))
+        if "%" not in str(target) and any(_is_host(target, address) and target != address.ip for address in addresses):
+            return str(target)
+    subnets = " or ".join(str(address.network) for address in addresses)
+    raise InvalidMapping(
+        f"host.forward: to: {text} must be the address of a floating IP, load balancer or router in {subnets}."
+    )
+
+
+def _why_port_is_taken(port: int, protocol: str, settings: Row) -> str:
+    """Return why the host needs a port for itself; empty if it does not."""
+    # The fourth word of SSH_CONNECTION is the port of the server.
+    ssh_ports = [*str(settings.get("ssh_connection") or "").split()[3:], str(settings.get("ansible_port"))]
+    if protocol == "tcp" and str(port) in ssh_ports:
+        return "Ansible connects to it"
+    if port in _OVN_PORTS[protocol]:
+        return "OVN uses it"
+    name = f"{port}/{protocol}"
+    if name in settings.get("uplink_ports", ()):
+        return ""
+    if name in (settings.get("listening") or []):
+        return "a program of this host listens on it"
+    rule = rule_for(settings.get("translated") or [], name)
+    if rule:
+        return f"a NAT rule of this host has it: {rule}"
+    return ""
+
+
+def _forwards_same_port(other: Row, port: int, protocol: str, target: str) -> bool:
+    same_family = (":" in other["to"]) == (":" in target)
+    return same_family and other["port"] == port and other["protocol"] == protocol
 
 
 def _port(entry: Row, key: str) -> int:

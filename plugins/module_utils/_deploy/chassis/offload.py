@@ -9,6 +9,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from ..difference import Difference, DifferenceKind
+
 Settings = Mapping[str, Any]  # the variables of the role ovn_controller
 
 OFFLOAD = "hw-offload"
@@ -32,17 +34,18 @@ class OffloadChange:
     restart: bool = False
     enabled: bool = False
 
-    def differences(self) -> list[str]:
+    def differences(self) -> list[Difference]:
         """Return the reasons to run the role."""
-        reasons = [f"other_config:{key} changes" for key in self.other_config if key != RESTART]
+        differences = [Difference(DifferenceKind.OFFLOAD_KEY, key) for key in self.other_config if key != RESTART]
         if self.restart:
-            reasons.append("ovs-vswitchd must restart to change hardware offload")
-        return reasons
+            differences.append(Difference(DifferenceKind.OFFLOAD_RESTART))
+        return differences
 
 
 def problems(settings: Settings) -> Iterator[str]:
     """Yield what is wrong with the variables."""
-    offload, policy = settings.get("hardware_offload"), settings.get("tc_policy")
+    offload = settings.get("hardware_offload")
+    policy = settings.get("tc_policy")
     if policy and policy not in POLICIES:
         yield f"ovn_controller_tc_policy: {policy} must be one of {', '.join(POLICIES)}."
     for key, variable, is_set in (

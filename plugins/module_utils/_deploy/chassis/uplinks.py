@@ -8,10 +8,10 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from . import host_uplink
-from .physical_interfaces import Facts, InvalidMapping, fact, known_keys
+from .physical_interfaces import Facts, InvalidMapping, fact, interface_names, is_linux_bridge, known_keys
 
 Row = Mapping[str, Any]
 
@@ -22,13 +22,17 @@ _KINDS = ("interfaces", "linux_bridge", "host")
 _HIGHEST_MAC = "fe:ff:ff:ff:ff:ff"  # a Linux bridge takes the lowest address of its ports
 
 
-def ends(bridge: str) -> tuple[str, str]:
-    """Return the ends of the veth pair of a bridge: in Open vSwitch, and on the host.
+class VethPair(NamedTuple):
+    """The ends of the veth pair of a bridge."""
 
-    The ifreload of Proxmox VE keeps ports that begin with veth.
-    """
+    port: str  # in Open vSwitch
+    device: str  # on the host
+
+
+def ends(bridge: str) -> VethPair:
+    """Return the ends of the veth pair of a bridge. The ifreload of Proxmox VE keeps ports that begin with veth."""
     short = bridge if re.fullmatch(r"[\w-]{1,10}", bridge, re.ASCII) else _digest(bridge)[:10]
-    return f"up-{short}", f"veth-{short}"
+    return VethPair(f"up-{short}", f"veth-{short}")
 
 
 def bond(bridge: str) -> str:
@@ -38,7 +42,7 @@ def bond(bridge: str) -> str:
 
 def is_paired(mapping: Row) -> bool:
     """Return whether a mapping needs a veth pair."""
-    return any(mapping.get(kind) is not None for kind in _KINDS[1:])
+    return mapping.get("linux_bridge") is not None or mapping.get("host") is not None
 
 
 def _digest(text: str) -> str:
@@ -49,26 +53,33 @@ def check(mappings: Sequence[Any], underlay: str) -> None:
     """Refuse mappings whose keys contradict each other."""
     for mapping in mappings:
         known_keys("", mapping, ("network", "bridge"), (*_KINDS, "bond"))
+    bridges = [underlay, *(mapping["bridge"] for mapping in mappings)]
     for mapping in mappings:
-        name, bridge, interfaces = mapping["network"], mapping["bridge"], mapping.get("interfaces") or []
-        kinds = [kind for kind in _KINDS if mapping.get(kind) not in (None, [])]
-        if len(kinds) > 1:
-            raise InvalidMapping(f"{name}: {' and '.join(kinds)} exclude each other. Set one of them.")
-        if not isinstance(interfaces, list):
-            raise InvalidMapping(f"{name}: interfaces: {interfaces} is not a list. Write [{interfaces}].")
-        if mapping.get("bond") not in (None, *BONDS):
-            raise InvalidMapping(f"{name}: bond: {mapping['bond']} must be one of {', '.join(BONDS)}.")
-        if mapping.get("bond") and len(set(interfaces)) < 2:
+        _check_kind(mapping)
+        bridge = mapping["bridge"]
+        needs_own_bridge = is_paired(mapping) or mapping.get("bond")
+        if needs_own_bridge and bridges.count(bridge) > 1:
+            other_user = "the underlay" if bridge == underlay else "another network"
             raise InvalidMapping(
-                f"{name}: bond: {mapping['bond']} needs at least two interfaces. Add one to interfaces, or remove bond."
+                f"{mapping['network']}: bridge: {bridge} also serves {other_user}. Name a bridge of its own."
             )
-        if (is_paired(mapping) or mapping.get("bond")) and [underlay, *(other["bridge"] for other in mappings)].count(
-            bridge
-        ) > 1:
-            raise InvalidMapping(
-                f"{name}: bridge: {bridge} also serves {'the underlay' if bridge == underlay else 'another network'}. "
-                "Name a bridge of its own."
-            )
+
+
+def _check_kind(mapping: Row) -> None:
+    """Refuse several kinds of uplink in one mapping, and a bond that its interfaces cannot form."""
+    name = mapping["network"]
+    interfaces = mapping.get("interfaces") or []
+    kinds = [kind for kind in _KINDS if mapping.get(kind) not in (None, [])]
+    if len(kinds) > 1:
+        raise InvalidMapping(f"{name}: {' and '.join(kinds)} exclude each other. Set one of them.")
+    if not isinstance(interfaces, list):
+        raise InvalidMapping(f"{name}: interfaces: {interfaces} is not a list. Write [{interfaces}].")
+    if mapping.get("bond") not in (None, *BONDS):
+        raise InvalidMapping(f"{name}: bond: {mapping['bond']} must be one of {', '.join(BONDS)}.")
+    if mapping.get("bond") and len(set(interfaces)) < 2:
+        raise InvalidMapping(
+            f"{name}: bond: {mapping['bond']} needs at least two interfaces. Add one to interfaces, or remove bond."
+        )
 
 
 def warnings(mappings: Sequence[Row]) -> Iterator[str]:
@@ -83,40 +94,47 @@ def warnings(mappings: Sequence[Row]) -> Iterator[str]:
 
 def plan(facts: Facts, settings: Row) -> list[dict[str, Any]]:
     """Return the configuration of the service ovn-uplinks."""
-    mappings = settings.get("bridge_mappings") or []
     uplinks: list[dict[str, Any]] = []
-    for mapping in mappings:
-        name, (port, device) = str(mapping["network"]), ends(str(mapping["bridge"]))
-        uplink = {"network": name, "port": port, "device": device, "datapath": settings.get("datapath") or "system"}
+    for mapping in settings.get("bridge_mappings") or []:
         try:
-            if fact(facts, str(mapping["bridge"])).get("type") == "bridge":
+            if is_linux_bridge(facts, str(mapping["bridge"])):
                 raise InvalidMapping(
                     f"bridge: {mapping['bridge']} is a Linux bridge. Name it in linux_bridge, "
                     "and a new one such as br-ex in bridge."
                 )
-            if mapping.get("linux_bridge") is not None:
-                uplinks.append(
-                    {**uplink, "mac": _HIGHEST_MAC, "linux_bridge": _linux_bridge(facts, str(mapping["linux_bridge"]))}
-                )
-            elif mapping.get("host") is not None:
-                # The same on all hosts, so that a router that moves to another gateway still reaches its next hop.
-                mac = ":".join(["02", *re.findall("..", _digest(name)[:10])])
-                uplinks.append({**uplink, "mac": mac, "host": host_uplink.validate(mapping["host"], settings, uplinks)})
+            if is_paired(mapping):
+                uplinks.append(_uplink(facts, settings, mapping, uplinks))
         except InvalidMapping as e:
-            raise InvalidMapping(f"{name}: {e}") from e
+            raise InvalidMapping(f"{mapping['network']}: {e}") from e
     return uplinks
 
 
+def _uplink(facts: Facts, settings: Row, mapping: Row, earlier: Sequence[Row]) -> dict[str, Any]:
+    """Return the configuration of an uplink into a Linux bridge, or through the host."""
+    network = str(mapping["network"])
+    pair = ends(str(mapping["bridge"]))
+    uplink: dict[str, Any] = {
+        "network": network,
+        "port": pair.port,
+        "device": pair.device,
+        "datapath": settings.get("datapath") or "system",
+    }
+    if mapping.get("linux_bridge") is not None:
+        uplink["mac"] = _HIGHEST_MAC
+        uplink["linux_bridge"] = _linux_bridge(facts, str(mapping["linux_bridge"]))
+    else:
+        # The same on all hosts, so that a router that moves to another gateway still reaches its next hop.
+        uplink["mac"] = ":".join(["02", *re.findall("..", _digest(network)[:10])])
+        uplink["host"] = host_uplink.validate(mapping["host"], settings, earlier)
+    return uplink
+
+
 def _linux_bridge(facts: Facts, name: str) -> str:
-    if fact(facts, name).get("type") == "bridge":
+    if is_linux_bridge(facts, name):
         return name
-    bridges = (
-        ", ".join(
-            other for other in sorted(facts.get("interfaces") or []) if fact(facts, other).get("type") == "bridge"
-        )
-        or "none"
-    )
-    what = f"{name} is not a Linux bridge" if fact(facts, name) else f"this host has no interface {name}"
+    bridges = [other for other in sorted(interface_names(facts)) if is_linux_bridge(facts, other)]
+    problem = f"{name} is not a Linux bridge" if fact(facts, name) else f"this host has no interface {name}"
     raise InvalidMapping(
-        f"linux_bridge: {what} (its Linux bridges: {bridges}). Name one of them, or use host, which needs no bridge."
+        f"linux_bridge: {problem} (its Linux bridges: {', '.join(bridges) or 'none'}). "
+        "Name one of them, or use host, which needs no bridge."
     )

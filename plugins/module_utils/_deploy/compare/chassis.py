@@ -5,28 +5,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import os
+from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from ..._base.errors import Conflict, OvsdbError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import Run
-from ..chassis import bridge_ports, controller_config, controller_options, ct_zone_range, uplinks
-from ..chassis import bridges as _bridges
-from ..chassis import offload as _offload
-from ..faults import controller_state
+from ..chassis import bridge_ports, bridges, controller_config, controller_options, ct_zone_range, offload, uplinks
+from ..difference import Difference, DifferenceKind
+from ..faults import controller_state, uplink_findings
 from ..ovs import interfaces, snapshot
 from ..ovs.host import open_vswitch, running_version
 
 Settings = Mapping[str, Any]
+
+_UPLINK_SERVICE = "ovn-uplinks"
+_UPLINK_UNIT_FILE = f"/etc/systemd/system/{_UPLINK_SERVICE}.service"
+_PHYSICAL_TYPES = ("", "system", "dpdk")  # of interfaces
 
 
 class ChassisComparison(NamedTuple):
     """How a chassis differs from its settings. Problems forbid any change."""
 
     problems: list[str]
-    differences: list[str]
+    differences: list[Difference]
     warnings: list[str]
 
 
@@ -58,26 +62,61 @@ def compare(
     :param running: whether ovn-controller runs.
     """
     problems: list[str] = []
-    differences: list[str] = []
+    differences: list[Difference] = []
     warnings: list[str] = []
     version = running_version(run)
     try:
         with open_vswitch(params) as client:
-            problems += _overridden(client, tls) if tls and not running else []
+            if tls and not running:
+                problems += _overridden(client, tls)
             differences += _configuration(client, wanted, needed, running, version)
-            offload = _offload.plan(params["settings"], _other_config(client))
-        differences += offload.differences()
-        warnings += _offload.warnings(params["settings"], offload)
+            offload_change = offload.plan(params["settings"], _other_config(client))
+        differences += offload_change.differences()
+        warnings += offload.warnings(params["settings"], offload_change)
         status = controller_state.read(run, params, tls, version.rpartition(".")[0])
-        differences += controller_state.problems(status)
+        for problem in controller_state.problems(status):
+            differences.append(Difference(DifferenceKind.FAULT, "ovn-controller", problem))
         warnings += controller_config.overrides(
             controller_options.desired(wanted, wanted["system_id"]), status["external_ids"]
         )
     except Conflict as e:
         problems.append(e.message)
     except OvsdbError as e:  # a new host has no Open vSwitch, and a stopped one starts
-        differences.append(e.message)
+        differences.append(Difference(DifferenceKind.FAULT, "Open vSwitch", e.message))
     return ChassisComparison(problems, differences, warnings)
+
+
+def uplink_service(run: Run, wanted: list[dict[str, Any]]) -> list[Difference]:
+    """Return how the service ovn-uplinks differs from the planned uplinks."""
+    report = uplink_findings.read(run)
+    is_left_over = not wanted and os.path.exists(uplinks.DIRECTORY)
+    if report["error"] or report["uplinks"] != wanted or is_left_over:
+        return [Difference(DifferenceKind.UPLINK_SETTINGS, _UPLINK_SERVICE)]
+    return [
+        Difference(DifferenceKind.UPLINK_STATE, _UPLINK_SERVICE, step["text"])
+        for step in report["differences"]
+        if step["action"] and not step["harmless"]
+    ]
+
+
+def differing_files(differences: Iterable[Difference]) -> list[str]:
+    """Return the paths of the files that the role has to write or remove."""
+    return [difference.subject for difference in differences if difference.kind is DifferenceKind.FILE_CONTENT]
+
+
+def differing_features(differences: Iterable[Difference]) -> list[str]:
+    """Return the features whose tasks the role has to run: `offload` and `uplinks`."""
+    features = set()
+    for difference in differences:
+        if difference.kind in (DifferenceKind.OFFLOAD_KEY, DifferenceKind.OFFLOAD_RESTART):
+            features.add("offload")
+        elif _belongs_to_uplink_service(difference.subject):
+            features.add("uplinks")
+    return sorted(features)
+
+
+def _belongs_to_uplink_service(subject: str) -> bool:
+    return subject in (_UPLINK_SERVICE, _UPLINK_UNIT_FILE) or os.path.dirname(subject) == uplinks.DIRECTORY
 
 
 def _other_config(client: Client) -> dict[str, str]:
@@ -87,53 +126,77 @@ def _other_config(client: Client) -> dict[str, str]:
 
 def _configuration(
     client: Client, wanted: Mapping[str, Any], needed: Mapping[str, str], running: bool, version: str
-) -> list[str]:
+) -> list[Difference]:
     """Return the keys and bridges that the role would change.
 
     :raises Conflict: the running chassis refuses the change.
     """
-    bridges = controller_options.validate(wanted["bridges"])
-    now = _bridges.read(client, bridges)
-    for bridge in (bridge for bridge in bridges if bridge.get("prune")):
-        _refuse_uplink(bridge, now, needed)
-    attempt = controller_config.attempt(
-        wanted, bridges, now, running, ct_zone_range.default_keys(client, now, wanted, version)
-    )
-    changed = [
-        _change(name, attempt.before[part].get(name), attempt.after[part].get(name))
-        for part in ("external_ids", "bridges")
-        for name in sorted({*attempt.before[part], *attempt.after[part]})
-        if attempt.before[part].get(name) != attempt.after[part].get(name)
-    ]
-    names = [name for bridge in bridges for name in bridge["interfaces"]]
-    down = [f"{name} is down" for name in interfaces.down(interfaces.read(client, names))]
-    return (changed or ["the Open vSwitch configuration changes"] if attempt.operations else []) + down
+    wanted_bridges = controller_options.validate(wanted["bridges"])
+    now = bridges.read(client, wanted_bridges)
+    interface_names = []
+    for bridge in wanted_bridges:
+        interface_names += bridge["interfaces"]
+        if bridge.get("prune"):
+            _refuse_uplink(bridge, now, needed)
+    defaults = ct_zone_range.default_keys(client, now, wanted, version)
+    attempt = controller_config.attempt(wanted, wanted_bridges, now, running, defaults)
+    differences = []
+    if attempt.operations:
+        for part in ("external_ids", "bridges"):
+            differences += _changed_settings(attempt.before[part], attempt.after[part])
+        if not differences:
+            differences.append(Difference(DifferenceKind.OTHER_SETTINGS))
+    for name in interfaces.down(interfaces.read(client, interface_names)):
+        differences.append(Difference(DifferenceKind.INTERFACE_DOWN, name))
+    return differences
 
 
-def _change(name: str, before: object, after: object) -> str:
-    if before is None or after is None:
-        return f"{name} is {'missing' if before is None else 'no longer wanted'}"
-    return f"{name} changes from {before} to {after}"
+def _changed_settings(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Difference]:
+    differences = []
+    for name in sorted({*before, *after}):
+        old = before.get(name)
+        new = after.get(name)
+        if old == new:
+            continue
+        if old is None:
+            differences.append(Difference(DifferenceKind.SETTING_MISSING, name))
+        elif new is None:
+            differences.append(Difference(DifferenceKind.SETTING_UNWANTED, name))
+        else:
+            differences.append(Difference(DifferenceKind.SETTING_VALUE, name, f"from {old} to {new}"))
+    return differences
 
 
 def _refuse_uplink(bridge: Mapping[str, Any], now: snapshot.OvsSnapshot, needed: Mapping[str, str]) -> None:
     """Refuse a change of the uplink that can cut off the host, or that joins two physical networks."""
-    name, ports = bridge["name"], bridge_ports.compare(bridge, now)
-    is_new = bool(ports.new.keys() & {uplinks.ends(name)[0], uplinks.bond(name)})
-    own = [needed[one] for port in now.ports_of.get(name, []) for one in port["members"] if one in needed]
-    if own and (is_new or ports.removed or [*bridge_ports.change_bond(bridge, ports)]):
-        raise Conflict(
-            f"{name} has {own[0]}, so another uplink could cut off the host. Keep its interfaces and bond.",
-            option="ovn_controller_bridge_mappings",
-        )
-    for port in now.ports_of.get(name, []) if is_new else ():
-        if port not in ports.removed and any(one["type"] in ("", "system", "dpdk") for one in port["members"].values()):
+    name = bridge["name"]
+    ports = now.ports_of.get(name, [])
+    changes = bridge_ports.compare(bridge, now)
+    gets_new_uplink = uplinks.ends(name).port in changes.new or uplinks.bond(name) in changes.new
+    if gets_new_uplink or changes.removed or list(bridge_ports.change_bond(bridge, changes)):
+        _refuse_needed_interfaces(name, ports, needed)
+    if gets_new_uplink:
+        _refuse_second_uplink(name, [port for port in ports if port not in changes.removed])
+
+
+def _refuse_needed_interfaces(bridge: str, ports: Iterable[snapshot.Row], needed: Mapping[str, str]) -> None:
+    for port in ports:
+        for interface in port["members"]:
+            if interface in needed:
+                raise Conflict(
+                    f"{bridge} has {needed[interface]}, so another uplink could cut off the host. "
+                    "Keep its interfaces and bond.",
+                    option="ovn_controller_bridge_mappings",
+                )
+
+
+def _refuse_second_uplink(bridge: str, staying_ports: Iterable[snapshot.Row]) -> None:
+    for port in staying_ports:
+        if any(interface["type"] in _PHYSICAL_TYPES for interface in port["members"].values()):
             raise Conflict(
-                (
-                    f"{name} has the port {port['name']}, which the role has no record of adding. "
-                    f"A second uplink could form a loop. Remove the port (ovs-vsctl del-port {name} {port['name']}), "
-                    "or name another bridge."
-                ),
+                f"{bridge} has the port {port['name']}, which the role has no record of adding. "
+                f"A second uplink could form a loop. Remove the port (ovs-vsctl del-port {bridge} {port['name']}), "
+                "or name another bridge.",
                 option="ovn_controller_bridge_mappings",
             )
 
@@ -143,9 +206,12 @@ def _overridden(client: Client, tls: Tls) -> list[str]:
 
     A running chassis may depend on them.
     """
-    rows = client.select(Select("SSL", (), ("private_key", "certificate", "ca_cert")))[0]
-    files = [rows[0][name] for name in ("private_key", "certificate", "ca_cert")] if rows else []
-    if not files or files == list(tls):
+    columns = ("private_key", "certificate", "ca_cert")
+    rows = client.select(Select("SSL", (), columns))[0]
+    if not rows:
+        return []
+    files = [rows[0][column] for column in columns]
+    if files == list(tls):
         return []
     return [
         f"ovn_controller_tls_certificate: ovn-controller would use {', '.join(files)} instead, "

@@ -62,6 +62,12 @@ def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
             f"{directory / 'new'} differs",
         ]
         assert "ovn-encap-ip changes from 127.0.0.2 to 127.0.0.1" in differences()["chassis"]
+
+        found = host.module("deployment_info", missing)
+        assert found["differing_files"] == [str(file), str(directory / "new")]
+        assert found["differing_features"] == []
+        with_offload = {**options, "settings": {**options["settings"], "tc_policy": "skip_hw"}}
+        assert host.module("deployment_info", with_offload)["differing_features"] == ["offload"]
     finally:
         host.stop()
 
@@ -119,7 +125,9 @@ def test_vlan_device_on_a_port_of_the_linux_bridge(directory: Path, sb: Ovsdb, m
     real, wrapper = shutil.which("ip"), directory / "wrapper/ip"
     wrapper.parent.mkdir()
     wrapper.write_text(
-        f"""#!/bin/sh\n[ "$*" = "-details -json link show" ] || exec {real} "$@"\n{real} "$@" | sed 's/]$/,{json.dumps(device)}]/'\n"""
+        "#!/bin/sh\n"
+        f"""[ "$*" = "-details -json link show" ] || exec {real} "$@"\n"""
+        f"""{real} "$@" | sed 's/]$/,{json.dumps(device)}]/'\n"""
     )
     wrapper.chmod(0o755)
     monkeypatch.setenv("PATH", str(wrapper.parent), prepend=":")

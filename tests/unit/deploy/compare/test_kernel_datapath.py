@@ -11,7 +11,7 @@ import os
 import shutil
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import host
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import host_facts
 
 
 @pytest.mark.parametrize(
@@ -29,5 +29,8 @@ def test_kernel_datapath(
     monkeypatch.setattr(shutil, "which", lambda _name: modinfo)
     monkeypatch.setattr(os.path, "exists", lambda path: path in found)
     monkeypatch.setattr(os, "uname", lambda: type("Uname", (), {"release": "6.12"}))
-    monkeypatch.setattr(host, "ssh_connection", str)
-    assert host.readings(lambda _command: (1, "", ""), {"encap_types": ["geneve"]}, [])["kernel_datapath"] is expected
+    monkeypatch.setattr(host_facts, "ssh_connection", str)
+    assert (
+        host_facts.readings(lambda _command: (1, "", ""), {"encap_types": ["geneve"]}, [])["kernel_datapath"]
+        is expected
+    )
