@@ -82,7 +82,7 @@ def main() -> None:
         return {
             "changed": False,
             "conflicts": [{"kind": finding.kind, "text": finding.text} for finding in found],
-            "summary": summary(found),
+            "summary": summary(found).texts,
         }
 
     guarded(module, work)

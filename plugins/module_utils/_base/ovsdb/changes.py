@@ -48,6 +48,10 @@ class Changes:
         """Return the `update` and `mutate` operations of a table, by the uuid of their row."""
         return self._updates.get(table, {})
 
+    def written(self, table: str) -> list[str]:
+        """Return the uuids of the rows that are changed or inserted."""
+        return list({**self.updated(table), **self.inserted(table)})
+
     def deleted(self, table: str) -> set[str]:
         """Return the uuids of the rows that `delete` operations remove."""
         return self._deleted.get(table, set())

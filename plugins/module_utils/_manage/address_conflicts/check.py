@@ -5,18 +5,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
-from typing import Optional
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple, Optional
 
-from ..._base.errors import few
+from ..._base.errors import FEW, few
+from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client
-from .model import AddressConflict, AddressModel, RouterAddresses, RouterPort, Use, balancers_of, targets, vips
+from .model import AddressConflict, AddressModel, RouterAddresses, RouterPort, RouterUse, balancers_of, targets, vips
 from .port_rules import judge_dhcp, judge_ports
 from .router_rules import judge_claims, judge_physical_network, judge_router, judge_targets
-from .rows import BALANCER, DHCP, PORT, ROUTER, SWITCH, AddressRows, Operation, Table, uuid_of
-from .scope import ConflictScope, Uuids, concerns_addresses, scope_of, whole_site
+from .rows import BALANCER, DHCP, ROUTER, SWITCH, AddressRows, Table
+from .scope import ConflictScope, Uuids, scope_of, whole_site
 
 SEPARATE = 3  # the most findings of one kind that get a warning each
+
+
+class AddressWarnings(NamedTuple):
+    """The warnings of a task about addresses.
+
+    :param next_hops: those that the texts name as unusable.
+    """
+
+    texts: list[str]
+    next_hops: set[str]
 
 
 def contradictions(
@@ -24,39 +35,44 @@ def contradictions(
     operations: Iterable[Operation],
     listed: Optional[Uuids] = None,
     known: Optional[Mapping[str, Table]] = None,
-) -> list[str]:
-    """Return warnings about the contradictions that the rows of a task have after its operations, and about those that
-    it causes in other rows.
+) -> AddressWarnings:
+    """Warn about the contradictions that the rows of a task have after it, and about those that it causes in others.
 
     :param listed: the existing rows of a document; `None` for a task with one row.
     :param known: rows that were read before, to save time.
     """
-    writes = [operation for operation in operations if concerns_addresses(operation)]
-    if client.database != "OVN_Northbound" or not (writes or listed):
-        return []
+    if client.database != "OVN_Northbound":
+        return summary([])
+    rows = AddressRows(client, operations)
+    if not rows.changes.tables and not listed:
+        return summary([])
+    site = _model_of(rows, known)
+    scope = scope_of(site, listed or {}, follow=listed is not None)
+    conflicts = list(_judge(site, scope))
+    if not conflicts:
+        return summary([])
 
-    def site_after(some: Collection[Operation]) -> AddressModel:
-        rows = AddressRows(client)
-        for table, values in (known or {}).items():
-            rows.take(table, values)
-        rows.apply(some)
-        return AddressModel(rows)
+    own_rows = _rows_of_task(rows, listed or {})
+    not_caused = {conflict for conflict in conflicts if own_rows.isdisjoint(conflict.rows)}
+    if not_caused and rows.changes.tables:
+        before = _model_of(AddressRows(client), known)
+        not_caused.intersection_update(_judge(before, scope))
+    return summary(set(conflicts) - not_caused)
 
-    site = site_after(writes)
-    scope = scope_of(
-        site,
-        writes,
-        {table: uuids for table, uuids in (listed or {}).items() if table != PORT},
-        follow=listed is not None,
-    )
-    found = list(_judge(site, scope))
-    if not found:
-        return []
-    own = {uuid_of(operation) for operation in writes if operation["table"] != SWITCH}.union(*(listed or {}).values())
-    others = {finding for finding in found if own.isdisjoint(finding.rows)}
-    if others and writes:
-        others.intersection_update(_judge(site_after([]), scope))
-    return summary(finding for finding in found if finding not in others)
+
+def _model_of(rows: AddressRows, known: Optional[Mapping[str, Table]]) -> AddressModel:
+    for table, stored in (known or {}).items():
+        rows.take(table, stored)
+    return AddressModel(rows)
+
+
+def _rows_of_task(rows: AddressRows, listed: Uuids) -> set[str]:
+    """Return the uuids of the rows that a task lists or writes. A switch is also written with each of its ports."""
+    uuids: set[str] = set()
+    uuids.update(*listed.values())
+    for table in rows.changes.tables - {SWITCH}:
+        uuids.update(rows.changes.written(table), rows.changes.deleted(table))
+    return uuids
 
 
 def all_contradictions(client: Client) -> list[AddressConflict]:
@@ -65,19 +81,20 @@ def all_contradictions(client: Client) -> list[AddressConflict]:
     return sorted(set(_judge(AddressModel(rows), whole_site(rows))))
 
 
-def summary(findings: Iterable[AddressConflict]) -> list[str]:
-    """Return a warning for each finding; one for all of a kind if there are many."""
-    kinds: dict[str, dict[str, str]] = {}
-    for finding in sorted(findings):
-        kinds.setdefault(finding.kind, {})[finding.text] = finding.label
-    warnings: list[str] = []
-    for kind, labels in kinds.items():
-        first, *more = labels
-        warnings += (
-            labels
-            if len(labels) <= SEPARATE
-            else [f"{first}. There are {len(more)} more {kind}: {few([labels[text] for text in more])}"]
-        )
+def summary(conflicts: Iterable[AddressConflict]) -> AddressWarnings:
+    """Return a warning for each conflict; one for all of a kind if there are many."""
+    kinds: dict[str, dict[str, AddressConflict]] = {}  # by kind and text
+    for conflict in sorted(conflicts):
+        kinds.setdefault(conflict.kind, {})[conflict.text] = conflict
+    warnings = AddressWarnings([], set())
+    for kind, by_text in kinds.items():
+        first, *others = by_text.values()
+        if len(by_text) <= SEPARATE:
+            warnings.texts.extend(by_text)
+        else:
+            labels = few(other.label for other in others)
+            warnings.texts.append(f"{first.text}. There are {len(others)} more {kind}: {labels}")
+        warnings.next_hops.update(named.next_hop for named in (first, *others[:FEW]) if named.next_hop)
     return warnings
 
 
@@ -91,51 +108,51 @@ def _judge(site: AddressModel, scope: ConflictScope) -> Iterator[AddressConflict
     for router in routers:
         yield from judge_router(site, router)
         claimed.update(link.name for link in _claiming(site, router, scope))
-    wanted = _targets(site, routers, scope)
-    for switch in site.switches({**rows.get(SWITCH, scope.switches), **site.switches_at({*claimed, *wanted})}):
-        links = [link.name for link in switch.links.values()]
+    targets_at = _targets(site, routers, scope)
+    for switch in site.switches({**rows.get(SWITCH, scope.switches), **site.switches_at({*claimed, *targets_at})}):
+        link_names = [link.name for link in switch.links.values()]
         if switch.uuid in scope.switches:
             yield from judge_ports(site, switch)
-        if not claimed.isdisjoint(links):
+        if not claimed.isdisjoint(link_names):
             yield from judge_claims(site, switch)
             yield from judge_physical_network(site, switch)
-        yield from judge_targets(
-            site, switch, [pair for name in links for pair in wanted.get(name, ())], switch.uuid in scope.emptied
-        )
+        expected: list[RouterUse] = []
+        for name in link_names:
+            expected += targets_at.get(name, ())
+        yield from judge_targets(site, switch, expected, switch.uuid in scope.emptied)
 
 
-def _claiming(site: AddressModel, router: RouterAddresses, scope: ConflictScope) -> Iterator[RouterPort]:
+def _claiming(site: AddressModel, router: RouterAddresses, scope: ConflictScope) -> list[RouterPort]:
     """Return the ports of a router at which external addresses and VIPs are judged."""
-    yield from (link for uuid, link in router.links.items() if uuid in scope.links)
+    links: list[Optional[RouterPort]] = [link for uuid, link in router.links.items() if uuid in scope.links]
     balancers = site.rows.get(BALANCER, scope.services.intersection(balancers_of(site.rows, router.row)))
-    for use in (*router.external_ips, *vips(balancers)):
-        link = router.place_of(use) if use.uuid in scope.services else None
-        if link:
-            yield link
-    for hop in router.next_hops:
-        link = router.link_to(hop.address) if hop.uuid in scope.services else None
-        if link:
-            yield link
+    links += [router.place_of(use) for use in (*router.external_ips, *vips(balancers)) if use.uuid in scope.services]
+    links += [router.link_to(hop.address) for hop in router.next_hops if hop.uuid in scope.services]
+    return [link for link in links if link]
 
 
-def _targets(
+def _targets(site: AddressModel, routers: list[RouterAddresses], scope: ConflictScope) -> dict[str, list[RouterUse]]:
+    """Return the backends and floating IPs' targets to look for, by the name of the router port with their subnet."""
+    targets_at: dict[str, list[RouterUse]] = {}
+    for router, uuids in _balancers_by_router(site, routers, scope).items():
+        if scope.links.isdisjoint(router.links):
+            uuids &= scope.services
+        for use in targets(router.nat, site.rows.get(BALANCER, uuids)):
+            link = router.link_to(use.address)
+            if link and (use.uuid in scope.services or link.uuid in scope.links):
+                targets_at.setdefault(link.name, []).append(RouterUse(router, use))
+    return targets_at
+
+
+def _balancers_by_router(
     site: AddressModel, routers: list[RouterAddresses], scope: ConflictScope
-) -> dict[str, list[tuple[RouterAddresses, Use]]]:
-    """Return the backends and the targets of floating IPs to look for, by the name of the router port with their
-    subnet.
-    """
+) -> dict[RouterAddresses, set[str]]:
+    """Return the load balancers whose backends a router reaches: its own, and those of its switches in the scope."""
     rows = site.rows
     balancers = {router: set(balancers_of(rows, router.row)) for router in routers}
     for switch in site.switches(rows.get(SWITCH, scope.balancing)):
-        own = balancers_of(rows, switch.row)
-        for router, _link in site.attached(switch) if own else ():
-            balancers.setdefault(router, set()).update(own)
-    found: dict[str, list[tuple[RouterAddresses, Use]]] = {}
-    for router, uuids in balancers.items():
-        for use in targets(
-            router.nat, rows.get(BALANCER, uuids & scope.services if scope.links.isdisjoint(router.links) else uuids)
-        ):
-            link = router.link_to(use.address)
-            if link and (use.uuid in scope.services or link.uuid in scope.links):
-                found.setdefault(link.name, []).append((router, use))
-    return found
+        of_switch = balancers_of(rows, switch.row)
+        if of_switch:
+            for router, _link in site.attached(switch):
+                balancers.setdefault(router, set()).update(of_switch)
+    return balancers

@@ -40,22 +40,31 @@ class AddressConflict(NamedTuple):
     :param kind: the same for all findings of one rule.
     :param label: the row and the address, for a list of similar findings.
     :param rows: the uuids of the rows that have the addresses.
+    :param next_hop: the address, if the conflict is that a router cannot use it as a next hop.
     """
 
     kind: str
     label: str
     text: str
     rows: tuple[str, ...]
+    next_hop: str = ""
 
 
 class RouterPort:
     """A router port."""
 
     def __init__(self, uuid: str, row: Row) -> None:
-        self.uuid, self.row, self.name = uuid, row, row.get("name", "")
+        self.uuid = uuid
+        self.row = row
+        self.name = row.get("name", "")
         self.ips = numbers(row.get("networks") or ())
         self.subnets = [subnet for subnet in subnets(row.get("networks") or ()) if not is_link_local(subnet.first)]
         self.enabled = row.get("enabled") is not False
+        self.is_gateway = bool(row.get("gateway_chassis") or row.get("ha_chassis_group"))
+
+    def reaches(self, address: int) -> bool:
+        """Whether an address is in one of its subnets."""
+        return any(subnet.has(address) for subnet in self.subnets)
 
 
 class Use(NamedTuple):
@@ -71,38 +80,41 @@ class Use(NamedTuple):
     what: str
 
 
+class RouterUse(NamedTuple):
+    """An address that a router uses."""
+
+    router: RouterAddresses
+    use: Use
+
+
 class Switch:
     """A switch with its ports.
 
     :ivar links: the router ports that attach to it, by the uuid of their switch port.
     :ivar physical: the name and the VLAN of each of its physical networks.
     :ivar open: hosts without a port can be in it, with any address.
+    :ivar routed: all its subnets are those of its router ports.
     """
 
     def __init__(self, rows: AddressRows, uuid: str, row: Row) -> None:
-        self._rows, self.uuid, self.row, self.name = rows, uuid, row, row.get("name") or uuid
+        self._rows = rows
+        self.uuid = uuid
+        self.row = row
+        self.name = row.get("name") or uuid
         self.config = row.get("other_config") or {}
         self.ports = rows.get(PORT, row.get("ports") or ())
-        typed = {uuid: port for uuid, port in self.ports.items() if port.get("type")}
-        peers = {option(port, "router-port"): uuid for uuid, port in typed.items() if port["type"] == "router"}
-        self.links = {
-            peers[link["name"]]: RouterPort(uuid, link)
-            for uuid, link in rows.find(ROUTER_PORT, "name", peers.keys() - {""}).items()
-        }
-        localnets = [port for port in typed.values() if port["type"] == "localnet"]
-        self.physical = {
-            (option(port, "network_name"), port.get("tag_request") or port.get("tag") or 0) for port in localnets
-        }
-        self.open = any(port["type"] in _BRIDGES for port in typed.values()) or any(
-            key in self.config for key in _STRETCHED
-        )
-        self.subnets = sorted({subnet for link in self.links.values() for subnet in link.subnets})
+        special_ports = {uuid: port for uuid, port in self.ports.items() if port.get("type")}
+        peers = _router_type_ports(special_ports)
+        self.links: dict[str, RouterPort] = {}
+        for link_uuid, link in rows.find(ROUTER_PORT, "name", peers.keys() - {""}).items():
+            self.links[peers[link["name"]]] = RouterPort(link_uuid, link)
+        self.physical = _physical_networks(special_ports)
+        has_bridge = any(port["type"] in _BRIDGES for port in special_ports.values())
+        self.open = has_bridge or not self.config.keys().isdisjoint(_STRETCHED)
+        self.subnets = sorted(set(subnets_of(self.links.values())))
         # A router that answers ARP requests for others, or whose port is still missing, can have further subnets.
-        self.routed = (
-            not self.open
-            and len(self.links) == len(peers)
-            and not any(option(self.ports[uuid], "arp_proxy") for uuid in self.links)
-        )
+        has_proxy = any(option(self.ports[uuid], "arp_proxy") for uuid in self.links)
+        self.routed = not self.open and not has_proxy and len(self.links) == len(peers)
 
     def entries(self, uuid: str) -> list[str]:
         """Return the addresses of a port, with those that ovn-northd has assigned and those of its router port."""
@@ -111,7 +123,9 @@ class Switch:
         if uuid in self.links:
             link = self.links[uuid].row
             return [*entries, " ".join([link.get("mac", ""), *(link.get("networks") or ())])]
-        return [*entries, port["dynamic_addresses"]] if port.get("dynamic_addresses") and is_dynamic(port) else entries
+        if port.get("dynamic_addresses") and is_dynamic(port):
+            return [*entries, port["dynamic_addresses"]]
+        return entries
 
     def is_enabled(self, uuid: str) -> bool:
         """Whether a port and its router port are enabled."""
@@ -119,32 +133,33 @@ class Switch:
 
     def label(self, uuid: str) -> str:
         """Return the name of a port for messages; that of its router port if it has one."""
-        return (
-            f'router port "{self.links[uuid].name}"' if uuid in self.links else f'port "{self.ports[uuid].get("name")}"'
-        )
+        if uuid in self.links:
+            return f'router port "{self.links[uuid].name}"'
+        return f'port "{self.ports[uuid].get("name")}"'
 
     def rows_of(self, uuids: Iterable[str]) -> tuple[str, ...]:
         """Return the uuids of some ports and of their router ports."""
-        return tuple(
-            one for uuid in uuids for one in ((uuid, self.links[uuid].uuid) if uuid in self.links else (uuid,))
-        )
+        rows = []
+        for uuid in uuids:
+            rows.append(uuid)
+            if uuid in self.links:
+                rows.append(self.links[uuid].uuid)
+        return tuple(rows)
 
     @cached_property
     def holders(self) -> dict[int, list[str]]:
         """The ports by IP address."""
-        found: dict[int, list[str]] = {}
+        holders: dict[int, list[str]] = {}
         for uuid in self.ports:
             for address in set(numbers(self.entries(uuid))):
-                found.setdefault(address, []).append(uuid)
-        return found
+                holders.setdefault(address, []).append(uuid)
+        return holders
 
     def lacks(self, address: int) -> bool:
         """Whether it is certain that no host in the switch has an address."""
-        return (
-            address not in self.holders
-            and self._permitted is not None
-            and not any(subnet.has(address) for subnet in self._permitted)
-        )
+        if address in self.holders or self._permitted is None:
+            return False
+        return not any(subnet.has(address) for subnet in self._permitted)
 
     @cached_property
     def _permitted(self) -> Optional[list[SubnetRange]]:
@@ -152,36 +167,61 @@ class Switch:
         if not self.routed:
             return None
         # Incus reserves single addresses for instances that are stopped
-        found = set(subnets(self.config.get("exclude_ips", "").split()))
-        found.update(
-            subnets(
-                group.get("vip", "")
-                for group in self._rows.get(FORWARDING, self.row.get("forwarding_groups") or ()).values()
-            )
-        )
+        ranges = set(subnets(self.config.get("exclude_ips", "").split()))
+        groups = self._rows.get(FORWARDING, self.row.get("forwarding_groups") or ())
+        ranges.update(subnets(group.get("vip", "") for group in groups.values()))
         for uuid, port in self.ports.items():
-            entries, security = self.entries(uuid), port.get("port_security") or []
-            unassigned = is_dynamic(port) and not port.get("dynamic_addresses")
-            if "unknown" in entries or unassigned or (not port.get("type") and not numbers([*entries, *security])):
+            entries = self.entries(uuid)
+            security = port.get("port_security") or []
+            if _may_use_any_address(port, entries, security):
                 return None
             if security != entries:
-                found.update(subnet for entry in security for subnet in permitted(entry))
-            found.update(subnets(option(port, "virtual-ip").split(",")) if port.get("type") == "virtual" else ())
-        return list(found)
+                for entry in security:
+                    ranges.update(permitted(entry))
+            if port.get("type") == "virtual":
+                ranges.update(subnets(option(port, "virtual-ip").split(",")))
+        return list(ranges)
+
+
+def _router_type_ports(ports: Table) -> dict[str, str]:
+    """Return the uuids of the ports of the type `router`, by the name of their router port."""
+    return {option(port, "router-port"): uuid for uuid, port in ports.items() if port["type"] == "router"}
+
+
+def _physical_networks(ports: Table) -> set[tuple[str, int]]:
+    """Return the network name and the VLAN of each localnet port."""
+    networks = set()
+    for port in ports.values():
+        if port["type"] == "localnet":
+            networks.add((option(port, "network_name"), port.get("tag_request") or port.get("tag") or 0))
+    return networks
+
+
+def _may_use_any_address(port: Row, entries: list[str], security: list[str]) -> bool:
+    """Whether the IP addresses of a port are not known."""
+    if "unknown" in entries:
+        return True
+    if is_dynamic(port) and not port.get("dynamic_addresses"):
+        return True
+    return not port.get("type") and not numbers([*entries, *security])
 
 
 class RouterAddresses:
     """A router with its ports. Its other rows are read when they are first needed."""
 
     def __init__(self, rows: AddressRows, uuid: str, row: Row) -> None:
-        self._rows, self.uuid, self.row, self.name = rows, uuid, row, row.get("name") or uuid
-        self.links = {
-            uuid: RouterPort(uuid, link) for uuid, link in rows.get(ROUTER_PORT, row.get("ports") or ()).items()
-        }
-        self.ips = {address: link for link in self.links.values() for address in link.ips}
-        self._subnets = {
-            (subnet.first, subnet.last - subnet.first): link for link in self.links.values() for subnet in link.subnets
-        }
+        self._rows = rows
+        self.uuid = uuid
+        self.row = row
+        self.name = row.get("name") or uuid
+        ports = rows.get(ROUTER_PORT, row.get("ports") or ())
+        self.links = {uuid: RouterPort(uuid, port) for uuid, port in ports.items()}
+        self.ips: dict[int, RouterPort] = {}
+        self._subnets: dict[tuple[int, int], RouterPort] = {}  # by the first address and the size
+        for link in self.links.values():
+            self.ips.update(dict.fromkeys(link.ips, link))
+            for subnet in link.subnets:
+                self._subnets[subnet.first, subnet.last - subnet.first] = link
         self._sizes = sorted({size for _first, size in self._subnets})
 
     def link_to(self, address: int) -> Optional[RouterPort]:
@@ -194,14 +234,12 @@ class RouterAddresses:
 
     @cached_property
     def nat(self) -> Table:
-        """The NAT rules, except those that translate nothing: Incus uses them to answer ARP requests for routed
-        addresses.
+        """The NAT rules, except those that translate nothing.
+
+        Incus uses those to answer ARP requests for routed addresses.
         """
-        return {
-            uuid: row
-            for uuid, row in self._rows.get(NAT, self.row.get("nat") or ()).items()
-            if row.get("external_ip") != row.get("logical_ip")
-        }
+        rules = self._rows.get(NAT, self.row.get("nat") or ())
+        return {uuid: row for uuid, row in rules.items() if row.get("external_ip") != row.get("logical_ip")}
 
     @cached_property
     def balancers(self) -> Table:
@@ -216,40 +254,33 @@ class RouterAddresses:
     @cached_property
     def next_hops(self) -> list[Use]:
         """The next hops of routes and policies."""
-        found = [
-            use
-            for uuid, row in self.routes.items()
-            for use in _uses([row.get("nexthop")], ROUTE, uuid, row, f"next hop of route {row.get('ip_prefix')}")
-        ]
+        hops = []
+        for uuid, row in self.routes.items():
+            hops += _uses([row.get("nexthop")], ROUTE, uuid, row, f"next hop of route {row.get('ip_prefix')}")
         for uuid, row in self._rows.get(POLICY, self.row.get("policies") or ()).items():
-            hops = row.get("nexthops") or [row.get("nexthop")] if row.get("action") == "reroute" else []
-            found += _uses(hops, POLICY, uuid, row, f"next hop of policy {row.get('priority', 0)}")
-        return found
+            if row.get("action") == "reroute":
+                addresses = row.get("nexthops") or [row.get("nexthop")]
+                hops += _uses(addresses, POLICY, uuid, row, f"next hop of policy {row.get('priority', 0)}")
+        return hops
 
     @cached_property
     def external_ips(self) -> list[Use]:
         """The external addresses of NAT rules."""
-        return [
-            use
-            for uuid, row in self.nat.items()
-            for use in _uses(
-                [row.get("external_ip")],
-                NAT,
-                uuid,
-                row,
-                f"{'SNAT address' if row.get('type') == 'snat' else 'floating IP'} of {row.get('logical_ip')}",
-            )
-        ]
+        uses = []
+        for uuid, row in self.nat.items():
+            role = "SNAT address" if row.get("type") == "snat" else "floating IP"
+            uses += _uses([row.get("external_ip")], NAT, uuid, row, f"{role} of {row.get('logical_ip')}")
+        return uses
 
     @cached_property
     def claims(self) -> dict[str, list[Use]]:
         """The addresses for which the router answers ARP requests, other than its own, by the uuid of the port."""
-        found: dict[str, list[Use]] = {}
+        claims: dict[str, list[Use]] = {}
         for use in (*self.external_ips, *vips(self.balancers)):
             link = self.place_of(use)
             if link and use.address not in self.ips:
-                found.setdefault(link.uuid, []).append(use)
-        return found
+                claims.setdefault(link.uuid, []).append(use)
+        return claims
 
     def place_of(self, use: Use) -> Optional[RouterPort]:
         """Return the port at which packets to an external address or a VIP arrive.
@@ -263,11 +294,7 @@ class RouterAddresses:
 
     @cached_property
     def _only_gateway(self) -> str:
-        gateways = [
-            uuid
-            for uuid, link in self.links.items()
-            if link.row.get("gateway_chassis") or link.row.get("ha_chassis_group")
-        ]
+        gateways = [uuid for uuid, link in self.links.items() if link.is_gateway]
         return gateways[0] if len(gateways) == 1 else ""
 
     def routes_to(self, address: int) -> Iterator[tuple[SubnetRange, Row]]:
@@ -276,8 +303,12 @@ class RouterAddresses:
 
     @cached_property
     def _prefixes(self) -> list[tuple[SubnetRange, Row]]:
-        routes = [row for row in self.routes.values() if row.get("policy") != "src-ip" and not is_default(row)]
-        return [(subnet, row) for row in routes for subnet in subnets([row.get("ip_prefix", "")])]
+        prefixes = []
+        for row in self.routes.values():
+            subnet = subnet_of(row.get("ip_prefix", ""))
+            if subnet and row.get("policy") != "src-ip" and not is_default(row):
+                prefixes.append((subnet, row))
+        return prefixes
 
 
 class AddressModel:
@@ -290,25 +321,27 @@ class AddressModel:
 
     def switches(self, table: Table) -> list[Switch]:
         """Return some switches."""
-        self._switches.update(
-            {uuid: Switch(self.rows, uuid, row) for uuid, row in table.items() if uuid not in self._switches}
-        )
+        for uuid, row in table.items():
+            if uuid not in self._switches:
+                self._switches[uuid] = Switch(self.rows, uuid, row)
         return [self._switches[uuid] for uuid in table]
 
     def routers(self, table: Table) -> list[RouterAddresses]:
         """Return the enabled ones of some routers."""
-        self._routers.update(
-            {uuid: RouterAddresses(self.rows, uuid, row) for uuid, row in table.items() if uuid not in self._routers}
-        )
+        for uuid, row in table.items():
+            if uuid not in self._routers:
+                self._routers[uuid] = RouterAddresses(self.rows, uuid, row)
         return [self._routers[uuid] for uuid, row in table.items() if row.get("enabled") is not False]
 
     def attached(self, switch: Switch) -> list[tuple[RouterAddresses, RouterPort]]:
         """Return the enabled routers of a switch, each with its port."""
         links = [link for uuid, link in switch.links.items() if switch.is_enabled(uuid)]
         self.rows.find(ROUTER, "ports", [link.uuid for link in links])  # reads all of them at once
-        return [
-            (router, link) for link in links for router in self.routers(self.rows.find(ROUTER, "ports", [link.uuid]))
-        ]
+        attached = []
+        for link in links:
+            for router in self.routers(self.rows.find(ROUTER, "ports", [link.uuid])):
+                attached.append((router, link))
+        return attached
 
     def switches_at(self, links: Collection[str]) -> Table:
         """Return the switches to which some router ports attach, given their names."""
@@ -332,7 +365,11 @@ def is_default(route: Row) -> bool:
 
 def numbers(entries: Iterable[str]) -> list[int]:
     """Return the IP addresses in some elements of a column."""
-    return [address for entry in entries for address in parse_numbers(entry)[1]]
+    addresses: list[int] = []
+    for entry in entries:
+        _mac, ips = parse_numbers(entry)
+        addresses += ips
+    return addresses
 
 
 def words(text: str) -> list[str]:
@@ -345,15 +382,28 @@ def subnets(texts: Iterable[str]) -> list[SubnetRange]:
     return [subnet for subnet in map(subnet_of, texts) if subnet]
 
 
+def subnets_of(links: Iterable[RouterPort]) -> list[SubnetRange]:
+    """Return the subnets of some router ports."""
+    ranges = []
+    for link in links:
+        ranges += link.subnets
+    return ranges
+
+
 def permitted(entry: str) -> Iterator[SubnetRange]:
-    """Return the addresses that an element of `port_security` permits: a whole subnet if the host part is zero,
-    otherwise one address.
+    """Return the addresses that an element of `port_security` permits.
+
+    It permits a whole subnet if the host part is zero, otherwise one address.
     """
     for word in words(entry):
         address = number_of(word)
-        if address is not None:
-            subnet = subnet_of(word) if "/" in word else None
-            yield subnet if subnet and subnet.first == address else SubnetRange(address, address, word)
+        if address is None:
+            continue
+        subnet = subnet_of(word) if "/" in word else None
+        if subnet and subnet.first == address:
+            yield subnet
+        else:
+            yield SubnetRange(address, address, word)
 
 
 def dhcp_label(row: Row) -> str:
@@ -364,33 +414,33 @@ def dhcp_label(row: Row) -> str:
 
 def balancers_of(rows: AddressRows, holder: Row) -> list[str]:
     """Return the uuids of the load balancers of a switch or router, including those of groups."""
-    groups = rows.get(GROUP, holder.get("load_balancer_group") or ())
-    return [uuid for row in (holder, *groups.values()) for uuid in row.get("load_balancer") or ()]
+    uuids = list(holder.get("load_balancer") or ())
+    for group in rows.get(GROUP, holder.get("load_balancer_group") or ()).values():
+        uuids += group.get("load_balancer") or ()
+    return uuids
 
 
 def vips(balancers: Table) -> Iterator[Use]:
     """Return the virtual addresses of load balancers."""
     for uuid, row in balancers.items():
-        yield from _uses(
-            map(host, row.get("vips") or {}), BALANCER, uuid, row, f'VIP of load balancer "{row.get("name") or uuid}"'
-        )
+        what = f'VIP of load balancer "{row.get("name") or uuid}"'
+        yield from _uses(map(host, row.get("vips") or {}), BALANCER, uuid, row, what)
 
 
 def targets(nat: Table, balancers: Table) -> Iterator[Use]:
     """Return the addresses to which NAT rules and load balancers send connections."""
     for uuid, row in nat.items():
         if row.get("type") != "snat":
-            yield from _uses(
-                [row.get("logical_ip")], NAT, uuid, row, f"logical_ip of floating IP {row.get('external_ip')}"
-            )
+            what = f"logical_ip of floating IP {row.get('external_ip')}"
+            yield from _uses([row.get("logical_ip")], NAT, uuid, row, what)
     for uuid, row in balancers.items():
-        backends = [host(backend.strip()) for text in (row.get("vips") or {}).values() for backend in text.split(",")]
+        backends = []
+        for text in (row.get("vips") or {}).values():
+            backends += [host(backend.strip()) for backend in text.split(",")]
         yield from _uses(backends, BALANCER, uuid, row, f'backend of load balancer "{row.get("name") or uuid}"')
 
 
 def _uses(texts: Iterable[Optional[str]], table: str, uuid: str, row: Row, what: str) -> list[Use]:
-    return [
-        Use(address, table, uuid, row, what)
-        for address in dict.fromkeys(number_of(text or "") for text in texts)
-        if address is not None
-    ]
+    """Return a use for each different valid address in some texts."""
+    addresses = dict.fromkeys(number_of(text or "") for text in texts)
+    return [Use(address, table, uuid, row, what) for address in addresses if address is not None]

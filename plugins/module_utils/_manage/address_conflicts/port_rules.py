@@ -8,7 +8,7 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import chain
-from typing import Union
+from typing import Optional, Union
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, parse_numbers, subnet_of, text_of
 from ..._base.errors import few
@@ -24,7 +24,7 @@ from .model import (
     subnets,
     words,
 )
-from .rows import DHCP, DHCP_COLUMNS, Row
+from .rows import DHCP, DHCP_COLUMNS, Row, Table
 
 _VRRP = ("00:00:5e:00:01:", "00:00:5e:00:02:")  # the MAC addresses that the members of a VRRP group share
 _WORKLOADS = ("", "external", "virtual")  # the types of ports whose addresses belong to a subnet of the switch
@@ -37,49 +37,58 @@ def judge_ports(site: AddressModel, switch: Switch) -> Iterator[AddressConflict]
     Most switches have none, which a few operations on all addresses at once can tell.
     """
     ports = {uuid: port for uuid, port in switch.ports.items() if port.get("enabled") is not False}
-    entries = {
-        uuid: switch.entries(uuid) if port.get("type") or port.get("dynamic_addresses") else port.get("addresses") or []
-        for uuid, port in ports.items()
-    }
+    entries = _entries(switch, ports)
     parsed = list(map(parse_numbers, chain.from_iterable(entries.values())))
-    macs, ips = [mac for mac, _ips in parsed if mac], sorted([address for _mac, some in parsed for address in some])
+    macs = [mac for mac, _ips in parsed if mac]
+    ips = sorted(chain.from_iterable([addresses for _mac, addresses in parsed]))
     if len({*macs, *ips}) < len(macs) + len(ips):
         yield from _duplicates(switch, entries)
-    strays = list(ips) if switch.routed and switch.subnets else []
-    for low, high in map(_hosts, switch.subnets):
-        del strays[bisect_left(strays, low) : bisect_right(strays, high)]
-    for address in {address for address in strays if _of_family(switch.subnets, address)}:
+    for address in _strays(switch, ips):
         for uuid in ports.keys() & switch.holders[address]:
             yield from _outside(site, switch, uuid, address)
-    for uuid in [
-        uuid for uuid, port in ports.items() if (security := port.get("port_security")) and security != entries[uuid]
-    ]:
-        yield from _blocked(switch, uuid)
-    served: dict[str, list[str]] = {}  # the ports, by their DHCP options
-    for column in DHCP_COLUMNS:
-        for uuid in [uuid for uuid, port in ports.items() if port.get(column)]:
-            served.setdefault(ports[uuid][column], []).append(uuid)
-    for uuid, row in site.rows.get(DHCP, served).items():
-        cidr = subnet_of(row.get("cidr", ""))
-        if cidr and (switch.config or not all(map(cidr.has, ips[:1] + ips[-1:]))):
-            yield from _unserved(switch, uuid, row, {port: numbers(entries[port]) for port in served[uuid]})
-        yield from _missing_gateway(switch, uuid, row)
+    for uuid, port in ports.items():
+        security = port.get("port_security")
+        if security and security != entries[uuid]:
+            yield from _blocked(switch, uuid)
+    yield from _dhcp_conflicts(site, switch, entries, ips)
     yield from _unrouted_pool(switch)
+
+
+def _entries(switch: Switch, ports: Table) -> dict[str, list[str]]:
+    """Return `Switch.entries` of some ports, without calling it for the thousands of plain ones."""
+    entries = {}
+    for uuid, port in ports.items():
+        if port.get("type") or port.get("dynamic_addresses"):
+            entries[uuid] = switch.entries(uuid)
+        else:
+            entries[uuid] = port.get("addresses") or []
+    return entries
+
+
+def _strays(switch: Switch, sorted_ips: list[int]) -> set[int]:
+    """Return the addresses that no host can have in the subnets of their IP version."""
+    if not switch.routed or not switch.subnets:
+        return set()
+    strays = list(sorted_ips)
+    for first, last in map(_hosts, switch.subnets):
+        del strays[bisect_left(strays, first) : bisect_right(strays, last)]
+    return {address for address in strays if _of_family(switch.subnets, address)}
 
 
 def _hosts(subnet: SubnetRange) -> tuple[int, int]:
     """Return the first and the last address that a host can have in a subnet."""
-    reserved = subnet.first < IPV6 and subnet.last - subnet.first > 1
-    return subnet.first + reserved, subnet.last - reserved
+    if subnet.first < IPV6 and subnet.last - subnet.first > 1:
+        return subnet.first + 1, subnet.last - 1  # without the network and broadcast addresses
+    return subnet.first, subnet.last
 
 
-def _of_family(some: Sequence[SubnetRange], address: int) -> list[SubnetRange]:
+def _of_family(ranges: Sequence[SubnetRange], address: int) -> list[SubnetRange]:
     """Return the subnets with the IP version of an address, except single addresses."""
-    return [subnet for subnet in some if (subnet.first < IPV6) == (address < IPV6) and subnet.first != subnet.last]
+    return [subnet for subnet in ranges if (subnet.first < IPV6) == (address < IPV6) and subnet.first != subnet.last]
 
 
-def _texts(some: Sequence[SubnetRange]) -> str:
-    return few([subnet.text for subnet in some])
+def _texts(ranges: Sequence[SubnetRange]) -> str:
+    return few(subnet.text for subnet in ranges)
 
 
 # -- duplicates ------------------------------------------------------------------------
@@ -87,11 +96,12 @@ def _texts(some: Sequence[SubnetRange]) -> str:
 
 def _duplicates(switch: Switch, entries: dict[str, list[str]]) -> Iterator[AddressConflict]:
     holders: dict[_Address, dict[str, None]] = {}
-    for uuid, some in entries.items():
-        for mac, ips in map(parse_numbers, some):
-            own: list[_Address] = [*ips, mac] if mac else [*ips]
-            for address in own:
-                holders.setdefault(address, {})[uuid] = None
+    for uuid, port_entries in entries.items():
+        for mac, ips in map(parse_numbers, port_entries):
+            for ip in ips:
+                holders.setdefault(ip, {})[uuid] = None
+            if mac:
+                holders.setdefault(mac, {})[uuid] = None
     for address, uuids in holders.items():
         if len(uuids) > 1:
             yield from _duplicate(switch, address, list(uuids))
@@ -100,36 +110,47 @@ def _duplicates(switch: Switch, entries: dict[str, list[str]]) -> Iterator[Addre
 def _duplicate(switch: Switch, address: _Address, holders: list[str]) -> Iterator[AddressConflict]:
     if isinstance(address, int) and is_link_local(address):
         return
-    holders = sorted(
-        (uuid for uuid in holders if switch.is_enabled(uuid) and not _is_shared_mac(switch, uuid, address)),
-        key=switch.label,
+    holders = [uuid for uuid in holders if switch.is_enabled(uuid) and not _is_shared_mac(switch, uuid, address)]
+    holders.sort(key=switch.label)
+    if _may_share([switch.ports[uuid] for uuid in holders], address):
+        return
+    if isinstance(address, str):
+        kind = "duplicate MAC addresses"
+        value = address
+    else:
+        kind = "duplicate IP addresses"
+        value = text_of(address)
+    first, *others = map(switch.label, holders)
+    text = (
+        f'switch "{switch.name}": {first} has the address {value}, which {few(others)} in the same switch '
+        f"{'have' if len(others) > 1 else 'has'} as well; use different addresses, or packets can reach either"
     )
-    virtual = [switch.ports[uuid] for uuid in holders if switch.ports[uuid].get("type") == "virtual"]
-    parents = {name.strip() for port in virtual for name in option(port, "virtual-parents").split(",")}
-    groups = {_group(switch.ports[uuid], address) for uuid in holders if switch.ports[uuid].get("name") not in parents}
-    if len(groups) > 1:
-        value = address if isinstance(address, str) else text_of(address)
-        labels = [switch.label(uuid) for uuid in holders]
-        text = (
-            f'switch "{switch.name}": {labels[0]} has the address {value}, which {few(labels[1:])} in the same switch '
-            f"{'have' if labels[2:] else 'has'} as well; use different addresses, or packets can reach either"
-        )
-        yield AddressConflict(
-            "duplicate MAC addresses" if isinstance(address, str) else "duplicate IP addresses",
-            f"{value} of {labels[0]}",
-            text,
-            switch.rows_of(holders),
-        )
+    yield AddressConflict(kind, f"{value} of {first}", text, switch.rows_of(holders))
+
+
+def _may_share(ports: list[Row], address: _Address) -> bool:
+    """Whether ports may have the same address. The parents of a virtual port may have its address."""
+    parents: set[str] = set()
+    for port in ports:
+        if port.get("type") == "virtual":
+            parents.update(name.strip() for name in option(port, "virtual-parents").split(","))
+    groups = {_group(port, address) for port in ports if port.get("name") not in parents}
+    return len(groups) <= 1
 
 
 def _is_shared_mac(switch: Switch, uuid: str, address: _Address) -> bool:
-    """Whether a port has an address only for failover: with a MAC address of VRRP, or as a further MAC address without
-    an IP address, as Neutron writes it.
+    """Whether a port has an address only for failover.
+
+    It then has it with a MAC address of VRRP, or as a further MAC address without an IP address, as Neutron writes it.
     """
     entries = [parse_numbers(entry) for entry in switch.entries(uuid)]
-    own = [(mac or "", ips) for mac, ips in entries if address == mac or address in ips]
-    further = any(ips and mac != address for mac, ips in entries) and not is_dynamic(switch.ports[uuid])
-    return all(mac.startswith(_VRRP) or (further and not ips) for mac, ips in own)
+    is_further_mac = any(ips and mac != address for mac, ips in entries) and not is_dynamic(switch.ports[uuid])
+    for mac, ips in entries:
+        if address == mac or address in ips:
+            is_vrrp = mac and mac.startswith(_VRRP)
+            if not is_vrrp and (ips or not is_further_mac):
+                return False
+    return True
 
 
 def _group(port: Row, address: _Address) -> tuple[str, str]:
@@ -147,56 +168,59 @@ def _group(port: Row, address: _Address) -> tuple[str, str]:
 
 
 def _outside(site: AddressModel, switch: Switch, uuid: str, address: int) -> Iterator[AddressConflict]:
-    port, near = switch.ports[uuid], _of_family(switch.subnets, address)
-    fixed = port.get("addresses") or []
-    if (
-        not near
-        or not switch.routed
-        or port.get("type", "") not in _WORKLOADS
-        or "unknown" in fixed
-        or is_link_local(address)
-        or address not in numbers(fixed)
-    ):
+    port = switch.ports[uuid]
+    if not _is_fixed_address_of_workload(port, address):
         return
     label = f"{text_of(address)} of {switch.label(uuid)}"
-    for subnet in near:
+    same_family = _of_family(switch.subnets, address)
+    for subnet in same_family:
         if subnet.has(address):
             role = "network" if address == subnet.first else "broadcast"
             text = f'switch "{switch.name}": {label} is the {role} address of {subnet.text}; use another address'
             yield AddressConflict("reserved addresses", label, text, (uuid,))
             return
-    if not any(subnet.has(address) for subnet in _further_subnets(site, switch, port)) and not _has_route(
-        site, switch, address
-    ):
-        routers = few(sorted(switch.label(one) for one in switch.links))
-        text = (
-            f'switch "{switch.name}": {label} is outside of {_texts(near)} of {routers}, so no router reaches it; '
-            "correct the address, or add its subnet to the router port"
-        )
-        yield AddressConflict("addresses outside of their subnet", label, text, (uuid,))
+    if any(subnet.has(address) for subnet in _further_subnets(site, switch, port)):
+        return
+    if _has_route(site, switch, address):
+        return
+    routers = few(sorted(map(switch.label, switch.links)))
+    text = (
+        f'switch "{switch.name}": {label} is outside of {_texts(same_family)} of {routers}, so no router reaches it; '
+        "correct the address, or add its subnet to the router port"
+    )
+    yield AddressConflict("addresses outside of their subnet", label, text, (uuid,))
+
+
+def _is_fixed_address_of_workload(port: Row, address: int) -> bool:
+    entries = port.get("addresses") or []
+    if port.get("type", "") not in _WORKLOADS or "unknown" in entries:
+        return False
+    return not is_link_local(address) and address in numbers(entries)
 
 
 def _further_subnets(site: AddressModel, switch: Switch, port: Row) -> list[SubnetRange]:
-    """Return the subnets of a port that are meant to have no OVN router: those of Neutron, and those for which DHCP
-    announces no router or a workload.
+    """Return the subnets of a port that are meant to have no OVN router.
+
+    They are those of Neutron, and those for which DHCP announces no router or a workload.
     """
     texts = (port.get("external_ids") or {}).get("neutron:cidrs", "").split()
     for row in site.rows.get(DHCP, [port[column] for column in DHCP_COLUMNS if port.get(column)]).values():
-        if all(
-            gateway in switch.holders and switch.holders[gateway][0] not in switch.links for gateway in _gateways(row)
-        ):
+        if all(_is_address_of_workload(switch, gateway) for gateway in _gateways(row)):
             texts.append(row.get("cidr", ""))
     return subnets(texts)
 
 
+def _is_address_of_workload(switch: Switch, address: int) -> bool:
+    return address in switch.holders and switch.holders[address][0] not in switch.links
+
+
 def _has_route(site: AddressModel, switch: Switch, address: int) -> bool:
     """Whether a static route leads to an address through the switch."""
-    return any(
-        route.get("output_port") == link.name
-        or any(subnet.has(hop) for hop in numbers([route.get("nexthop", "")]) for subnet in link.subnets)
-        for router, link in site.attached(switch)
-        for _prefix, route in router.routes_to(address)
-    )
+    for router, link in site.attached(switch):
+        for _prefix, route in router.routes_to(address):
+            if route.get("output_port") == link.name or any(map(link.reaches, numbers([route.get("nexthop", "")]))):
+                return True
+    return False
 
 
 def _pools(switch: Switch) -> list[SubnetRange]:
@@ -206,12 +230,16 @@ def _pools(switch: Switch) -> list[SubnetRange]:
 
 
 def _unrouted_pool(switch: Switch) -> Iterator[AddressConflict]:
-    for pool in _pools(switch) if switch.routed and switch.config else ():
-        near = _of_family(switch.subnets, pool.first)
-        if near and not any(map(pool.overlaps, near)) and any(map(is_dynamic, switch.ports.values())):
+    if not switch.routed or not switch.config:
+        return
+    for pool in _pools(switch):
+        same_family = _of_family(switch.subnets, pool.first)
+        if not same_family or any(map(pool.overlaps, same_family)):
+            continue
+        if any(map(is_dynamic, switch.ports.values())):
             text = (
                 f'switch "{switch.name}": dynamic addresses come from {pool.text} (other_config), '
-                f"but its router ports are in {_texts(near)}, "
+                f"but its router ports are in {_texts(same_family)}, "
                 "so no router reaches them; use the same subnet in both"
             )
             yield AddressConflict(
@@ -224,22 +252,19 @@ def _unrouted_pool(switch: Switch) -> Iterator[AddressConflict]:
 
 def _blocked(switch: Switch, uuid: str) -> Iterator[AddressConflict]:
     port = switch.ports[uuid]
-    rules = [(parse_numbers(entry.replace(",", " "))[0], list(permitted(entry))) for entry in port["port_security"]]
-    if port.get("type") or not all(mac for mac, _subnets in rules):
+    if port.get("type"):
+        return
+    rules = _security_rules(port)
+    if rules is None:
         return
     missing = []
     for mac, ips in map(parse_numbers, switch.entries(uuid)):
-        own = [some for other, some in rules if other == mac]
-        if mac and not own:
+        if mac in rules:
+            missing += [text_of(ip) for ip in ips if not _is_permitted(ip, rules[mac])]
+        elif mac:
             missing.append(mac)
-        elif all(own):  # a MAC address alone permits all IP addresses
-            missing += [
-                text_of(ip)
-                for ip in ips
-                if mac and not is_link_local(ip) and not any(subnet.has(ip) for some in own for subnet in some)
-            ]
     if missing:
-        label = f"{few(list(dict.fromkeys(missing)))} of {switch.label(uuid)}"
+        label = f"{few(dict.fromkeys(missing))} of {switch.label(uuid)}"
         text = (
             f'switch "{switch.name}": {label} is in addresses, '
             f"but not in port_security ({few(port['port_security'])}), so OVN drops its packets; "
@@ -248,31 +273,59 @@ def _blocked(switch: Switch, uuid: str) -> Iterator[AddressConflict]:
         yield AddressConflict("addresses that port security drops", label, text, (uuid,))
 
 
+def _security_rules(port: Row) -> Optional[dict[Optional[str], list[list[SubnetRange]]]]:
+    """Return the IP addresses of each element of `port_security`, by MAC address; `None` if an element has none."""
+    rules: dict[Optional[str], list[list[SubnetRange]]] = {}
+    for entry in port["port_security"]:
+        mac, _ips = parse_numbers(entry.replace(",", " "))
+        if not mac:
+            return None
+        rules.setdefault(mac, []).append(list(permitted(entry)))
+    return rules
+
+
+def _is_permitted(ip: int, rules: list[list[SubnetRange]]) -> bool:
+    if is_link_local(ip) or not all(rules):  # a MAC address alone permits all IP addresses
+        return True
+    return any(subnet.has(ip) for subnet in chain.from_iterable(rules))
+
+
 # -- DHCP ------------------------------------------------------------------------------
+
+
+def _dhcp_conflicts(
+    site: AddressModel, switch: Switch, entries: dict[str, list[str]], sorted_ips: list[int]
+) -> Iterator[AddressConflict]:
+    """Return the contradictions between DHCP options and the enabled ports, whose `entries` have these addresses."""
+    served: dict[str, list[str]] = {}  # the ports, by their DHCP options
+    for column in DHCP_COLUMNS:
+        for uuid, port in switch.ports.items():
+            if port.get(column) and uuid in entries:
+                served.setdefault(port[column], []).append(uuid)
+    lowest_and_highest = sorted_ips[:1] + sorted_ips[-1:]
+    for uuid, row in site.rows.get(DHCP, served).items():
+        cidr = subnet_of(row.get("cidr", ""))
+        if cidr and (switch.config or not all(map(cidr.has, lowest_and_highest))):
+            yield from _unserved(switch, uuid, row, cidr, {port: numbers(entries[port]) for port in served[uuid]})
+        yield from _missing_gateway(switch, uuid, row)
 
 
 def _gateways(row: Row) -> list[int]:
     """Return the routers that DHCP options announce."""
-    return [
-        address for address in map(number_of, words(option(row, "router"))) if address and not is_link_local(address)
-    ]
+    addresses = map(number_of, words(option(row, "router")))
+    return [address for address in addresses if address and not is_link_local(address)]
 
 
-def _unserved(switch: Switch, uuid: str, row: Row, ports: dict[str, list[int]]) -> Iterator[AddressConflict]:
-    cidr = subnet_of(row.get("cidr", ""))
-    if cidr is None:
-        return
-    first, last, _text = cidr
+def _unserved(
+    switch: Switch, uuid: str, row: Row, cidr: SubnetRange, ports: dict[str, list[int]]
+) -> Iterator[AddressConflict]:
+    """Return the ports, given with their addresses, that are outside of the subnet of their DHCP options."""
     for port, addresses in ports.items():
-        if addresses and first <= addresses[0] <= last:
-            continue
-        own = [address for address in addresses if (address < IPV6) == (first < IPV6) and not is_link_local(address)]
-        pools = _of_family(_pools(switch), first) if not addresses and is_dynamic(switch.ports[port]) else []
-        if (own or pools) and not any(map(cidr.has, own)) and not any(map(cidr.overlaps, pools)):
-            label = (
-                f"{few([text_of(address) for address in own]) if own else f'the dynamic address in {_texts(pools)}'} "
-                f"of {switch.label(port)}"
-            )
+        if addresses and cidr.first <= addresses[0] <= cidr.last:
+            continue  # as for most ports
+        outside = _fixed_outside(cidr, addresses) if addresses else _dynamic_outside(switch, port, cidr)
+        if outside:
+            label = f"{outside} of {switch.label(port)}"
             text = (
                 f'switch "{switch.name}": {label} is outside of its {dhcp_label(row)}, so OVN does not offer it; '
                 "use the DHCP options of its subnet"
@@ -280,9 +333,28 @@ def _unserved(switch: Switch, uuid: str, row: Row, ports: dict[str, list[int]]) 
             yield AddressConflict("addresses outside of their DHCP options", label, text, (port, uuid))
 
 
+def _fixed_outside(cidr: SubnetRange, addresses: list[int]) -> str:
+    """Return the addresses with the IP version of a subnet as a text, if none of them is in it."""
+    is_ipv4 = cidr.first < IPV6
+    same_family = [address for address in addresses if (address < IPV6) == is_ipv4 and not is_link_local(address)]
+    if any(map(cidr.has, same_family)):
+        return ""
+    return few(map(text_of, same_family))
+
+
+def _dynamic_outside(switch: Switch, port: str, cidr: SubnetRange) -> str:
+    """Return the words for the address that ovn-northd will assign to a port, if it cannot be in a subnet."""
+    if not is_dynamic(switch.ports[port]):
+        return ""
+    pools = _of_family(_pools(switch), cidr.first)
+    if not pools or any(map(cidr.overlaps, pools)):
+        return ""
+    return f"the dynamic address in {_texts(pools)}"
+
+
 def _missing_gateway(switch: Switch, uuid: str, row: Row) -> Iterator[AddressConflict]:
     for gateway in _gateways(row):
-        links = [link for link in switch.links.values() if any(subnet.has(gateway) for subnet in link.subnets)]
+        links = [link for link in switch.links.values() if link.reaches(gateway)]
         if links and not any(gateway in link.ips for link in links) and switch.lacks(gateway):
             label = f"router {text_of(gateway)} of {dhcp_label(row)}"
             text = (
@@ -298,20 +370,15 @@ def judge_dhcp(uuid: str, row: Row) -> Iterator[AddressConflict]:
     With a single address or further routes, this is meant.
     """
     cidr = subnet_of(row.get("cidr", ""))
-    if (
-        cidr
-        and cidr.first != cidr.last
-        and not any(option(row, key) for key in ("netmask", "classless_static_route", "ms_classless_static_route"))
-    ):
-        for gateway in _gateways(row):
-            if not cidr.has(gateway):
-                text = (
-                    f"{dhcp_label(row)}: router {text_of(gateway)} is outside of cidr, so workloads cannot reach it; "
-                    f"use the router's address in {cidr.text}"
-                )
-                yield AddressConflict(
-                    "DHCP routers outside of their subnet",
-                    f"router {text_of(gateway)} of {dhcp_label(row)}",
-                    text,
-                    (uuid,),
-                )
+    if not cidr or cidr.first == cidr.last:
+        return
+    if any(option(row, key) for key in ("netmask", "classless_static_route", "ms_classless_static_route")):
+        return
+    for gateway in _gateways(row):
+        if not cidr.has(gateway):
+            label = f"router {text_of(gateway)} of {dhcp_label(row)}"
+            text = (
+                f"{dhcp_label(row)}: router {text_of(gateway)} is outside of cidr, so workloads cannot reach it; "
+                f"use the router's address in {cidr.text}"
+            )
+            yield AddressConflict("DHCP routers outside of their subnet", label, text, (uuid,))

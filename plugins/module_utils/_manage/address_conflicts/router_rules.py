@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import combinations
+from typing import Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, text_of
 from ..._base.errors import few
@@ -15,17 +16,20 @@ from .model import (
     AddressModel,
     RouterAddresses,
     RouterPort,
+    RouterUse,
     Switch,
     Use,
     balancers_of,
     is_default,
     option,
     subnets,
+    subnets_of,
     vips,
 )
 from .rows import BALANCER, NAT, ROUTE, ROUTER, Row
 
-_TAKEN, _EITHER = "external addresses that are taken", "use different addresses, or packets can reach either"
+_TAKEN = "external addresses that are taken"
+_EITHER = "use different addresses, or packets can reach either"
 # with one of these, a NAT rule applies only to some packets
 _CONDITIONS = ("match", "allowed_ext_ips", "exempted_ext_ips")
 
@@ -42,29 +46,34 @@ def _next_hops(router: RouterAddresses) -> Iterator[AddressConflict]:
         if is_link_local(hop.address):
             continue
         if hop.address in router.ips and not _is_host_route(hop.row):
-            label = _label(hop)
-            text = (
-                f'router "{router.name}": {label} is the address of its own port "{router.ips[hop.address].name}"; '
-                "use the address of the neighbor"
-            )
-            yield AddressConflict(
-                "next hops that are the router itself", label, text, (hop.uuid, router.ips[hop.address].uuid)
-            )
-        elif not (router.link_to(hop.address) or hop.row.get("output_port")):
-            near = sorted(
-                subnet
-                for link in router.links.values()
-                for subnet in link.subnets
-                if (subnet.first < IPV6) == (hop.address < IPV6)
-            )
-            if near:
-                label = _label(hop)
-                text = (
-                    f'router "{router.name}": {label} is outside of the networks of its ports '
-                    f"({few([subnet.text for subnet in near])}), "
-                    "so OVN does not use it; correct the address, or add a port in its subnet"
-                )
-                yield AddressConflict("next hops outside of the router's networks", label, text, (hop.uuid,))
+            yield _hop_is_own_address(router, hop)
+        elif not router.link_to(hop.address) and not hop.row.get("output_port"):
+            yield from _hop_outside_of_networks(router, hop)
+
+
+def _hop_is_own_address(router: RouterAddresses, hop: Use) -> AddressConflict:
+    link = router.ips[hop.address]
+    label = _label(hop)
+    text = (
+        f'router "{router.name}": {label} is the address of its own port "{link.name}"; use the address of the neighbor'
+    )
+    kind = "next hops that are the router itself"
+    return AddressConflict(kind, label, text, (hop.uuid, link.uuid), next_hop=text_of(hop.address))
+
+
+def _hop_outside_of_networks(router: RouterAddresses, hop: Use) -> Iterator[AddressConflict]:
+    is_ipv4 = hop.address < IPV6
+    same_family = sorted(subnet for subnet in subnets_of(router.links.values()) if (subnet.first < IPV6) == is_ipv4)
+    if not same_family:
+        return
+    label = _label(hop)
+    text = (
+        f'router "{router.name}": {label} is outside of the networks of its ports '
+        f"({few(subnet.text for subnet in same_family)}), "
+        "so OVN does not use it; correct the address, or add a port in its subnet"
+    )
+    kind = "next hops outside of the router's networks"
+    yield AddressConflict(kind, label, text, (hop.uuid,), next_hop=text_of(hop.address))
 
 
 def _is_host_route(row: Row) -> bool:
@@ -81,26 +90,36 @@ def _label(use: Use) -> str:
 
 def _overlaps(site: AddressModel, router: RouterAddresses) -> Iterator[AddressConflict]:
     """Two uplinks can be in one subnet, but two switches with workloads cannot."""
-    links = [link for link in router.links.values() if link.enabled and not option(link.row, "route_table")]
-    widest: list[tuple[SubnetRange, RouterPort]] = []
-    pairs = [(subnet, link) for link in links for subnet in link.subnets]
-    for subnet, link in sorted(pairs, key=lambda pair: (pair[0].first, -pair[0].last, pair[1].name)):
-        if not widest or not widest[-1][0].overlaps(subnet):
-            widest.append((subnet, link))
+    widest: Optional[tuple[SubnetRange, RouterPort]] = None  # the last subnet that is within no other one
+    for subnet, link in _routed_subnets(router):
+        if widest is None or not widest[0].overlaps(subnet):
+            widest = subnet, link
             continue
-        wide, other = widest[-1]
+        wide, other = widest
         switches = site.switches(site.switches_at({link.name, other.name}))
-        if (
-            len(switches) == 2
-            and subnet.first != subnet.last
-            and all(switch.routed and _has_workloads(switch) for switch in switches)
-        ):
+        if len(switches) != 2 or subnet.first == subnet.last:
+            continue
+        if all(switch.routed and _has_workloads(switch) for switch in switches):
             label = f'{subnet.text} of port "{link.name}"'
             text = (
                 f'router "{router.name}": {label} overlaps {wide.text} of port "{other.name}", '
                 "so packets can go to the wrong switch; use different subnets"
             )
             yield AddressConflict("overlapping subnets", label, text, (link.uuid, other.uuid))
+
+
+def _routed_subnets(router: RouterAddresses) -> list[tuple[SubnetRange, RouterPort]]:
+    """Return the subnets of the main routing table with their ports, each before those that it contains."""
+    pairs = []
+    for link in router.links.values():
+        if link.enabled and not option(link.row, "route_table"):
+            pairs += [(subnet, link) for subnet in link.subnets]
+
+    def position(pair: tuple[SubnetRange, RouterPort]) -> tuple[int, int, str]:
+        subnet, link = pair
+        return subnet.first, -subnet.last, link.name
+
+    return sorted(pairs, key=position)
 
 
 def _has_workloads(switch: Switch) -> bool:
@@ -113,159 +132,190 @@ def _floating_ips(router: RouterAddresses) -> Iterator[AddressConflict]:
     for use in router.external_ips:
         if use.row.get("type") != "snat" and use.address not in router.ips and not any(map(use.row.get, _CONDITIONS)):
             uses.setdefault(use.address, []).append(use)
-    for use in vips(router.balancers) if uses else ():
-        uses.get(use.address, []).append(use)
-    for address, some in uses.items():
-        for one, other in combinations(some, 2):
-            if one.table == NAT and _compete(one.row, other):
-                first, second = sorted((one.what, other.what))
-                text = (
-                    f'router "{router.name}": {text_of(address)} is the {first} and the {second}, '
-                    "so connections can reach either; use different addresses"
-                )
-                yield AddressConflict(
-                    "addresses with two uses",
-                    f'{text_of(address)} of router "{router.name}"',
-                    text,
-                    (one.uuid, other.uuid),
-                )
+    if not uses:
+        return
+    for vip in vips(router.balancers):
+        if vip.address in uses:
+            uses[vip.address].append(vip)
+    for same_address in uses.values():
+        for rule, other in combinations(same_address, 2):
+            if rule.table == NAT and _compete(rule.row, other):
+                yield _two_uses(router, rule, other)
+
+
+def _two_uses(router: RouterAddresses, rule: Use, other: Use) -> AddressConflict:
+    address = text_of(rule.address)
+    first, second = sorted((rule.what, other.what))
+    text = (
+        f'router "{router.name}": {address} is the {first} and the {second}, '
+        "so connections can reach either; use different addresses"
+    )
+    label = f'{address} of router "{router.name}"'
+    return AddressConflict("addresses with two uses", label, text, (rule.uuid, other.uuid))
 
 
 def _compete(rule: Row, other: Use) -> bool:
     target = number_of(rule.get("logical_ip", ""))
     if other.table == NAT:
-        return rule.get("gateway_port") == other.row.get("gateway_port") and target != number_of(
-            other.row.get("logical_ip", "")
-        )
+        other_target = number_of(other.row.get("logical_ip", ""))
+        return rule.get("gateway_port") == other.row.get("gateway_port") and target != other_target
     # Octavia writes the floating IP of a VIP into both rows
     return all(use.address != target for use in vips({other.uuid: other.row}))
 
 
 def judge_claims(site: AddressModel, switch: Switch) -> Iterator[AddressConflict]:
-    """Return the external addresses and VIPs that something else in a switch has as well: another router, a port, or a
-    next hop.
-    """
-    attached = site.attached(switch)
-    claims: dict[int, list[tuple[RouterAddresses, Use]]] = {}
-    for router, link in attached:
-        for use in router.claims.get(link.uuid, ()):
-            claims.setdefault(use.address, []).append((router, use))
-    hops: dict[int, list[tuple[RouterAddresses, Use]]] = {}
-    for router, _link in attached if claims else ():
-        for hop in router.next_hops:
-            hops.setdefault(hop.address, []).append((router, hop))
-    for address, some in claims.items():
-        routers, rows = {router.uuid for router, _use in some}, {use.uuid for _router, use in some}
-        ports = [
-            uuid
-            for uuid in switch.holders.get(address, ())
-            if switch.is_enabled(uuid) and not all(_reserves(switch, uuid, use) for _router, use in some)
-        ]
-        # The route of another router can lead to a floating IP, but hardly its default route.
-        taken = [
-            (router, hop)
-            for router, hop in hops.get(address, ())
-            if router.uuid in routers or (hop.table == ROUTE and is_default(hop.row))
-        ]
-        if ports or taken or (len(routers) > 1 and len(rows) > 1):
-            labels = [
-                *_labels(some),
-                *sorted(f"the address of {switch.label(uuid)}" for uuid in ports),
-                *_labels(taken),
-            ]
-            text = f'switch "{switch.name}": {text_of(address)} is {labels[0]}, and also {few(labels[1:])}; {_EITHER}'
-            uuids = (*sorted(rows), *switch.rows_of(ports), *(hop.uuid for _router, hop in taken))
-            yield AddressConflict(_TAKEN, f'{text_of(address)} in switch "{switch.name}"', text, uuids)
+    """Return the external addresses and VIPs that another router, a port or a next hop in a switch has as well."""
+    claims = _by_address(_claims_in(site, switch))
+    if not claims:
+        return
+    next_hops = []
+    for router, _link in site.attached(switch):
+        next_hops += [RouterUse(router, hop) for hop in router.next_hops]
+    hops = _by_address(next_hops)
+    for address, claimants in claims.items():
+        yield from _taken(switch, address, claimants, hops.get(address, []))
+
+
+def _claims_in(site: AddressModel, switch: Switch) -> list[RouterUse]:
+    """Return the external addresses and VIPs for which routers answer ARP requests in a switch."""
+    claims = []
+    for router, link in site.attached(switch):
+        claims += [RouterUse(router, use) for use in router.claims.get(link.uuid, ())]
+    return claims
+
+
+def _by_address(uses: Iterable[RouterUse]) -> dict[int, list[RouterUse]]:
+    by_address: dict[int, list[RouterUse]] = {}
+    for router_use in uses:
+        by_address.setdefault(router_use.use.address, []).append(router_use)
+    return by_address
+
+
+def _taken(switch: Switch, address: int, claims: list[RouterUse], hops: list[RouterUse]) -> Iterator[AddressConflict]:
+    """Return the conflict of one address, if there is one, given the claims and the next hops that have it."""
+    routers = {claim.router.uuid for claim in claims}
+    rows = {claim.use.uuid for claim in claims}
+    ports = _rival_ports(switch, address, claims)
+    # The route of another router can lead to a floating IP, but hardly its default route.
+    rival_hops = [hop for hop in hops if hop.router.uuid in routers or _is_of_default_route(hop.use)]
+    has_rival_routers = len(routers) > 1 and len(rows) > 1
+    if not (ports or rival_hops or has_rival_routers):
+        return
+    port_labels = sorted(f"the address of {switch.label(uuid)}" for uuid in ports)
+    first, *others = _labels(claims) + port_labels + _labels(rival_hops)
+    text = f'switch "{switch.name}": {text_of(address)} is {first}, and also {few(others)}; {_EITHER}'
+    uuids = (*sorted(rows), *switch.rows_of(ports), *(hop.use.uuid for hop in rival_hops))
+    yield AddressConflict(_TAKEN, f'{text_of(address)} in switch "{switch.name}"', text, uuids)
+
+
+def _rival_ports(switch: Switch, address: int, claims: list[RouterUse]) -> list[str]:
+    """Return the enabled ports that have a claimed address, except those that only reserve it."""
+    ports = []
+    for uuid in switch.holders.get(address, ()):
+        if switch.is_enabled(uuid) and not all(_reserves(switch, uuid, claim.use) for claim in claims):
+            ports.append(uuid)
+    return ports
+
+
+def _is_of_default_route(hop: Use) -> bool:
+    return hop.table == ROUTE and is_default(hop.row)
 
 
 def judge_physical_network(site: AddressModel, switch: Switch) -> Iterator[AddressConflict]:
     """Return the floating IPs that are also external addresses in another switch of the same physical network."""
-    claims = (
-        [
-            (router, use)
-            for router, link in site.attached(switch)
-            for use in router.claims.get(link.uuid, ())
-            if use.table == NAT
-        ]
-        if switch.physical
-        else []
-    )
-    own = {use.address: (router, use) for router, use in claims}
-    rivals = site.rows.find(NAT, "external_ip", {use.row["external_ip"] for _router, use in claims}).keys() - {
-        use.uuid for _router, use in claims
-    }
+    if not switch.physical:
+        return
+    claims = [claim for claim in _claims_in(site, switch) if claim.use.table == NAT]
+    claim_of = {claim.use.address: claim for claim in claims}
+    same_address = site.rows.find(NAT, "external_ip", {claim.use.row["external_ip"] for claim in claims})
+    rivals = same_address.keys() - {claim.use.uuid for claim in claims}
     for router in site.routers(site.rows.find(ROUTER, "nat", rivals)):
-        for use in (use for use in router.external_ips if use.uuid in rivals and use.address in own):
-            pair, link = [own[use.address], (router, use)], router.place_of(use)
-            others = site.switches(site.switches_at([link.name])) if link and link.enabled else []
-            shared = [
-                name for other in others if other is not switch for name, _vlan in other.physical & switch.physical
-            ]
-            if shared and router is not pair[0][0] and any(one.row.get("type") != "snat" for _router, one in pair):
-                first, second = _labels(pair)
-                text = (
-                    f'physical network "{shared[0]}": {text_of(use.address)} is {first}, and also {second}; {_EITHER}'
-                )
-                yield AddressConflict(
-                    _TAKEN,
-                    f'{text_of(use.address)} in physical network "{shared[0]}"',
-                    text,
-                    tuple(sorted(one.uuid for _router, one in pair)),
-                )
+        for use in router.external_ips:
+            if use.uuid in rivals and use.address in claim_of:
+                yield from _taken_elsewhere(site, switch, claim_of[use.address], RouterUse(router, use))
 
 
-def _labels(uses: Iterable[tuple[RouterAddresses, Use]]) -> list[str]:
+def _taken_elsewhere(
+    site: AddressModel, switch: Switch, claim: RouterUse, rival: RouterUse
+) -> Iterator[AddressConflict]:
+    """Return the conflict of two NAT rules with one external address, if the rival is in the same physical network."""
+    network = _shared_network(site, switch, rival.router.place_of(rival.use))
+    if network is None or rival.router is claim.router:
+        return
+    if claim.use.row.get("type") == rival.use.row.get("type") == "snat":
+        return
+    address = text_of(rival.use.address)
+    first, second = _labels([claim, rival])
+    text = f'physical network "{network}": {address} is {first}, and also {second}; {_EITHER}'
+    uuids = tuple(sorted((claim.use.uuid, rival.use.uuid)))
+    yield AddressConflict(_TAKEN, f'{address} in physical network "{network}"', text, uuids)
+
+
+def _shared_network(site: AddressModel, switch: Switch, link: Optional[RouterPort]) -> Optional[str]:
+    """Return the name of a physical network that a switch has in common with the other switch of a router port."""
+    if not link or not link.enabled:
+        return None
+    for other in site.switches(site.switches_at([link.name])):
+        if other is not switch:
+            for name, _vlan in other.physical & switch.physical:
+                return name
+    return None
+
+
+def _labels(uses: Iterable[RouterUse]) -> list[str]:
     """Return one label for each router."""
-    ordered = sorted(uses, key=lambda pair: (pair[0].name, pair[1].what))
-    return list({router.uuid: f'the {use.what} on router "{router.name}"' for router, use in ordered}.values())
+    labels = {}
+    for router, use in sorted(uses, key=lambda router_use: (router_use.router.name, router_use.use.what)):
+        labels[router.uuid] = f'the {use.what} on router "{router.name}"'
+    return list(labels.values())
 
 
 def _reserves(switch: Switch, uuid: str, use: Use) -> bool:
     """Whether a port only keeps others from taking an external address or a VIP."""
     port = switch.ports[uuid]
-    if port.get("type") == "virtual" or (use.table == BALANCER and not switch.open and uuid not in switch.links):
+    if port.get("type") == "virtual" or _is_reservation_of_neutron(port):
         return True
-    macs = {use.row.get("external_mac"), (use.row.get("external_ids") or {}).get("neutron:fip_external_mac")}
+    if use.table == BALANCER and not switch.open and uuid not in switch.links:
+        return True
+    macs = (use.row.get("external_mac"), (use.row.get("external_ids") or {}).get("neutron:fip_external_mac"))
+    prefixes = tuple(mac.lower() for mac in macs if mac)
+    return any(entry.lower().startswith(prefixes) for entry in switch.entries(uuid))
+
+
+def _is_reservation_of_neutron(port: Row) -> bool:
     marks = port.get("external_ids") or {}
-    by_neutron = marks.get("neutron:device_owner") == "network:floatingip" or marks.get(
-        "neutron:port_name", ""
-    ).startswith("ovn-lb-vip-")
-    return by_neutron or any(
-        mac and entry.lower().startswith(mac.lower()) for mac in macs for entry in switch.entries(uuid)
-    )
+    if marks.get("neutron:device_owner") == "network:floatingip":
+        return True
+    return bool(marks.get("neutron:port_name", "").startswith("ovn-lb-vip-"))
 
 
 def judge_targets(
-    site: AddressModel, switch: Switch, uses: Iterable[tuple[RouterAddresses, Use]], emptied: bool
+    site: AddressModel, switch: Switch, targets: Iterable[RouterUse], emptied: bool
 ) -> Iterator[AddressConflict]:
     """Return the backends and the targets of floating IPs in a subnet of a switch that no port has.
 
-    A switch without workloads is not complete yet.
-
     :param emptied: the task removes ports of the switch.
     """
-    missing = (
-        [(router, use) for router, use in uses if switch.lacks(use.address)]
-        if emptied or _has_workloads(switch)
-        else []
-    )
+    if not emptied and not _has_workloads(switch):
+        return  # the switch is not complete yet
+    missing = [target for target in targets if switch.lacks(target.use.address)]
     if not missing:
         return
     virtual = {use.address for use in vips(site.rows.get(BALANCER, balancers_of(site.rows, switch.row)))}
-    virtual.update(use.address for router, link in site.attached(switch) for use in router.claims.get(link.uuid, ()))
+    virtual.update(claim.use.address for claim in _claims_in(site, switch))
     for router, use in missing:
-        size = min((subnet.last - subnet.first for subnet in switch.subnets if subnet.has(use.address)), default=0)
-        if use.address not in virtual and not any(
-            prefix.last - prefix.first < size for prefix, _route in router.routes_to(use.address)
-        ):
-            label = _label(use)
-            text = (
-                f'switch "{switch.name}": no port has the address {label}, so connections to it fail; '
-                "correct the address, or add the port"
-            )
-            yield AddressConflict(
-                "backends that no port has" if use.table == BALANCER else "floating IPs without a port",
-                label,
-                text,
-                (use.uuid,),
-            )
+        if use.address in virtual or _is_routed_elsewhere(router, switch, use.address):
+            continue
+        label = _label(use)
+        text = (
+            f'switch "{switch.name}": no port has the address {label}, so connections to it fail; '
+            "correct the address, or add the port"
+        )
+        kind = "backends that no port has" if use.table == BALANCER else "floating IPs without a port"
+        yield AddressConflict(kind, label, text, (use.uuid,))
+
+
+def _is_routed_elsewhere(router: RouterAddresses, switch: Switch, address: int) -> bool:
+    """Whether a static route to an address is more specific than its subnet in a switch."""
+    size = min((subnet.last - subnet.first for subnet in switch.subnets if subnet.has(address)), default=0)
+    return any(prefix.last - prefix.first < size for prefix, _route in router.routes_to(address))

@@ -1,23 +1,25 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The rows with addresses, as they will be after some operations.
+"""The rows with addresses, from a view of the Northbound.
 
-Each is read when it is first needed. Only this file of the package uses the client.
+The rules look at each port of a switch, of which there can be thousands. So they get plain dictionaries, and indexes.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from typing import Any, Optional
 
-from ..._base.ovsdb.client import MANY, Client, Select, guard
-from ..._base.ovsdb.schema import SchemaColumn, is_uuid
+from ..._base.ovsdb.changes import Changes, Operation, Values, columns_written
+from ..._base.ovsdb.client import MANY, Client
+from ..._base.ovsdb.query import Query, all_rows, having, including
+from ..._base.ovsdb.schema import is_uuid
+from ..._base.ovsdb.view import View
 
-Row = Mapping[str, Any]  # native values; an empty column can be missing
+Row = Values
 Table = dict[str, Row]  # by uuid
-Operation = Mapping[str, Any]
 
 SWITCH, PORT, ROUTER, ROUTER_PORT = "Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port"
 NAT, ROUTE, POLICY, DHCP = "NAT", "Logical_Router_Static_Route", "Logical_Router_Policy", "DHCP_Options"
@@ -74,171 +76,148 @@ _SHARED = ("load_balancer", "load_balancer_group", *DHCP_COLUMNS, "external_ip",
 _SEARCHES = 4 * MANY  # in a table other than that of switch ports, above which it is read completely
 
 
-class AddressRows:
-    """The rows of the tables in `COLUMNS`. A new row has its symbolic name as uuid.
+class _Index:
+    """The uuids of the known rows of a table, by the value of a column or of `PEER`.
 
-    :param guards: gets an operation for each search, which fails a transaction if the result has changed.
+    :ivar is_complete: the server has no further rows with a value.
     """
 
-    def __init__(self, client: Client, guards: Optional[list[dict[str, Any]]] = None) -> None:
-        self._guards = guards
-        self._client = client
-        self._schema = client.schema
-        self._tables: dict[str, Table] = {table: {} for table in COLUMNS}
-        self._gone: set[str] = set()
-        # tables and keys for which the server has no further rows; an empty key stands for all
-        self._complete: set[tuple[str, str]] = set()
+    def __init__(self, key: str) -> None:
+        self._key = key
+        self.uuids: dict[str, tuple[str, ...]] = {}
+        self.is_complete = False
+
+    def add(self, rows: Table) -> None:
+        """Add rows."""
+        column = self._key.partition(":")[0]
+        for uuid, row in rows.items():
+            value = row.get(column)
+            if not value:
+                continue
+            if self._key in _SHARED:
+                for element in self._elements(value):
+                    self.uuids[element] = (*self.uuids.get(element, ()), uuid)
+            else:
+                self.uuids.update(dict.fromkeys(self._elements(value), (uuid,)))
+
+    def to_search(self, values: Collection[str]) -> Collection[str]:
+        """Return those of some values for which the server can have further rows."""
+        if self.is_complete:
+            return ()
+        if self._key in _SHARED:
+            return values
+        return [value for value in values if value not in self.uuids]
+
+    def _elements(self, value: Any) -> list[Any]:
+        if self._key == PEER:
+            return [value.get("router-port")]
+        return value if isinstance(value, list) else [value]
+
+
+class AddressRows:
+    """The rows of the tables in `COLUMNS`, as some operations will leave them. Each is read when it is first needed.
+
+    :param guards: gets an operation for each search, which fails a transaction if the result has changed.
+    :ivar changes: those of the operations that concern addresses.
+    """
+
+    def __init__(
+        self, client: Client, operations: Iterable[Operation] = (), guards: Optional[list[Operation]] = None
+    ) -> None:
+        self.changes = Changes(client.schema, map(_with_reset, filter(concerns_addresses, operations)))
+        self._view = View(client, COLUMNS, self.changes, guards, scans=False)  # `_search` decides on scans
+        self._tables: dict[str, Table] = {}
+        self._indexes: dict[str, dict[str, _Index]] = {table: {} for table in COLUMNS}
         self._searches: Counter[str] = Counter()
-        self._indexes: dict[str, dict[str, dict[str, tuple[str, ...]]]] = {table: {} for table in COLUMNS}
+        self._complete: set[str] = set()  # the tables of which all rows are known
 
     def take(self, table: str, rows: Table) -> None:
-        """Use rows that were read before, all with the same columns.
-
-        Each other column is read from the rows in which it is not empty.
-        """
-        first = next(iter(rows.values()))
-        columns = [self._schema.column(table, name) for name in self._columns(table)[1:] if name not in first]
-        selects = [
-            Select(
-                table,
-                ((column.name, "!=", column.to_wire(column.empty)),) if column.has_default else (),
-                ("_uuid", column.name),
-            )
-            for column in columns
-        ]
-        known = self._tables[table] = dict(rows)
-        for wires in self._client.select(*selects):
-            for uuid, values in self._schema.rows(table, wires):
-                if uuid in known:
-                    known[uuid] = {**known[uuid], **values}
-
-    def apply(self, operations: Collection[Operation]) -> None:
-        """Change the rows as the server would. Call this before any search."""
-        changes = [operation for operation in operations if operation["op"] in ("update", "mutate")]
-        for table in COLUMNS:
-            self.get(table, [uuid_of(operation) for operation in changes if operation["table"] == table])
-        columns = {
-            table: {name: self._schema.column(table, name) for name in self._columns(table)[1:]} for table in COLUMNS
-        }
-        for operation in operations:
-            uuid, known, own = uuid_of(operation), self._tables[operation["table"]], columns[operation["table"]]
-            if operation["op"] == "delete":
-                known.pop(uuid, None)
-                self._gone.add(uuid)
-            elif operation["op"] == "insert" or uuid in known:
-                row = {
-                    name: own[name].to_native(wire) for name, wire in operation.get("row", {}).items() if name in own
-                }
-                if uuid in known:
-                    row = {**known[uuid], **({"dynamic_addresses": None} if "addresses" in row else {}), **row}
-                for name, mutator, wire in operation.get("mutations", ()):
-                    if name in own:
-                        row[name] = _mutated(own[name], row.get(name), mutator, wire)
-                known[uuid] = row
+        """Use stored rows that were read before, all with the same columns. Call this before any search."""
+        self._view.remember(table, rows)
+        self._tables[table] = self._view.values(table, [*rows, *self.changes.written(table)])
 
     def get(self, table: str, uuids: Collection[str]) -> Table:
         """Return the existing rows with these uuids."""
-        known = self._tables[table]
+        if not uuids:
+            return {}
+        known = self._known(table)
         try:
             return {uuid: known[uuid] for uuid in uuids}
         except KeyError:
-            missing = [uuid for uuid in uuids if uuid not in known and uuid not in self._gone and is_uuid(uuid)]
-        if missing and (table, "") not in self._complete:
-            self._read(table, [(("_uuid", "==", ["uuid", uuid]),) for uuid in missing])
+            self._add(table, uuids)
         return {uuid: known[uuid] for uuid in uuids if uuid in known}
 
     def find(self, table: str, key: str, values: Collection[str]) -> Table:
         """Return the rows in which a column, or `PEER`, has one of the values."""
         if not values:
             return {}
-        if key not in self._indexes[table]:
-            self._indexes[table][key] = {}
-            self._index(table, key, self._tables[table])
-        index = self._indexes[table][key]
-        if self._complete.isdisjoint([(table, ""), (table, key)]):
-            unknown = values if key in _SHARED else [value for value in values if value not in index]
-            if unknown:
-                self._search(table, key, unknown)
-        return self.get(table, {uuid: None for value in values for uuid in index.get(value, ())})
+        index = self._index(table, key)
+        if table not in self._complete:
+            self._search(table, key, index.to_search(values))
+        uuids: list[str] = []
+        for value in values:
+            uuids += index.uuids.get(value, ())
+        return self.get(table, dict.fromkeys(uuids))
 
     def everything(self, table: str) -> Table:
         """Return all rows of a table."""
-        if (table, "") not in self._complete:
-            self._read(table, [()])
-            self._complete.add((table, ""))
+        if table not in self._complete:
+            self._add_result(all_rows(table))
+            self._complete.add(table)
+        return self._known(table)
+
+    def _known(self, table: str) -> Table:
+        """Return the rows that were read so far, which include those that the operations write."""
+        if table not in self._tables:
+            self._tables[table] = self._view.values(table, self.changes.written(table))
         return self._tables[table]
 
+    def _index(self, table: str, key: str) -> _Index:
+        indexes = self._indexes[table]
+        if key not in indexes:
+            indexes[key] = _Index(key)
+            indexes[key].add(self._known(table))
+        return indexes[key]
+
     def _search(self, table: str, key: str, values: Collection[str]) -> None:
-        wires: list[Any]
-        if key == PEER:
-            wires = [["map", [["router-port", value]]] for value in values]
-        elif self._schema.column(table, key).ref_table:
-            wires = [["uuid", value] for value in values if is_uuid(value)]
-        else:
-            wires = list(values)
-        self._searches[table] += len(wires)
-        column = key.partition(":")[0]
+        """Read the rows with one of the values; after many searches in a table, all that could have one."""
+        column, _colon, map_key = key.partition(":")
+        if self._view.schema.column(table, column).ref_table:
+            values = [value for value in values if is_uuid(value)]  # no stored row refers to a new one
+        if not values:
+            return
+        self._searches[table] += len(values)
         if self._searches[table] <= (MANY if table == PORT else _SEARCHES):
-            self._read(table, [((column, "includes", wire),) for wire in wires])
-        elif wires and table == PORT:
-            self._read(table, [(("type", "==", "router") if key == PEER else (column, "!=", ["set", []]),)])
-            self._complete.add((table, key))
-        elif wires:
+            self._add_result(including(table, column, values, map_key))
+        elif table == PORT:
+            self._add_result(including(PORT, "type", ["router"]) if key == PEER else having(PORT, column))
+            self._indexes[PORT][key].is_complete = True
+        else:
             self.everything(table)
 
-    def _read(self, table: str, wheres: Iterable[tuple[tuple[str, str, Any], ...]]) -> None:
-        known, columns = self._tables[table], self._columns(table)
-        selects = [Select(table, where, columns) for where in wheres]
-        results = self._client.select(*selects)
-        if self._guards is not None:
-            # copies, since the rows are converted in place
-            self._guards += [guard(select, [*map(dict, rows)]) for select, rows in zip(selects, results)]
-        wires = [wire for some in results for wire in some]
-        new: Table = {
-            uuid: values
-            for uuid, values in self._schema.rows(table, wires)
-            if uuid not in known and uuid not in self._gone
-        }
+    def _add_result(self, query: Query) -> None:
+        self._add(query.table, self._view.search_uuids(query)[0])
+
+    def _add(self, table: str, uuids: Iterable[str]) -> None:
+        known = self._known(table)
+        new = self._view.values(table, [uuid for uuid in uuids if uuid not in known])
         known.update(new)
-        for key in self._indexes[table]:
-            self._index(table, key, new)
-
-    def _index(self, table: str, key: str, rows: Table) -> None:
-        index = self._indexes[table][key]
-        column = key.partition(":")[0]
-        for uuid, row in rows.items():
-            value = row.get(column)
-            if value:
-                values = [value.get("router-port")] if key == PEER else value if isinstance(value, list) else [value]
-                index.update(
-                    {one: (*index.get(one, ()), uuid) for one in values}
-                    if key in _SHARED
-                    else dict.fromkeys(values, (uuid,))
-                )
-
-    def _columns(self, table: str) -> tuple[str, ...]:
-        return ("_uuid", *(name for name in COLUMNS[table] if self._schema.has(table, name)))
+        for index in self._indexes[table].values():
+            index.add(new)
 
 
-def uuid_of(operation: Operation) -> str:
-    """Return the uuid of the row that an operation writes; empty if it selects rows in another way."""
-    if operation["op"] == "insert":
-        return str(operation.get("uuid-name", ""))
-    where = operation["where"]
-    return str(where[0][2][1]) if where and where[0][0] == "_uuid" else ""
+def concerns_addresses(operation: Operation) -> bool:
+    """Whether an operation writes a column that a rule reads."""
+    columns = COLUMNS.get(operation.get("table", ""))
+    if columns is None:
+        return False
+    if operation["op"] in ("insert", "delete"):
+        return True
+    return any(name in columns and name != "external_ids" for name in columns_written(operation))
 
 
-def _mutated(column: SchemaColumn, value: Any, mutator: str, wire: Any) -> Any:
-    if not column.is_map and not column.is_set:
-        return column.to_native(wire) if mutator == "insert" else None
-    if mutator == "insert":
-        return (
-            {**column.to_native(wire), **(value or {})}
-            if column.is_map
-            else [*dict.fromkeys([*(value or ()), *column.to_native(wire)])]
-        )
-    if column.is_map:
-        keys = wire[1] if wire[0] == "set" else dict(wire[1])
-        return {key: item for key, item in (value or {}).items() if key not in keys}
-    gone = set(column.to_native(wire))
-    return [item for item in value or () if item not in gone]
+def _with_reset(operation: Operation) -> Operation:
+    """Add what ovn-northd does when a port gets other addresses: it replaces those that it has assigned."""
+    if operation["op"] != "update" or "addresses" not in operation["row"]:
+        return operation
+    return {**operation, "row": {"dynamic_addresses": ["set", []], **operation["row"]}}

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 
 from ..._base.addresses import ips_of
-from .model import AddressModel
+from .model import AddressModel, Switch
 from .rows import (
     BALANCER,
     COLUMNS,
@@ -24,9 +24,7 @@ from .rows import (
     ROUTER_PORT,
     SWITCH,
     AddressRows,
-    Operation,
     Table,
-    uuid_of,
 )
 
 Uuids = Mapping[str, Collection[str]]  # by table
@@ -56,99 +54,94 @@ def whole_site(rows: AddressRows) -> ConflictScope:
     """Return the scope of all rows."""
     uuids = {table: set(rows.everything(table)) for table in COLUMNS}
     return ConflictScope(
-        uuids[SWITCH], uuids[ROUTER], uuids[DHCP], uuids[ROUTER_PORT], uuids[NAT] | uuids[BALANCER], uuids[SWITCH]
+        switches=uuids[SWITCH],
+        routers=uuids[ROUTER],
+        dhcp=uuids[DHCP],
+        links=uuids[ROUTER_PORT],
+        services=uuids[NAT] | uuids[BALANCER],
+        balancing=uuids[SWITCH],
     )
 
 
-def concerns_addresses(operation: Operation) -> bool:
-    """Whether an operation writes a column that a rule reads."""
-    columns = COLUMNS.get(operation.get("table", ""))
-    if columns is None or operation["op"] in ("insert", "delete"):
-        return columns is not None
-    return any(name in columns and name != "external_ids" for name in _columns(operation))
-
-
-def _columns(operation: Operation) -> list[str]:
-    return [*operation.get("row", ()), *(mutation[0] for mutation in operation.get("mutations", ()))]
-
-
-def scope_of(site: AddressModel, operations: Collection[Operation], listed: Uuids, follow: bool) -> ConflictScope:
-    """Return the scope of a task.
+def scope_of(site: AddressModel, listed: Uuids, follow: bool) -> ConflictScope:
+    """Return the scope of the task whose changes a model shows.
 
     :param listed: further rows to judge, although they do not change.
     :param follow: also read the routers of a switch whose ports change, for the NAT rules and load balancers that have
         their addresses.
     """
-    rows, scope = site.rows, ConflictScope()
-    written: dict[str, set[str]] = {table: set() for table in COLUMNS}
-    readdressed, offered = set(), set()
-    for operation in operations:
-        if operation["op"] == "delete":
-            continue
-        table, uuid = operation["table"], uuid_of(operation)
-        written[table].add(uuid)
-        if table == PORT and operation["op"] != "insert" and "addresses" in _columns(operation):
-            readdressed.add(uuid)
-        elif table == DHCP and operation["op"] != "insert":
-            offered.add(uuid)
-        elif table == SWITCH and any(
-            mutation[:2] == ["ports", "delete"] for mutation in operation.get("mutations", ())
-        ):
-            scope.emptied.add(uuid)
-        if table in (SWITCH, ROUTER, GROUP):
-            written[BALANCER].update(_added(operation, "load_balancer"))
-            for group in rows.get(GROUP, _added(operation, "load_balancer_group")).values():
-                written[BALANCER].update(group.get("load_balancer") or ())
-    named = {
-        table: uuids.union(listed.get(table, ())) if table in listed else uuids for table, uuids in written.items()
-    }
-
-    changed = rows.find(SWITCH, "ports", written[PORT])
-    users = [uuid for column in DHCP_COLUMNS for uuid in rows.find(PORT, column, offered)]
-    links = [row.get("name", "") for row in rows.get(ROUTER_PORT, named[ROUTER_PORT]).values()]
-    scope.switches = {*named[SWITCH], *changed, *rows.find(SWITCH, "ports", users), *site.switches_at(links)}
-    scope.dhcp, scope.links = named[DHCP], set(written[ROUTER_PORT])
-
-    losing = {*scope.emptied, *rows.find(SWITCH, "ports", readdressed)} if follow else set()
-    scope.balancing.update(losing)
-    for switch in site.switches(rows.get(SWITCH, scope.switches)):
-        ports = written[PORT]
-        scope.links.update(
-            link.uuid
-            for port, link in switch.links.items()
-            if switch.uuid in losing or (follow and (switch.open or port in ports))
-        )
-        if switch.open and switch.links and not follow:
-            named[NAT] = {
-                *named[NAT],
-                *rows.find(
-                    NAT,
-                    "external_ip",
-                    [ip for port in ports if port in switch.ports for ip in ips_of(switch.entries(port))],
-                ),
-            }
-
+    rows = site.rows
+    written = _written_rows(rows)
+    named = {table: uuids.union(listed.get(table, ())) for table, uuids in written.items() if table != PORT}
+    scope = ConflictScope(
+        switches=_concerned_switches(site, written[PORT], named),
+        dhcp=named[DHCP],
+        links=set(written[ROUTER_PORT]),
+        emptied=set(rows.changes.taken_out(SWITCH, "ports")),
+    )
+    if follow:
+        readdressed = rows.changes.updated_in(PORT, "addresses")
+        losing = scope.emptied.union(rows.find(SWITCH, "ports", readdressed))  # these switches can lose addresses
+        scope.balancing.update(losing)
+        for switch in site.switches(rows.get(SWITCH, scope.switches)):
+            scope.links.update(_concerned_links(switch, written[PORT], switch.uuid in losing))
+    else:
+        for switch in site.switches(rows.get(SWITCH, scope.switches)):
+            named[NAT].update(_rules_with_addresses_of(rows, switch, written[PORT]))
     scope.services = named[NAT] | named[BALANCER] | written[ROUTE] | written[POLICY]
+
+    scope.routers = set(written[ROUTER])
     held = {**named, ROUTER_PORT: named[ROUTER_PORT] | scope.links}
-    scope.routers = {
-        *written[ROUTER],
-        *(uuid for table, column in _HELD.items() for uuid in rows.find(ROUTER, column, held[table])),
-    }
+    for table, column in _HELD.items():
+        scope.routers.update(rows.find(ROUTER, column, held[table]))
     scope.routers.update(_balancing(rows, ROUTER, named[BALANCER]))
     scope.balancing.update(_balancing(rows, SWITCH, named[BALANCER]))
     return scope
 
 
-def _added(operation: Operation, column: str) -> list[str]:
-    """Return the uuids that an operation writes into a column."""
-    wires = [wire for name, mutator, wire in operation.get("mutations", ()) if (name, mutator) == (column, "insert")]
-    wires += [operation["row"][column]] if column in operation.get("row", ()) else []
-    return [atom[1] for wire in wires for atom in (wire[1] if wire[0] == "set" else [wire])]
+def _written_rows(rows: AddressRows) -> dict[str, set[str]]:
+    """Return the uuids of the written rows by table. A load balancer also counts if it is attached to something."""
+    changes = rows.changes
+    written = {table: set(changes.written(table)) for table in COLUMNS}
+    groups: set[str] = set()
+    for table in (SWITCH, ROUTER, GROUP):
+        written[BALANCER].update(*changes.added(table, "load_balancer").values())
+        groups.update(*changes.added(table, "load_balancer_group").values())
+    for group in rows.get(GROUP, groups).values():
+        written[BALANCER].update(group.get("load_balancer") or ())
+    return written
+
+
+def _concerned_switches(site: AddressModel, written_ports: set[str], named: Uuids) -> set[str]:
+    """Return the named switches, and those with written ports, changed DHCP options or named router ports."""
+    rows = site.rows
+    switches = {*named[SWITCH], *rows.find(SWITCH, "ports", written_ports)}
+    served_ports: list[str] = []
+    for column in DHCP_COLUMNS:
+        served_ports += rows.find(PORT, column, rows.changes.updated(DHCP))
+    link_names = [row.get("name", "") for row in rows.get(ROUTER_PORT, named[ROUTER_PORT]).values()]
+    return switches.union(rows.find(SWITCH, "ports", served_ports), site.switches_at(link_names))
+
+
+def _concerned_links(switch: Switch, written_ports: set[str], loses_addresses: bool) -> list[str]:
+    """Return the router ports of a switch at which NAT rules and load balancers are judged."""
+    if loses_addresses or switch.open:
+        return [link.uuid for link in switch.links.values()]
+    return [link.uuid for port, link in switch.links.items() if port in written_ports]
+
+
+def _rules_with_addresses_of(rows: AddressRows, switch: Switch, ports: set[str]) -> Table:
+    """Return the NAT rules whose external address one of some ports has in an external network."""
+    if not switch.open or not switch.links:
+        return {}
+    addresses = []
+    for port in ports.intersection(switch.ports):
+        addresses += ips_of(switch.entries(port))
+    return rows.find(NAT, "external_ip", addresses)
 
 
 def _balancing(rows: AddressRows, table: str, balancers: Collection[str]) -> Table:
     """Return the switches or routers that have one of some load balancers."""
-    return {
-        **rows.find(table, "load_balancer", balancers),
-        **rows.find(table, "load_balancer_group", rows.find(GROUP, "load_balancer", balancers)),
-    }
+    directly = rows.find(table, "load_balancer", balancers)
+    groups = rows.find(GROUP, "load_balancer", balancers)
+    return {**directly, **rows.find(table, "load_balancer_group", groups)}

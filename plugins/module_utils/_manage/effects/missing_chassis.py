@@ -7,15 +7,20 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 
-from ..._base.ovsdb.client import Client, Select
-from ..._ovn.southbound.read import items, native_rows, rows_of
+from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.view import View
+from ..._ovn.southbound.read import items
 from ..._ovn.tables.nearest import hint
 
-CHASSIS = Select("Chassis", (), ("name", "hostname"))
 _OPTIONS = {"Logical_Switch_Port": ("requested-chassis", "l2gateway-chassis"), "Logical_Router": ("chassis",)}
-_MEMBERS = {
-    "Logical_Router_Port": ("gateway_chassis", "Gateway_Chassis"),
-    "HA_Chassis_Group": ("ha_chassis", "HA_Chassis"),
+_MEMBERS = {"Logical_Router_Port": "gateway_chassis", "HA_Chassis_Group": "ha_chassis"}  # rows with a chassis_name
+_COLUMNS = {
+    "Logical_Switch_Port": ("name", "options"),
+    "Logical_Router": ("name", "options"),
+    "Logical_Router_Port": ("name", "gateway_chassis"),
+    "HA_Chassis_Group": ("name", "ha_chassis"),
+    "Gateway_Chassis": ("chassis_name",),
+    "HA_Chassis": ("chassis_name",),
 }
 REFERRING = (*_OPTIONS, *_MEMBERS)
 
@@ -25,26 +30,33 @@ def missing_chassis(northbound: Client, southbound: Client, rows: Mapping[str, C
 
     :param rows: the uuids of the written rows by table.
     """
-    named = list(_named(northbound, rows))
+    view = View(northbound, _COLUMNS)
+    named = [*_named_in_options(view, rows), *_named_in_members(view, rows)]
     if not named:
         return
-    known = {name for row in native_rows(southbound, CHASSIS)[0] for name in (row["name"], row["hostname"])}
+    known: set[str] = set()
+    for chassis in View(southbound, {"Chassis": ("name", "hostname")}).all("Chassis"):
+        known.update((chassis.name, chassis.hostname))
     for where, name in named:
         if known and name not in known:
-            yield (
-                f'{where}: chassis "{name}" does not exist in the '
-                f"Southbound{hint(name, known).replace('create it', 'start ovn-controller there')}"
-            )
+            remedy = hint(name, known, create="start ovn-controller there")
+            yield f'{where}: chassis "{name}" does not exist in the Southbound{remedy}'
 
 
-def _named(northbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[tuple[str, str]]:
+def _named_in_options(view: View, rows: Mapping[str, Collection[str]]) -> Iterator[tuple[str, str]]:
+    """Return the place and the name of each chassis in the options of the rows."""
     for table, options in _OPTIONS.items():
-        for row in rows_of(northbound, Select(table, (), ("name", "options")), rows.get(table, ())):
+        for row in view.values(table, rows.get(table, ())).values():  # there can be thousands of ports
             for option in options:
-                yield from (
-                    (f"{table} {row['name']}: options: {option}", name) for name in items(row["options"].get(option))
-                )
-    for table, (column, members) in _MEMBERS.items():
-        for row in rows_of(northbound, Select(table, (), ("name", column)), rows.get(table, ())):
-            for member in rows_of(northbound, Select(members, (), ("chassis_name",)), row[column]):
-                yield f"{table} {row['name']}: {column}", member["chassis_name"]
+                for name in items(row["options"].get(option)):
+                    yield f"{table} {row['name']}: options: {option}", name
+
+
+def _named_in_members(view: View, rows: Mapping[str, Collection[str]]) -> Iterator[tuple[str, str]]:
+    """Return the place and the name of each gateway chassis and HA chassis of the rows."""
+    for table, column in _MEMBERS.items():
+        holders = view.get(table, rows.get(table, ()))
+        view.follow(holders, column)
+        for holder in holders:
+            for member in getattr(holder, column):
+                yield f"{table} {holder.name}: {column}", member.chassis_name

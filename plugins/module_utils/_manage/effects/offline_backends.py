@@ -11,6 +11,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Collection
 from contextlib import closing, suppress
+from itertools import chain
 from typing import NamedTuple
 
 from ..._base.errors import OvsdbError, few
@@ -78,10 +79,10 @@ def _unread_backends_warnings(northbound: Client, error: OvsdbError) -> list[str
 def _checked_ports(northbound: Client, balancers: Collection[str]) -> set[str]:
     if not balancers:
         return set()
-    mappings = [
-        mapping for row in rows_of(northbound, _MAPPINGS, balancers) for mapping in row["ip_port_mappings"].values()
-    ]
-    return {mapping.partition(":")[0] for mapping in mappings}
+    ports: set[str] = set()
+    for row in rows_of(northbound, _MAPPINGS, balancers):
+        ports.update(mapping.partition(":")[0] for mapping in row["ip_port_mappings"].values())
+    return ports
 
 
 def _wait(northbound: Client, southbound: Callable[[], Client], ports: set[str]) -> list[Backend]:
@@ -107,7 +108,7 @@ def _offline_backends(southbound: Client, ports: set[str]) -> list[Backend]:
     if not names:
         return []
     bindings = native_rows(southbound, *(where(_BINDINGS, "logical_port", name) for name in names))
-    running = {row["logical_port"] for rows in bindings for row in rows if row["up"]}
+    running = {row["logical_port"] for row in chain(*bindings) if row["up"]}
     return [
         Backend(monitor["logical_port"], monitor["port"], _patience(monitor))
         for monitor in monitors
@@ -116,9 +117,7 @@ def _offline_backends(southbound: Client, ports: set[str]) -> list[Backend]:
 
 
 def _patience(monitor: Row) -> int:
-    """Return the seconds for the checks that a backend must pass, and for a first one that is sent before its flows
-    exist.
-    """
+    """Return the seconds for the checks that a backend must pass, and for one that is sent before its flows exist."""
     options = dict(_DEFAULTS)
     for key in _DEFAULTS:
         with suppress(KeyError, ValueError):

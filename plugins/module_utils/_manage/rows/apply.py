@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 from typing import Any, Callable, Optional
 
 from ..._base.errors import OvsdbError
+from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import commit
 from ..._ovn.match.acl_conflicts import STOPS
 from ..._ovn.match.acl_safety import NO_DEFAULT, check_acls
 from ..._ovn.southbound.wait import increment
-from ..._ovn.tables.declare import Parent
 from ..address_conflicts.rows import COLUMNS
 from ..effects.ineffective import wait_for_effect
 from .current import Current
@@ -42,11 +42,11 @@ class RowResult:
 
 @dataclass
 class _Attempt:
+    """What was read and planned, and the whole transaction for it."""
+
+    current: Current
     plan: Plan
-    uuid: Optional[str]
-    operations: list[dict[str, Any]]
-    warnings: list[str]
-    holders: list[tuple[Parent, str]]
+    operations: list[Operation]
 
 
 def apply(
@@ -73,66 +73,89 @@ def apply(
     """
 
     def attempt() -> _Attempt:
-        try:
-            current = read(client, desired, present, expected)
-            (refuse_unusable if present else refuse_to_remove)(client, desired, current)
-            step = plan(desired, current, client.schema, present)
-            found, known = judge(client, step.operations, {desired.entity.table})
-            refuse_problems(found, str(desired))
-            current.warnings += [*known, *(_address_warnings(client, desired, step) if present else ())]
-        except REFUSALS as refusal:
-            existing = unchanged(client, desired) if present else None
-            if existing is None:
-                raise
-            current, step = existing
-            current.warnings.append(f"{refusal.message}; {KNOWN}")
-        acl_guards = _check_acls(client, step, current, present, refuse) if refuse else []
-        operations = [
-            *step.guards,
-            *step.operations,
-            *acl_guards,
-            logged(comment),
-            *(increment(client, wait) if step.changed else ()),
-        ]
-        return _Attempt(step, current.row.uuid if current.row else None, operations, current.warnings, current.holders)
+        current, step = _plan_or_keep(client, desired, present, expected)
+        acl_guards = _check_acls(client, step, current, present, refuse)
+        operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
+        if step.changed:
+            operations += increment(client, wait)
+        return _Attempt(current, step, operations)
 
-    def request(now: _Attempt) -> list[dict[str, Any]]:
+    def request(now: _Attempt) -> list[Operation]:
         return now.operations if now.plan.changed and not check else []
 
     done = commit(client, attempt, request, str(desired), desired.entity.table)
-    last, report = done.last, (done.lost or done.last).plan
-    uuid = last.uuid or _inserted(last.operations, done.results or [])
-    rows = {desired.entity.table: {uuid}} if uuid and present else {}
-    if desired.entity.table == "Logical_Router_Port" and not present:
-        rows = {parent.table: {router} for parent, router in last.holders}
+    current = done.last.current
+    uuid = current.row.uuid if current.row else _inserted(done.last.operations, done.results or [])
+    rows = _written_rows(desired, current, uuid, present)
     try:
-        warnings = wait_for_effect(client, done, wait, southbound, rows, last.warnings)
+        warnings = wait_for_effect(client, done, wait, southbound, rows, current.warnings, current.reported_next_hops)
     except OvsdbError as e:
         e.written = done.changed
         raise
-    return RowResult(report.changed, report.before, report.after, last.plan.row, uuid, warnings)
+    committed = (done.lost or done.last).plan
+    return RowResult(committed.changed, committed.before, committed.after, done.last.plan.row, uuid, warnings)
 
 
-def _address_warnings(client: Client, desired: Desired, step: Plan) -> list[str]:
-    if not step.operations or desired.entity.table not in COLUMNS:
-        return []
-    from ..address_conflicts.check import contradictions  # other tasks start faster without this code
+def _plan_or_keep(
+    client: Client, desired: Desired, present: bool, expected: Optional[ExpectedRows]
+) -> tuple[Current, Plan]:
+    """Read and plan. A refusal is only a warning if the row is already as desired."""
+    try:
+        return _plan_checked(client, desired, present, expected)
+    except REFUSALS as refusal:
+        existing = unchanged(client, desired) if present else None
+        if existing is None:
+            raise
+        current, step = existing
+        current.warnings.append(f"{refusal.message}; {KNOWN}")
+        return current, step
 
-    return contradictions(client, step.operations)
+
+def _plan_checked(
+    client: Client, desired: Desired, present: bool, expected: Optional[ExpectedRows]
+) -> tuple[Current, Plan]:
+    current = read(client, desired, present, expected)
+    if present:
+        refuse_unusable(client, desired, current)
+    else:
+        refuse_to_remove(client, desired, current)
+    step = plan(desired, current, client.schema, present)
+    problems, warnings = judge(client, step.operations, {desired.entity.table})
+    refuse_problems(problems, str(desired))
+    current.warnings += warnings
+    if present and step.changed and desired.entity.table in COLUMNS:
+        from ..address_conflicts.check import contradictions  # other tasks start faster without this code
+
+        texts, current.reported_next_hops = contradictions(client, step.operations)
+        current.warnings += texts
+    return current, step
 
 
 def _check_acls(
     client: Client, step: Plan, current: Current, present: bool, refuse: Collection[str]
-) -> list[dict[str, Any]]:
+) -> list[Operation]:
     """Check the ACLs of the row's switch or port group. Removing an ACL can only leave them without a default drop."""
-    if not present:
+    if refuse and not present:
         stops = current.row is not None and current.row.values["action"] in STOPS
         refuse = [check for check in refuse if check == NO_DEFAULT and stops]
-    return check_acls(client, step.operations, [uuid for _holder, uuid in current.holders], refuse) if refuse else []
+    if not refuse:
+        return []
+    return check_acls(client, step.operations, [uuid for _holder, uuid in current.holders], refuse)
 
 
-def _inserted(operations: list[dict[str, Any]], results: list[dict[str, Any]]) -> Optional[str]:
+def _inserted(operations: list[Operation], results: list[dict[str, Any]]) -> Optional[str]:
+    """Return the uuid of the row that a transaction has created."""
     for operation, result in zip(operations, results):
         if operation.get("uuid-name") == NEW:
             return str(result["uuid"][1])
     return None
+
+
+def _written_rows(desired: Desired, current: Current, uuid: Optional[str], present: bool) -> dict[str, set[str]]:
+    """Return the uuids of the rows whose effect is checked, by table."""
+    table = desired.entity.table
+    if present and uuid:
+        return {table: {uuid}}
+    if not present and table == "Logical_Router_Port":  # the routes of its router can have needed it
+        return {parent.table: {router} for parent, router in current.holders}
+    return {}

@@ -39,6 +39,7 @@ class Current:
     :param looked_up: the selects that searched for them, and their results.
     :param dependents: table and uuid of the rows that must be removed together with the row.
     :param warnings: about the texts of the desired row that name missing rows.
+    :param reported_next_hops: the next hops that `warnings` name as unusable.
     :param name_guards: the guards that fail if another row gets the same name in the Southbound.
     """
 
@@ -55,6 +56,7 @@ class Current:
     looked_up: list[tuple[Select, list[WireRow]]] = field(default_factory=list)
     dependents: list[tuple[str, str]] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
+    reported_next_hops: set[str] = field(default_factory=set)
     name_guards: list[dict[str, Any]] = field(default_factory=list)
 
     def all_names(self) -> dict[str, str]:

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client
-from ..address_conflicts.check import contradictions
-from ..address_conflicts.rows import COLUMNS, SWITCH, Operation, Table
+from ..address_conflicts.check import AddressWarnings, contradictions
+from ..address_conflicts.rows import COLUMNS, SWITCH, Table
 from .document import Node
 
 # existing rows of a document, above which reading them again takes longer than reading the missing columns of whole
@@ -17,7 +18,7 @@ from .document import Node
 _LARGE = 500
 
 
-def address_warnings(client: Client, roots: Iterable[Node], operations: Iterable[Operation]) -> list[str]:
+def address_warnings(client: Client, roots: Iterable[Node], operations: Iterable[Operation]) -> AddressWarnings:
     """Return the warnings for a planned document."""
     known: dict[str, Table] = {}
     level = [[root] for root in roots]

@@ -103,7 +103,8 @@ def apply_source(
 
     def whole(owned: Optional[int] = None) -> TreePlan:
         plan = _plan_reliably(client, source, expected, owned)
-        plan.current.warnings += address_warnings(client, plan.document, plan.operations)
+        texts, plan.current.reported_next_hops = address_warnings(client, plan.document, plan.operations)
+        plan.current.warnings += texts
         if refuse:
             acl_holders = [
                 node.row.uuid
@@ -143,6 +144,7 @@ def apply_source(
             southbound,
             _written(parts),
             [*effects, *parts[-1].last.current.warnings, *change.warnings],
+            parts[-1].last.current.reported_next_hops,
         )
     except OvsdbError as e:
         e.written = newest.changed

@@ -20,7 +20,6 @@ from ..._ovn import marks
 from ..._ovn.tables.columns import OWNER_KEY
 from ..address_conflicts.model import AddressModel, Switch, option, permitted
 from ..address_conflicts.rows import BALANCER, NAT, PORT, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Row, Table
-from ..address_conflicts.scope import concerns_addresses
 from ..rows.operations import Operation
 from .diff import RowChange
 from .plan import TreePlan
@@ -140,8 +139,7 @@ def check_outside_addresses(client: Client, plan: TreePlan) -> None:
     if not owner or not plan.ownership.checks_borders or not any(map(_can_add_address, plan.changes)):
         return
     guards: list[Operation] = []
-    after = AddressModel(AddressRows(client, guards))
-    after.rows.apply([operation for operation in plan.operations if concerns_addresses(operation)])
+    after = AddressModel(AddressRows(client, plan.operations, guards))
     localnets = after.rows.find(PORT, "type", ["localnet"])
     segments = _concerned_segments(after, localnets, plan) if localnets else set()
     if not segments:
@@ -158,7 +156,7 @@ def check_outside_addresses(client: Client, plan: TreePlan) -> None:
     refused = sorted(clash for clash in clashes if clash.is_certain or plan.ownership.only)
     if refused:
         remedy = _FOR_A_BACKUP if plan.ownership.restored else "use only addresses of your own"
-        raise Conflict(f"{few((clash.text for clash in refused))}", remedy=remedy, object=refused[0].address)
+        raise Conflict(f"{few(clash.text for clash in refused)}", remedy=remedy, object=refused[0].address)
     if clashes:
         plan.current.warnings.append(
             f"{few(clash.text for clash in sorted(clashes))}; change that unless they share it on purpose"

@@ -3,33 +3,44 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Refuse a change that would leave an unsafe set of ACLs.
 
-The server runs the change in a transaction that is then aborted, so check mode sees the same ACLs as the real run.
+The check uses a view of the database after the change, so check mode sees the same ACLs as the real run.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
+from itertools import chain
 from typing import Any, NamedTuple
 from uuid import uuid4
 
 from ..._base.errors import InvalidValue
-from ..._base.ovsdb.client import MANY, MANY_UUIDS, Client, Select, guard
+from ..._base.ovsdb.changes import Changes, Operation
+from ..._base.ovsdb.client import Client, Select, guard
+from ..._base.ovsdb.query import all_rows, by_uuid, including
+from ..._base.ovsdb.view import View
 from .acl_conflicts import AclRule, contradictions, unprotected
-from .lexer import SET, NumberToken, tokens
+from .lexer import SET, tokens
 from .parser import excerpt
 from .satisfiable import Contents
 from .tree import Name
 
-NO_DEFAULT, CONTRADICTING = "no_default_drop", "contradicting_rules"
+NO_DEFAULT = "no_default_drop"
+CONTRADICTING = "contradicting_rules"
 CHECKS = (NO_DEFAULT, CONTRADICTING)
-SWITCHES, GROUPS = "Logical_Switch", "Port_Group"
-_HOLDER = ("_uuid", "name", "acls", "ports")
-_ACL = ("direction", "priority", "match", "tier", "action", "name", "options")
+SWITCHES = "Logical_Switch"
+GROUPS = "Port_Group"
+_COLUMNS = {
+    SWITCHES: ("name", "acls", "ports"),
+    GROUPS: ("name", "acls", "ports"),
+    "ACL": ("direction", "priority", "match", "tier", "action", "name", "options"),
+    "Logical_Switch_Port": ("name",),
+    "Address_Set": ("name", "addresses"),
+    "NB_Global": ("options",),
+}
 _SHOWN = 10  # problems in a message, and ACLs in one problem
 
-Operation = dict[str, Any]
-Row = dict[str, Any]
+Acls = dict[str, dict[str, Any]]  # their columns, by uuid
 
 
 class AclHolder(NamedTuple):
@@ -57,180 +68,184 @@ def check_acls(
     :return: guards to send after the operations. They fail if another client changes the ACLs in the meantime.
     :raises InvalidValue: names the unsafe ACLs, the reason and the remedy.
     """
-    before: list[str] = []
+    for operation in operations:
+        if operation["op"] == "insert" and operation["table"] == "ACL":
+            operation.setdefault("uuid", str(uuid4()))  # for the guards
+    changes = Changes(client.schema, operations)
+    earlier_problems: list[str] = []
     while True:
-        preview = Preview(client, operations)
-        touched = _touched(operations)
-        changed = {
-            holder.uuid for holder in preview.holders if holder.uuid in touched or not touched.isdisjoint(holder.acls)
-        }
+        view = View(client, _COLUMNS, changes)
+        all_holders = _read_holders(view)
+        changed = _changed_holders(all_holders, changes)
         checked = changed.union(holders)
-        scopes = [scope for scope in _scopes(preview.holders) if any(holder.uuid in checked for holder in scope)]
-        acls = preview.acls(uuid for holder in _distinct(scopes) for uuid in holder.acls)
-        problems = list(_problems(preview, scopes, acls, checked, checks))
+        scopes = _with_one_of(_scopes(all_holders), checked)
+        acls = _read_acls(view, scopes)
+        problems = _problems(view, all_holders, scopes, acls, checked, checks)
         if not problems:
-            new = {operation.get("uuid") for operation in operations}
-            affected = _distinct(scope for scope in scopes if any(holder.uuid in changed for holder in scope))
-            return [guard for holder in affected if holder.uuid not in new for guard in preview.unchanged(holder, acls)]
-        if problems == before:  # problems found once may come from a write between two reads
+            return list(_guards(changes, _with_one_of(scopes, changed), acls))
+        if problems == earlier_problems:  # problems found once may come from a write between two reads
             more = f"; and {len(problems) - _SHOWN} more" if len(problems) > _SHOWN else ""
             raise InvalidValue(
                 f"{'; '.join(problems[:_SHOWN])}{more}", option="refuse", table="ACL", details="\n".join(problems)
             )
-        before = problems
+        earlier_problems = problems
 
 
-class Preview:
-    """The switches, port groups and ACLs as the operations will leave them.
+def _read_holders(view: View) -> list[AclHolder]:
+    """Return all switches and port groups."""
+    switches, groups, _settings = view.search_uuids(all_rows(SWITCHES), all_rows(GROUPS), all_rows("NB_Global"))
+    holders = []
+    for table, uuids in ((SWITCHES, switches), (GROUPS, groups)):
+        for uuid, row in view.values(table, uuids).items():
+            holders.append(AclHolder(table, uuid, row.get("name", ""), row.get("acls", []), row.get("ports", [])))
+    return holders
 
-    :param operations: their new rows get fixed uuids, so that every query finds the same ones.
-    """
 
-    def __init__(self, client: Client, operations: list[Operation]) -> None:
-        for operation in operations:
-            if operation["op"] == "insert":
-                operation.setdefault("uuid", str(uuid4()))
-        self._client = client
-        self._operations = operations
-        self._acl = tuple(name for name in _ACL if client.schema.has("ACL", name))
-        tables = (SWITCHES, GROUPS)
-        *holders, settings = self._select(
-            *(Select(table, (), _HOLDER) for table in tables), Select("NB_Global", (), ("options",))
-        )
-        self.holders = [AclHolder(table, *row.values()) for table, rows in zip(tables, holders) for row in rows]
-        self.drops_by_default = any(row["options"].get("default_acl_drop") == "true" for row in settings)
+def _read_acls(view: View, scopes: list[Scope]) -> Acls:
+    """Return the ACLs of some scopes, each with all columns that the server has."""
+    uuids: set[str] = set()
+    for holder in _distinct(scopes):
+        uuids.update(holder.acls)
+    schema = view.schema
+    empty = {name: schema.column("ACL", name).empty for name in _COLUMNS["ACL"] if schema.has("ACL", name)}
+    return {uuid: {**empty, **row} for uuid, row in view.values("ACL", uuids).items()}
 
-    def acls(self, uuids: Iterable[str]) -> dict[str, Row]:
-        """ACLs by uuid."""
-        return self._find("ACL", "_uuid", uuids, MANY_UUIDS, self._acl)
 
-    def ports(self, names: Iterable[str]) -> dict[str, str]:
-        """The uuids of ports, by name."""
-        return {
-            name: row["_uuid"]
-            for name, row in self._find("Logical_Switch_Port", "name", names, MANY, ("_uuid",)).items()
-        }
+def _changed_holders(holders: list[AclHolder], changes: Changes) -> set[str]:
+    """Return the uuids of the switches and port groups that gain or lose ACLs, or whose ACLs change."""
+    changed: set[str] = set()
+    for table in (SWITCHES, GROUPS):
+        changed.update(changes.assigned(table, "acls"), changes.updated_in(table, "acls"))
+    changed_acls = changes.deleted("ACL").union(changes.updated("ACL"))
+    return {holder.uuid for holder in holders if holder.uuid in changed or not changed_acls.isdisjoint(holder.acls)}
 
-    def sets(self, names: Iterable[str]) -> dict[str, list[NumberToken]]:
-        """The addresses of address sets, by name."""
-        found = self._find("Address_Set", "name", names, MANY, ("addresses",))
-        return {name: [tokens(address)[0].value for address in row["addresses"]] for name, row in found.items()}
 
-    def unchanged(self, holder: AclHolder, acls: dict[str, Row]) -> Iterator[Operation]:
-        """Guards that fail if another client changes the ACLs of a switch or port group."""
-        yield self._guard(holder.table, holder.uuid, {"acls": holder.acls})
+def _guards(changes: Changes, scopes: list[Scope], acls: Acls) -> Iterator[Operation]:
+    """Return the guards that fail if another client changes the ACLs of the existing holders in some scopes."""
+    new_uuids = {name: insert["uuid"] for name, insert in changes.inserted("ACL").items()}
+
+    def unchanged(table: str, uuid: str, values: dict[str, Any]) -> Operation:
+        wire = {name: changes.schema.column(table, name).to_wire(value) for name, value in values.items()}
+        return guard(Select(table, by_uuid(new_uuids.get(uuid, uuid)), tuple(values)), [wire])
+
+    for holder in _distinct(scopes):
+        if holder.uuid in changes.inserted(holder.table):
+            continue
+        yield unchanged(holder.table, holder.uuid, {"acls": [new_uuids.get(uuid, uuid) for uuid in holder.acls]})
         for uuid in holder.acls:
             if uuid in acls:
-                yield self._guard("ACL", uuid, {name: acls[uuid][name] for name in self._acl})
-
-    def _guard(self, table: str, uuid: str, values: Row) -> Operation:
-        wire = {name: self._client.schema.column(table, name).to_wire(value) for name, value in values.items()}
-        return guard(Select(table, (("_uuid", "==", ["uuid", uuid]),), tuple(values)), [wire])
-
-    def _find(self, table: str, key: str, values: Iterable[str], many: int, columns: tuple[str, ...]) -> dict[str, Row]:
-        """Rows by their key: one select each, or the whole table if there are more than `many`."""
-        wanted = set(values)
-        wheres = (
-            [((key, "==", ["uuid", value] if key == "_uuid" else value),) for value in wanted]
-            if len(wanted) <= many
-            else [()]
-        )
-        return {
-            row[key]: row
-            for rows in self._select(*(Select(table, where, (key, *columns)) for where in wheres))
-            for row in rows
-            if row[key] in wanted
-        }
-
-    def _select(self, *selects: Select) -> Iterator[list[Row]]:
-        schema = self._client.schema
-        for select, wires in zip(selects, self._client.preview(self._operations, *selects) if selects else ()):
-            natives = [(name, schema.column(select.table, name).to_native) for name in select.columns]
-            yield [{name: to_native(wire[name]) for name, to_native in natives} for wire in wires]
-
-
-def _touched(operations: list[Operation]) -> set[str]:
-    """The uuids of the rows that gain or lose ACLs, and of the ACLs that change."""
-    found = set()
-    for operation in operations:
-        if operation["op"] == "insert":
-            if "acls" in operation["row"]:
-                found.add(operation["uuid"])
-        elif operation["table"] == "ACL" or any(mutation[0] == "acls" for mutation in operation.get("mutations", ())):
-            found.add(operation["where"][0][2][1])
-    return found
+                yield unchanged("ACL", uuid, acls[uuid])
 
 
 def _scopes(holders: list[AclHolder]) -> Iterable[Scope]:
-    """One scope for each switch, and one for each port group without ports."""
-    found = {holder.uuid: [holder] for holder in holders if holder.table == SWITCHES}
-    switch_of = {port: holder.uuid for holder in holders if holder.table == SWITCHES for port in holder.ports}
+    """Return one scope for each switch, and one for each port group without ports."""
+    scopes = {}
+    switch_of: dict[str, str] = {}
+    for holder in holders:
+        if holder.table == SWITCHES:
+            scopes[holder.uuid] = [holder]
+            switch_of.update(dict.fromkeys(holder.ports, holder.uuid))
     for holder in holders:
         if holder.table == GROUPS and holder.acls:
-            for uuid in {switch_of[port] for port in holder.ports if port in switch_of} or {holder.uuid}:
-                found.setdefault(uuid, []).append(holder)
-    return found.values()
+            switches = {switch_of[port] for port in holder.ports if port in switch_of}
+            for uuid in switches or {holder.uuid}:
+                scopes.setdefault(uuid, []).append(holder)
+    return scopes.values()
+
+
+def _with_one_of(scopes: Iterable[Scope], uuids: set[str]) -> list[Scope]:
+    """Return the scopes that contain one of some switches and port groups."""
+    return [scope for scope in scopes if any(holder.uuid in uuids for holder in scope)]
 
 
 def _distinct(scopes: Iterable[Scope]) -> Iterable[AclHolder]:
-    """The switches and port groups of all scopes, each once."""
-    return {holder.uuid: holder for scope in scopes for holder in scope}.values()
+    """Return the switches and port groups of all scopes, each once."""
+    return {holder.uuid: holder for holder in chain.from_iterable(scopes)}.values()
 
 
 def _problems(
-    preview: Preview, scopes: list[Scope], acls: dict[str, Row], checked: Collection[str], checks: Collection[str]
-) -> Iterable[str]:
-    """A message for each unsafe combination of ACLs."""
-    checks = [check for check in checks if check != NO_DEFAULT or not preview.drops_by_default]
-    # A port group without ports is checked as if it had one.
-    groups = {
-        holder.name: frozenset(holder.ports or [f"@{holder.name}"])
-        for holder in preview.holders
-        if holder.table == GROUPS
-    }
+    view: View,
+    holders: list[AclHolder],
+    scopes: list[Scope],
+    acls: Acls,
+    checked: Collection[str],
+    checks: Collection[str],
+) -> list[str]:
+    """Return a message for each unsafe combination of ACLs."""
+    if any(row.options.get("default_acl_drop") == "true" for row in view.all("NB_Global")):
+        checks = set(checks) - {NO_DEFAULT}
+    groups = {}
+    for holder in holders:
+        if holder.table == GROUPS:  # one without ports is checked as if it had one
+            groups[holder.name] = frozenset(holder.ports or [f"@{holder.name}"])
     rules = _rules(scopes, acls, Contents(groups))
-    scopes = [scope for scope in scopes if any(_unsafe(scope, rules, checked, checks))]
-    if not scopes:
-        return ()
+    suspects = [scope for scope in scopes if any(_unsafe(scope, rules, checked, checks))]
+    if not suspects:
+        return []
     # Addresses and ports are read only for these scopes: with them, a match can exclude more packets.
-    comparisons = [
-        comparison
-        for holder in _distinct(scopes)
-        for rule in rules[holder.uuid]
-        for comparison in rule.expression.comparisons
-    ]
-    constants = {constant for comparison in comparisons for constant in comparison.constants}
-    ports = {name: name for name in constants if isinstance(name, str)}
-    sets = {name.name for name in constants if isinstance(name, Name) and name.kind == SET}
-    rules = _rules(scopes, acls, Contents(groups, {**ports, **preview.ports(ports)}, preview.sets(sets)))
-    return dict.fromkeys(problem for scope in scopes for problem in _unsafe(scope, rules, checked, checks))
+    rules = _rules(suspects, acls, _read_contents(view, groups, suspects, rules))
+    problems: list[str] = []
+    for scope in suspects:
+        problems += _unsafe(scope, rules, checked, checks)
+    return list(dict.fromkeys(problems))
 
 
-def _rules(scopes: Iterable[Scope], acls: dict[str, Row], contents: Contents) -> Rules:
-    found: Rules = {}
+def _read_contents(view: View, groups: dict[str, frozenset[str]], scopes: list[Scope], rules: Rules) -> Contents:
+    """Return the port groups, with the ports and address sets that the matches of some scopes name."""
+    constants: set[Any] = set()
     for holder in _distinct(scopes):
-        found[holder.uuid] = []
+        for rule in rules[holder.uuid]:
+            for comparison in rule.expression.comparisons:
+                constants.update(comparison.constants)
+    port_names = [constant for constant in constants if isinstance(constant, str)]
+    set_names = [constant.name for constant in constants if isinstance(constant, Name) and constant.kind == SET]
+    ports, address_sets = view.search(
+        including("Logical_Switch_Port", "name", port_names), including("Address_Set", "name", set_names)
+    )
+    port_uuids = {name: name for name in port_names}  # a missing port differs from all others
+    port_uuids.update({port.name: port.uuid for port in ports})
+    addresses = {row.name: [tokens(address)[0].value for address in row.addresses] for row in address_sets}
+    return Contents(groups, port_uuids, addresses)
+
+
+def _rules(scopes: Iterable[Scope], acls: Acls, contents: Contents) -> Rules:
+    rules: Rules = {}
+    for holder in _distinct(scopes):
+        rules[holder.uuid] = []
         for uuid in holder.acls:
             # OVN skips an invalid match too; another client may have removed the ACL
             with suppress(ValueError, KeyError):
-                found[holder.uuid].append(AclRule(holder.uuid, uuid, acls[uuid], contents))
-    return found
+                rules[holder.uuid].append(AclRule(holder.uuid, uuid, acls[uuid], contents))
+    return rules
 
 
 def _unsafe(scope: Scope, rules: Rules, checked: Collection[str], checks: Collection[str]) -> Iterator[str]:
-    """A message for each unsafe combination in one scope."""
-    names = {holder.uuid: f"{'switch' if holder.table == SWITCHES else 'port group'} {holder.name}" for holder in scope}
-    everything = [rule for holder in scope for rule in rules[holder.uuid]]
-    for pair in contradictions(everything) if CONTRADICTING in checks else ():
+    """Return a message for each unsafe combination in one scope."""
+    names = {}
+    all_rules = []
+    for holder in scope:
+        names[holder.uuid] = f"{'switch' if holder.table == SWITCHES else 'port group'} {holder.name}"
+        all_rules += rules[holder.uuid]
+    if CONTRADICTING in checks:
+        yield from _contradicting(all_rules, checked, names)
+    if NO_DEFAULT in checks:
+        yield from _without_default(all_rules, checked, names)
+
+
+def _contradicting(rules: list[AclRule], checked: Collection[str], names: dict[str, str]) -> Iterator[str]:
+    for pair in contradictions(rules):
         if any(rule.holder in checked for rule in pair):
-            one, other = sorted(f"{_label(rule)} of {names[rule.holder]}" for rule in pair)
+            first, second = sorted(f"{_label(rule)} of {names[rule.holder]}" for rule in pair)
             yield (
-                f"{CONTRADICTING}: {one} and {other} have the same priority and can match the same packets; "
+                f"{CONTRADICTING}: {first} and {second} have the same priority and can match the same packets; "
                 "OVN then applies either of them. Give them different priorities, "
                 "or make their matches exclude each other"
             )
+
+
+def _without_default(rules: list[AclRule], checked: Collection[str], names: dict[str, str]) -> Iterator[str]:
     allowing: dict[tuple[str, str], list[str]] = {}
-    for rule in unprotected(everything, checked) if NO_DEFAULT in checks else ():
+    for rule in unprotected(rules, checked):
         allowing.setdefault((rule.holder, rule.direction), []).append(_label(rule))
     for (holder, _direction), labels in allowing.items():
         more = f" and {len(labels) - _SHOWN} more" if len(labels) > _SHOWN else ""

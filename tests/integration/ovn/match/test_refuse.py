@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import cache
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows import apply
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match import acl_safety
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 Args = dict[str, Any]
@@ -138,8 +138,8 @@ def test_contradictions(bench: Bench, one: Args, other: Args, refused: bool) -> 
 
 def test_large_database(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
     """With many rows, the module reads whole tables."""
-    monkeypatch.setattr(acl_safety, "MANY", 0)
-    monkeypatch.setattr(acl_safety, "MANY_UUIDS", 0)
+    monkeypatch.setattr(cache, "MANY", 0)
+    monkeypatch.setattr(cache, "MANY_UUIDS", 0)
     bench.module("address_set", {"name": "admins", "addresses": ["10.9.0.0/24"]})
     put(bench, {**DEFAULT, "match": 'outport == {"web-1"} && ip4.src == $admins'})
     bench.refused("acl", {**HTTPS, **BOTH}, BARE)
