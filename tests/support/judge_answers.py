@@ -311,7 +311,7 @@ def _trace(network: Network, tracer: Tracer, request: Request) -> tuple[list[Ver
     """Return the verdicts of ovn-trace with their limits, or why it cannot trace the packet."""
     try:
         packet = resolve(network, request, tracer.neighbor)
-        every = tracer.ways(packet)
+        every = tracer.paths(packet)
     except OvsdbError as e:
         return [], [], str(e)
     return (

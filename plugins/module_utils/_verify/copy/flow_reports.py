@@ -80,6 +80,11 @@ class FlowReport(NamedTuple):
         return str(self.flow["external_ids"].get("stage-name", ""))
 
     @property
+    def port(self) -> str:
+        """The port whose pipeline the flow is in."""
+        return self.outport if self.flow["pipeline"] == "egress" else self.inport
+
+    @property
     def is_decisive(self) -> bool:
         """Whether a rule stops the packet itself here, and not only one of its copies."""
         return is_rule(self.stage) and not self.is_flooded

@@ -142,6 +142,10 @@ class Layout:
     homes: dict[str, str] = field(default_factory=dict)
     closed: Collection[tuple[str, int]] = ()
 
+    def host_port(self, port: str) -> str:
+        """Return the port at which the hosts of a port are in the copy."""
+        return self.others.get(port, port)
+
 
 def layout(
     southbound: Client,

@@ -139,16 +139,12 @@ def _without_answer(
     explainer: Explainer, network: Network, service: GatewayService, answer: ConversationResult
 ) -> ServiceState:
     """Return what stops the packets of a service while nothing has failed, or that this is unknown."""
-    (outcome,) = map(
-        explainer.allow_for_learning,
-        combine(network, Simulation(), [observation(network, answer, is_unused=not service.workloads)]),
-    )
+    seen = observation(network, answer, is_unused=not service.workloads)
+    (outcome,) = combine(network, Simulation(), [seen])
+    outcome = explainer.allow_for_learning(outcome)
     explainer.read([outcome], [])
-    return ServiceState(
-        service,
-        reason=explainer.explain(outcome, "", "").sentence.removeprefix(" to : "),
-        is_unknown=outcome.verdict.verdict == UNKNOWN,
-    )
+    reason = explainer.explain(outcome).text
+    return ServiceState(service, reason=reason, is_unknown=outcome.verdict.verdict == UNKNOWN)
 
 
 def as_data(report: FailureReport) -> dict[str, Any]:

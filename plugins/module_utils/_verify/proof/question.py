@@ -68,6 +68,16 @@ class Example:
         return text(root, self.values[root])
 
     @property
+    def source(self) -> str:
+        """The source IP address."""
+        return self.text(f"ip{self.version}.src")
+
+    @property
+    def destination(self) -> str:
+        """The destination IP address."""
+        return self.text(f"ip{self.version}.dst")
+
+    @property
     def match(self) -> str:
         """The packet as a match expression."""
         ip, protocol = f"ip{self.version}", PROTOCOLS.get(self.values["ip.proto"])

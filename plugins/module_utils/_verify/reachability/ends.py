@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the senders and receivers that an expectation names: by the names of OVN, or by those of the module
-`network`.
-"""
+"""Find the senders and receivers of an expectation, by the names of OVN or those of the module `network`."""
 
 from __future__ import annotations
 
@@ -52,63 +50,84 @@ class Ends:
     """
 
     def __init__(self, network: Network, preferred: Optional[str] = None) -> None:
-        self.network, self.names, self.internet = network, Names(network.northbound, preferred), Internet(network)
+        self.network = network
+        self.names = Names(network.northbound, preferred)
+        self.internet = Internet(network)
         self.left_out: dict[str, None] = {}  # ports without a suitable address, with the reason
 
     def of(self, given: Optional[Row], where: str, version: Optional[int], sending: bool) -> list[End]:
         """Return the senders or receivers of single packets, each once."""
         lists = chosen(given, where)
-        found = [End(self.network.port(name, f"{where}.ports")["logical_port"]) for name in lists["ports"]]
+        ends = [End(self.network.port(name, f"{where}.ports")["logical_port"]) for name in lists["ports"]]
+        wanted_versions = {version} if version else {4, 6}
         for end in self.members(lists, where):
-            if self.versions(end) & ({version} if version else {4, 6}):
-                found.append(end)
+            if self.versions(end) & wanted_versions:
+                ends.append(end)
             else:
-                self.left_out[
-                    f"{end.label} has no {f'IPv{version}' if version else 'IP'} address in the Southbound"
-                ] = None
+                family = f"IPv{version}" if version else "IP"
+                self.leave_out(f"{end.label} has no {family} address in the Southbound")
         for address in lists["addresses"]:
-            found += self._senders(address, where) if sending else [End(None, address)]
-        found += [self._balancer(name, f"{where}.load_balancers") for name in lists["load_balancers"]]
-        found += [self._floating(name, f"{where}.floating_ips") for name in lists["floating_ips"]]
-        return list(dict.fromkeys([*found, *(THE_INTERNET for dummy in lists[INTERNET])]))
+            if sending:
+                ends += self._senders(address, where)
+            else:
+                ends.append(End(None, address))
+        ends += [self._balancer(name, f"{where}.load_balancers") for name in lists["load_balancers"]]
+        ends += [self._floating(name, f"{where}.floating_ips") for name in lists["floating_ips"]]
+        if lists[INTERNET]:
+            ends.append(THE_INTERNET)
+        return list(dict.fromkeys(ends))
+
+    def leave_out(self, reason: str) -> None:
+        """Note why a port or a pair of ports is not tested."""
+        self.left_out[reason] = None
 
     def members(self, lists: dict[str, list[str]], where: str) -> list[End]:
         """Return the chosen workloads, and those of the chosen groups, subnets, switches and port groups."""
-        network, names = self.network, self.names
-        rows = [row for name in lists["switches"] for row in network.of_switch(name)]
-        rows += [row for name in lists["port_groups"] for port in network.of_group(name) if (row := network.find(port))]
-        found = [End(name) for name in sorted(row["logical_port"] for row in rows if row["type"] in _WORKLOADS)]
-        ports = [row for name in lists["workloads"] for row in names.find(WORKLOAD, name, f"{where}.workloads")]
+        return self._members_by_ovn_names(lists) + self._members_by_network_names(lists, where)
+
+    def _members_by_ovn_names(self, lists: dict[str, list[str]]) -> list[End]:
+        rows: list[Row] = []
+        for switch in lists["switches"]:
+            rows += self.network.of_switch(switch)
+        for group in lists["port_groups"]:
+            rows += filter(None, map(self.network.find, self.network.of_group(group)))
+        workloads = sorted(row["logical_port"] for row in rows if row["type"] in _WORKLOADS)
+        return [End(name) for name in workloads]
+
+    def _members_by_network_names(self, lists: dict[str, list[str]], where: str) -> list[End]:
+        names = self.names
+        ports: list[Row] = []
+        for name in lists["workloads"]:
+            ports += names.find(WORKLOAD, name, f"{where}.workloads")
         for option, kind in (("groups", GROUP), ("subnets", SUBNET)):
-            ports += [
-                row for name in lists[option] for row in names.members(names.find(kind, name, f"{where}.{option}"))
-            ]
-        if ports[1:]:
-            network.load()  # one query instead of one for each port
-        return found + [
-            End(row["name"], name=names.label(WORKLOAD, row)) for row in ports if self._is_workload(row, where)
-        ]
+            for name in lists[option]:
+                ports += names.members(names.find(kind, name, f"{where}.{option}"))
+        if len(ports) > 1:
+            self.network.load()  # one query instead of one for each port
+        return [End(row["name"], name=names.label(WORKLOAD, row)) for row in ports if self._is_workload(row, where)]
 
     def versions(self, end: End) -> set[int]:
         """Return the IP versions of an end; both if it has no addresses of its own."""
         if end.service:
-            return {one.version for one in end.service}
+            return {endpoint.version for endpoint in end.service}
         if end.address and is_address(end.address):
             return {ip_address(end.address).version}
-        row = self.network.port(end.port, "to") if end.port else None
-        own = {address.version for address in self.network.addresses(row) if address.version} if row else set()
-        return own if own or (row and row["type"] in _WORKLOADS) else {4, 6}
+        if not end.port:
+            return {4, 6}
+        row = self.network.port(end.port, "to")
+        versions = {address.version for address in self.network.addresses(row) if address.version}
+        if versions or row["type"] in _WORKLOADS:
+            return versions
+        return {4, 6}
 
     def _is_workload(self, port: Row, where: str) -> bool:
         """Return whether a switch port of the Northbound is that of a workload.
 
         Only these must be in the Southbound.
         """
-        row = (
-            self.network.port(port["name"], where)
-            if WORKLOAD.mark in port["external_ids"]
-            else self.network.find(port["name"])
-        )
+        if WORKLOAD.mark in port["external_ids"]:
+            return self.network.port(port["name"], where)["type"] in _WORKLOADS
+        row = self.network.find(port["name"])
         return row is not None and row["type"] in _WORKLOADS
 
     def _senders(self, address: str, where: str) -> list[End]:
@@ -122,7 +141,10 @@ class Ends:
 
     def _balancer(self, name: str, where: str) -> End:
         rows = self.names.find(LOAD_BALANCER, name, where)
-        vips = tuple(one for row in rows for vip in row["vips"] for one in endpoints(vip, row["protocol"]))
+        vips: list[PublicEndpoint] = []
+        for row in rows:
+            for vip in row["vips"]:
+                vips += endpoints(vip, row["protocol"])
         if not vips:
             raise NotFound(
                 f'the load balancer "{name}" has no address',
@@ -131,27 +153,28 @@ class Ends:
                 table="Load_Balancer",
                 object=name,
             )
-        return End(None, name=self.names.label(LOAD_BALANCER, rows[0]), service=vips, balancer=rows[0]["_uuid"])
+        return End(None, name=self.names.label(LOAD_BALANCER, rows[0]), service=tuple(vips), balancer=rows[0]["_uuid"])
 
     def _floating(self, name: str, where: str) -> End:
         row = self.names.find(WORKLOAD, name, where)[0]
-        found = tuple(
-            one for word in row["external_ids"].get(marks.FLOATING_IPS, "").split() for one in endpoints(word, None)
-        )
-        if not found:
+        floating_ips: list[PublicEndpoint] = []
+        for word in row["external_ids"].get(marks.FLOATING_IPS, "").split():
+            floating_ips += endpoints(word, None)
+        if not floating_ips:
             raise NotFound(
                 f'the workload "{name}" has no floating IP',
                 option=where,
                 remedy="set its floating_ip, or name it in workloads",
                 object=name,
             )
-        return End(row["name"], name=self.names.label(WORKLOAD, row), service=found)
+        return End(row["name"], name=self.names.label(WORKLOAD, row), service=tuple(floating_ips))
 
 
 def chosen(given: Optional[Row], where: str) -> dict[str, list[str]]:
     """Return the names in each list of the senders or receivers. At least one must not be empty."""
-    lists = {kind: (given or {}).get(kind) or [] for kind in (*SENDERS, *SERVICES)}
-    lists[INTERNET] = [INTERNET] if (given or {}).get(INTERNET) else []
+    given = given or {}
+    lists = {kind: given.get(kind) or [] for kind in (*SENDERS, *SERVICES)}
+    lists[INTERNET] = [INTERNET] if given.get(INTERNET) else []
     if not any(lists.values()):
         raise InvalidValue("empty", option=where, remedy=f"set {', '.join(SENDERS)} or {INTERNET}")
     return lists

@@ -1,17 +1,15 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Expectations with `packets: any`: prove that no packet arrives, or find one that does and let ovn-trace confirm
-it.
-"""
+"""Expectations with `packets: any`: prove that no packet arrives, or find one that ovn-trace confirms."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from itertools import islice
-from typing import Any, Optional
+from itertools import chain, islice
+from typing import NamedTuple, Optional
 
 from ..._base.errors import InvalidValue, NotFound
 from ..._ovn.graph.names import INTERNET
@@ -19,16 +17,20 @@ from ..._ovn.graph.ports import Network, Row
 from ..._ovn.southbound.read import items
 from ..proof.bdd import TooLarge
 from ..proof.model import OUTSIDE, LogicalFlow, Model
-from ..proof.question import Example, IsolationQuestion, many_frames, text
+from ..proof.question import Example, IsolationQuestion, many_frames
 from ..proof.source import FlowSource
 from ..proof.translated_acls import REASON, TAG
 from ..trace.packet import Described
+from ..trace.parse import Output
 from ..trace.program import TraceFailed
+from ..trace.rows import title_of
 from ..trace.tracer import Traced, Tracer
 from ..trace.verdict import ANSWERED, DELIVERED, Verdict
 from .ends import SERVICES, Ends, chosen
 
-PROVEN, FAILED, UNKNOWN = "proven", "failed", "unknown"
+PROVEN = "proven"
+FAILED = "failed"
+UNKNOWN = "unknown"
 _TRIES = 12  # packets that ovn-trace checks
 _OWN_RULES = range(30_000, 65_535)  # the priorities of flows that let packets of OVN pass, whatever ACLs say
 # options that describe a single packet
@@ -60,6 +62,31 @@ class Proof:
     traced: Optional[Traced] = None
     secured: bool = True  # whether its sender has port security
     names: Mapping[str, str] = field(default_factory=dict)  # of ports, in the summary
+
+
+class _Side(NamedTuple):
+    """The senders or the receivers of an expectation.
+
+    :param lists: the names that the user has given, as `chosen` returns them.
+    :param ports: their ports, without those of the internet.
+    """
+
+    lists: dict[str, list[str]]
+    ports: set[str]
+
+    @property
+    def has_internet(self) -> bool:
+        return bool(self.lists[INTERNET])
+
+    @property
+    def members(self) -> set[str]:
+        """The ports, and the word for the internet if it is among them."""
+        return {*self.ports, *self.lists[INTERNET]}
+
+    @property
+    def has_network_names(self) -> bool:
+        """Whether the user has given names of the module `network`."""
+        return any(self.lists[kind] for kind in ("workloads", "groups", "subnets", INTERNET))
 
 
 def check_options(entry: Row, where: str, state: str) -> None:
@@ -96,62 +123,68 @@ def prove(
 
 def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: int, deadline: float) -> Proof:
     where = f"expectations[{number}]"
-    network, lists = ends.network, {end: chosen(entry[end], f"{where}.{end}") for end in ("from", "to")}
-    own = {end: _ports(ends, lists[end], f"{where}.{end}") for end in lists}
-    senders, receivers = (
-        own[end] | (_internet(ends, own[other]) if lists[end][INTERNET] else set())
-        for end, other in (("from", "to"), ("to", "from"))
-    )
-    if (
-        not all(own[end] or lists[end][INTERNET] for end in lists)
-        or len({*own["from"], *own["to"], *lists["from"][INTERNET], *lists["to"][INTERNET]}) < 2
-    ):
+    sending, receiving = _sides(ends, entry, where)
+    senders = _with_internet(ends, sending, receiving)
+    receivers = _with_internet(ends, receiving, sending)
+    if not sending.members or not receiving.members or len(sending.members | receiving.members) < 2:
         raise InvalidValue("there is nothing to check, since from and to contain no two different ports", option=where)
-    found = Proof(number, entry.get("name") or f"{where}: deny", (_label(lists["from"]), _label(lists["to"])))
-    if any(some[kind] for some in lists.values() for kind in ("workloads", "groups", "subnets", INTERNET)):
-        found.names = {
-            **ends.names.of_ports,
-            **dict.fromkeys((senders | receivers) - own["from"] - own["to"], INTERNET),
-        }
-    mirrors = {port: sink for port, sink in network.mirrors.items() if sink in receivers}
+
+    proof = Proof(number, entry.get("name") or f"{where}: deny", (_label(sending.lists), _label(receiving.lists)))
+    if sending.has_network_names or receiving.has_network_names:
+        internet_ports = (senders | receivers) - sending.ports - receiving.ports
+        proof.names = {**ends.names.of_ports, **dict.fromkeys(internet_ports, INTERNET)}
+    versions = [entry["ip_version"]] if entry.get("ip_version") else [4, 6]
+    mirrors = {port: sink for port, sink in ends.network.mirrors.items() if sink in receivers}
     receivers |= mirrors.keys()
     model = source.model(senders, receivers)
-    for version in (entry["ip_version"],) if entry.get("ip_version") else (4, 6):
+
+    for version in versions:
         try:
             question = IsolationQuestion(model, sorted(senders), sorted(receivers), version, deadline)
         except TooLarge as e:
-            found.result, found.reason = UNKNOWN, str(e)
-            return found
-        first = None
+            return replace(proof, result=UNKNOWN, reason=str(e))
+        unconfirmed = []
         for example in islice(question.examples(), _TRIES):
-            first = first or example
             traced = _arrives(tracer, example, receivers, mirrors)
             if traced:
-                found.result, found.example, found.traced = FAILED, example, traced
-                found.secured = (
-                    not source.has_security
-                    or bool(model.ports[example.sender].security)
-                    or model.ports[example.sender].type in OUTSIDE
-                )
-                return found
+                secured = _is_secured(source, model, example.sender)
+                return replace(proof, result=FAILED, example=example, traced=traced, secured=secured)
+            unconfirmed.append(example)
         if question.obstacles:
-            found.result, found.reason = (
-                UNKNOWN,
-                f"the effect of the action {question.obstacles[0].actions!r} is not known",
-            )
-        elif first and found.result == PROVEN:
-            found.result, found.reason = UNKNOWN, reason(model, question.doubts(first), first)
-    return found
+            proof.result = UNKNOWN
+            proof.reason = f"the effect of the action {question.obstacles[0].actions!r} is not known"
+        elif unconfirmed and proof.result == PROVEN:
+            proof.result = UNKNOWN
+            proof.reason = reason(model, question.doubts(unconfirmed[0]), unconfirmed[0])
+    return proof
 
 
-def _internet(ends: Ends, ports: set[str]) -> set[str]:
-    """Return the ports that lead from some ports to the internet.
+def _sides(ends: Ends, entry: Row, where: str) -> tuple[_Side, _Side]:
+    """Return the senders and the receivers of an expectation."""
+    from_lists = chosen(entry["from"], f"{where}.from")
+    to_lists = chosen(entry["to"], f"{where}.to")
+    sending = _Side(from_lists, _ports(ends, from_lists, f"{where}.from"))
+    receiving = _Side(to_lists, _ports(ends, to_lists, f"{where}.to"))
+    return sending, receiving
 
-    If they have no uplink, all ports to other networks count.
+
+def _is_secured(source: FlowSource, model: Model, sender: str) -> bool:
+    """Return false if a workload is known to have no port security."""
+    port = model.ports[sender]
+    return not source.has_security or bool(port.security) or port.type in OUTSIDE
+
+
+def _with_internet(ends: Ends, side: _Side, other: _Side) -> set[str]:
+    """Return the ports of a side. The internet stands for the ports that lead there from the other side.
+
+    If that has no uplink, all ports to other networks count.
     """
-    return ends.internet.localnets(ports) or {
-        row["logical_port"] for row in ends.network.load() if row["type"] in OUTSIDE
-    }
+    if not side.has_internet:
+        return set(side.ports)
+    uplinks = ends.internet.localnets(other.ports)
+    if not uplinks:
+        uplinks = {row["logical_port"] for row in ends.network.load() if row["type"] in OUTSIDE}
+    return side.ports | uplinks
 
 
 def _ports(ends: Ends, lists: dict[str, list[str]], where: str) -> set[str]:
@@ -164,23 +197,22 @@ def _ports(ends: Ends, lists: dict[str, list[str]], where: str) -> set[str]:
                 remedy="name it in workloads or groups instead",
             )
     network = ends.network
-    rows = [
-        network.port(name, f"{where}.ports")
-        for name in (*lists["ports"], *(end.port for end in ends.members(lists, where) if end.port))
-    ]
+    members = [end.port for end in ends.members(lists, where) if end.port]
+    rows = [network.port(name, f"{where}.ports") for name in (*lists["ports"], *members)]
     for address in lists["addresses"]:
-        found = network.with_address(address)
-        if not found:
+        owners = network.with_address(address)
+        if not owners:
             raise NotFound(
-                (
-                    f"no port has the address {address}; for external networks, set internet, "
-                    "or ports to a port of type localnet"
-                ),
+                f"no port has the address {address}",
                 option=f"{where}.addresses",
+                remedy="for external networks, set internet, or ports to a port of type localnet",
                 object=address,
             )
-        rows += found
-    return {name for row in rows for name in _carriers(network, row)}
+        rows += owners
+    names: set[str] = set()
+    for row in rows:
+        names.update(_carriers(network, row))
+    return names
 
 
 def _carriers(network: Network, row: Row) -> Iterable[str]:
@@ -193,43 +225,56 @@ def _carriers(network: Network, row: Row) -> Iterable[str]:
 
 
 def _label(lists: Mapping[str, list[str]]) -> str:
-    names = [name for some in lists.values() for name in some]
-    return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
+    names = list(chain.from_iterable(lists.values()))
+    label = ", ".join(names[:3])
+    if len(names) > 3:
+        label += f" and {len(names) - 3} more"
+    return label
 
 
 def traces(tracer: Tracer, example: Example) -> list[Traced]:
     """Return the trace of a packet: one for each backend and ECMP route, and none if ovn-trace cannot trace it."""
-    ip = f"ip{example.version}"
-    macs = [text(root, example.values[root]) for root in ("eth.src", "eth.dst")]
-    source, destination = (text(root, example.values[root]) for root in (f"{ip}.src", f"{ip}.dst"))
     packet = Described(
-        example.sender, example.version, macs[0], macs[1], source, destination, "ip", match=example.match
+        inport=example.sender,
+        version=example.version,
+        source_mac=example.text("eth.src"),
+        destination_mac=example.text("eth.dst"),
+        source=example.source,
+        destination=example.destination,
+        protocol="ip",
+        match=example.match,
     )
     try:
-        return tracer.ways(packet)
+        return tracer.paths(packet)
     except TraceFailed:  # unusual packets can terminate ovn-trace
         return []
 
 
 def _arrives(tracer: Tracer, example: Example, receivers: set[str], mirrors: Mapping[str, str]) -> Optional[Traced]:
     """Return the trace of a packet if it arrives at one of the ports, or a mirror copies it there."""
-    for one in traces(tracer, example):
-        if one.verdict.verdict in (DELIVERED, ANSWERED) and any(
-            output.port in receivers for output in one.verdict.outputs
-        ):
-            return one
-        for output in (output for step in one.path for output in step.outputs if output.port in mirrors):
-            return replace(one, verdict=Verdict(DELIVERED, [replace(output, port=mirrors[output.port], type="")]))
+    for traced in traces(tracer, example):
+        verdict = traced.verdict
+        if verdict.verdict in (DELIVERED, ANSWERED) and any(output.port in receivers for output in verdict.outputs):
+            return traced
+        for output in _outputs(traced):
+            if output.port in mirrors:
+                at_sink = replace(output, port=mirrors[output.port], type="")
+                return replace(traced, verdict=Verdict(DELIVERED, [at_sink]))
     return None
+
+
+def _outputs(traced: Traced) -> Iterator[Output]:
+    for step in traced.path:
+        yield from step.outputs
 
 
 def reason(model: Model, flows: Optional[list[LogicalFlow]], example: Example) -> str:
     """Return why it is not certain whether a packet arrives."""
     sent = f"{example.sender} sends {example}"
     if flows is None:
-        outside = sorted(port.name for port in model.ports.values() if port.type in OUTSIDE) + (
-            ["EVPN"] if model.evpn else []
-        )
+        outside = sorted(port.name for port in model.ports.values() if port.type in OUTSIDE)
+        if model.evpn:
+            outside.append("EVPN")
         return f"the networks behind {', '.join(outside[:3])} can return packets ({sent})"
     for pattern, words in _REASONS:
         for flow in flows:
@@ -248,19 +293,21 @@ def summary(proof: Proof, rows: Iterable[Row]) -> str:
         return f"{who}: proven, {proof.reason}"
     if proof.result == UNKNOWN or proof.example is None or proof.traced is None:
         return f"{who}: not proven, since {proof.reason}"
-    rules: list[Any] = [row for row in rows if row["table"] == "ACL" and row["row"]["action"].startswith("allow")]
-    own = [step.match for step in proof.traced.path if "_acl" in step.stage and (step.priority or 0) in _OWN_RULES]
-    if not any(output in proof.traced.verdict.outputs for step in proof.traced.path for output in step.outputs):
-        because = "a mirror copies it there"
-    elif rules:
-        because = (
-            f"ACL {rules[-1]['name']}" + (f" of {rules[-1]['of']['name']}" if rules[-1]["of"] else "") + " allows it"
-        )
-    else:
-        because = f"OVN itself allows it ({own[-1]})" if own else "no ACL stops it"
-    ports = ", ".join(
-        dict.fromkeys(proof.names.get(output.port, output.port) for output in proof.traced.verdict.outputs)
-    )
+    receivers = [proof.names.get(output.port, output.port) for output in proof.traced.verdict.outputs]
+    ports = ", ".join(dict.fromkeys(receivers))
     sender = proof.names.get(proof.example.sender, proof.example.sender)
+    because = _why_it_arrives(proof.traced, rows)
     spoofing = "" if proof.secured else f"; {sender} has no port_security, so it can send from any address"
     return f"{who}: deny expected, but {ports} receives {proof.example}, which {sender} sends; {because}{spoofing}"
+
+
+def _why_it_arrives(traced: Traced, rows: Iterable[Row]) -> str:
+    if not any(output in traced.verdict.outputs for output in _outputs(traced)):
+        return "a mirror copies it there"
+    acls = [row for row in rows if row["table"] == "ACL" and row["row"]["action"].startswith("allow")]
+    if acls:
+        return f"{title_of(acls[-1])} allows it"
+    built_in = [step.match for step in traced.path if "_acl" in step.stage and (step.priority or 0) in _OWN_RULES]
+    if built_in:
+        return f"OVN itself allows it ({built_in[-1]})"
+    return "no ACL stops it"

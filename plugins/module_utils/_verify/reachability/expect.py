@@ -9,19 +9,21 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from ipaddress import ip_address
+from itertools import product
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InvalidValue, NotFound, OvsdbError
-from ..._ovn.graph.ports import Network, Row, is_address
+from ..._ovn.graph.ports import Address, Network, Row, is_address
 from ..._ovn.values import InvalidPolicy, each_port
 from ..trace.addressing import Request, destination_of
 from ..trace.neighbors import STRANGER
 from ..trace.packet import PORTED
 from ..trace.verdict import DROPPED, NO_HOST, UNKNOWN, Verdict
 from .ends import THE_INTERNET, End, Ends
-from .internet import PublicEndpoint, WayIn
+from .internet import InboundPath, PublicEndpoint
 
-ALLOW, DENY = "allow", "deny"
+ALLOW = "allow"
+DENY = "deny"
 ANY = "any"  # the value of packets for expectations about all packets
 
 
@@ -43,7 +45,7 @@ class Check:
     :param words: set if the expectation has names of the module `network`.
     :param backends: the addresses of the target, if the packet can get there through a load balancer. Its other
         backends do not count.
-    :param no_way: the verdict and its reason, if no packet can be sent.
+    :param no_path: the verdict and its reason, if no packet can be sent.
     """
 
     number: int
@@ -55,7 +57,7 @@ class Check:
     mac: Optional[str] = None
     words: Optional[ConnectionNames] = None
     backends: tuple[str, ...] = ()
-    no_way: Optional[Verdict] = None
+    no_path: Optional[Verdict] = None
 
     @property
     def connection(self) -> ConnectionNames:
@@ -71,12 +73,25 @@ class Check:
     @property
     def destination(self) -> str:
         """The receiver in a sentence, with the address that its name stands for."""
-        request, (dummy, to, port) = self.request, self.connection
-        if self.words and is_address(request.to or "") and request.to != to:
-            return (
-                f"{to} ({request.to}{f' port {request.destination_port}' if request.destination_port != port else ''})"
-            )
-        return f"{to} (IPv6)" if self.words and request.ip_version == 6 and not is_address(to) else to
+        request = self.request
+        to = self.connection.to
+        if not self.words:
+            return to
+        if is_address(request.to or "") and request.to != to:
+            if request.destination_port == self.words.port:
+                return f"{to} ({request.to})"
+            return f"{to} ({request.to} port {request.destination_port})"
+        if request.ip_version == 6 and not is_address(to):
+            return f"{to} (IPv6)"
+        return to
+
+    def with_request(self, **changes: Any) -> Check:
+        """Return the check with other values in its request."""
+        return replace(self, request=replace(self.request, **changes))
+
+    def sent_to(self, endpoint: PublicEndpoint) -> Check:
+        """Return the check with another destination address and port."""
+        return self.with_request(to=endpoint.address, destination_port=endpoint.port)
 
 
 @contextmanager
@@ -100,66 +115,86 @@ def expand(ends: Ends, expectations: list[Row]) -> list[list[Check]]:
     connections: list[list[Check]] = []
     for number, entry in enumerate(expectations):
         if entry.get("packets") == ANY:
-            continue  # _every_packet handles it
-        where = f"expectations[{number}]"
-        senders, receivers = (
-            ends.of(entry[end], f"{where}.{end}", entry.get("ip_version"), sending=end == "from")
-            for end in ("from", "to")
-        )
-        pairs = [
-            (sender, to)
-            for sender in senders
-            for to in receivers
-            if sender != to and (not sender.port or sender.port != to.port or to.service)
-        ]
-        found = []
-        for sender, receiver in pairs:
-            for protocol, port in _services(entry, receiver, where):
-                request = Request(
-                    sender.port or "",
-                    receiver.address or receiver.port or receiver.name,
-                    protocol,
-                    destination_port=port,
-                    ip_version=entry.get("ip_version"),
-                    source=entry.get("source") or sender.address,
-                    source_mac=entry.get("source_mac"),
-                    gateway=entry.get("gateway"),
-                )
-                has_host = receiver.port and ends.network.port(receiver.port, "to")["type"] not in NO_HOST
-                check = Check(
-                    number,
-                    entry.get("name") or f"{where}: {entry['expect']}",
-                    request,
-                    entry["expect"],
-                    receiver.port if has_host else None,
-                )
-                with named(check):
-                    request.check()
-                    checks = _in_words(ends, check, sender, receiver) if sender.name or receiver.name else [check]
-                found += [[each for one in checks for each in with_each_address(ends.network, one)]] if checks else []
-        if not found:
+            continue  # every_packet.py handles it
+        of_expectation = list(_connections(ends, entry, number))
+        if not of_expectation:
             raise InvalidValue(
-                (
-                    "there is nothing to check, since from and to contain no two different ports with addresses of "
-                    "the same IP version"
-                ),
-                option=where,
+                "there is nothing to check, since from and to contain no two different ports with addresses of "
+                "the same IP version",
+                option=f"expectations[{number}]",
             )
-        connections += found
+        connections += of_expectation
     return connections
+
+
+def _connections(ends: Ends, entry: Row, number: int) -> Iterator[list[Check]]:
+    """Yield the packets for each sender, receiver, protocol and port of one expectation."""
+    where = f"expectations[{number}]"
+    senders = ends.of(entry["from"], f"{where}.from", entry.get("ip_version"), sending=True)
+    receivers = ends.of(entry["to"], f"{where}.to", entry.get("ip_version"), sending=False)
+    for sender, receiver in product(senders, receivers):
+        if _is_same(sender, receiver):
+            continue
+        for protocol, port in _services(entry, receiver, where):
+            request = Request(
+                sender.port or "",
+                receiver.address or receiver.port or receiver.name,
+                protocol,
+                destination_port=port,
+                ip_version=entry.get("ip_version"),
+                source=entry.get("source") or sender.address,
+                source_mac=entry.get("source_mac"),
+                gateway=entry.get("gateway"),
+            )
+            name = entry.get("name") or f"{where}: {entry['expect']}"
+            check = Check(number, name, request, entry["expect"], _port_with_host(ends.network, receiver))
+            packets = _packets(ends, check, sender, receiver)
+            if packets:
+                yield packets
+
+
+def _is_same(sender: End, receiver: End) -> bool:
+    """Return whether a port would send to itself. It may send to its own floating IP."""
+    if sender == receiver:
+        return True
+    return bool(sender.port) and sender.port == receiver.port and not receiver.service
+
+
+def _port_with_host(network: Network, receiver: End) -> Optional[str]:
+    """Return the port of a receiver, unless its packets arrive through another one."""
+    if receiver.port and network.port(receiver.port, "to")["type"] not in NO_HOST:
+        return receiver.port
+    return None
+
+
+def _packets(ends: Ends, check: Check, sender: End, receiver: End) -> list[Check]:
+    """Return the packets of one connection."""
+    with named(check):
+        check.request.check()
+        checks = _in_words(ends, check, sender, receiver) if sender.name or receiver.name else [check]
+    packets = []
+    for each in checks:
+        packets += with_each_address(ends.network, each)
+    return packets
 
 
 def _services(entry: Row, receiver: End, where: str) -> list[tuple[str, Optional[int]]]:
     """Return the protocols and ports to test. Those of a load balancer are the default for it."""
-    protocol, ports = entry["protocol"], _ports(entry.get("destination_ports"), f"{where}.destination_ports")
-    own: list[tuple[str, Optional[int]]] = [
-        (protocol if protocol in PORTED else one.protocol or protocol, one.port) for one in receiver.service if one.port
-    ]
-    if protocol in PORTED and not ports and not own:
-        raise InvalidValue(f"missing; {protocol} needs at least one", option=f"{where}.destination_ports")
+    protocol = entry["protocol"]
+    ports = _ports(entry.get("destination_ports"), f"{where}.destination_ports")
     if ports:
         return [(protocol, port) for port in ports]
-    return [*dict.fromkeys(own)] or [(protocol, None)]
+    services: list[tuple[str, Optional[int]]] = []
+    for endpoint in receiver.service:
+        if endpoint.port and protocol in PORTED:
+            services.append((protocol, endpoint.port))
+        elif endpoint.port:
+            services.append((endpoint.protocol or protocol, endpoint.port))
+    if services:
+        return list(dict.fromkeys(services))
+    if protocol in PORTED:
+        raise InvalidValue(f"missing; {protocol} needs at least one", option=f"{where}.destination_ports")
+    return [(protocol, None)]
 
 
 def _ports(given: Any, place: str) -> list[int]:
@@ -170,109 +205,114 @@ def _ports(given: Any, place: str) -> list[int]:
 
 
 def _in_words(ends: Ends, check: Check, sender: End, receiver: End) -> list[Check]:
-    """Return the packets between ends with the user's names: for `deny` those of each IP version, and for `allow` those
-    of the first one.
+    """Return the packets between ends that have the user's names.
+
+    `deny` gets those of each IP version, and `allow` those of the first version that has some.
     """
     request = check.request
     check = replace(check, words=ConnectionNames(sender.label, receiver.label, request.destination_port))
-    own = {ip_address(request.source).version} if request.source else ends.versions(sender)
-    versions = [version for version in sorted(own & ends.versions(receiver)) if request.ip_version in (None, version)]
+    of_sender = {ip_address(request.source).version} if request.source else ends.versions(sender)
+    common = sorted(of_sender & ends.versions(receiver))
+    versions = [version for version in common if request.ip_version in (None, version)]
     if not versions:
-        ends.left_out[f"{sender.label} and {receiver.label} have no addresses of the same IP version"] = None
+        ends.leave_out(f"{sender.label} and {receiver.label} have no addresses of the same IP version")
         return []
+
     make = _from_internet if sender == THE_INTERNET else _from_port
-    packets = (
-        make(ends, replace(check, request=replace(request, ip_version=version)), receiver) for version in versions
-    )
-    found = [one for some in packets for one in some] if check.expect == DENY else next(filter(None, packets), [])
-    return found or [replace(check, no_way=_no_way(ends, check, receiver))]
+    packets = []
+    for version in versions:
+        packets += make(ends, check.with_request(ip_version=version), receiver)
+        if packets and check.expect != DENY:
+            break
+    return packets or [replace(check, no_path=_no_path(ends, check, receiver))]
 
 
 def _from_port(ends: Ends, check: Check, receiver: End) -> list[Check]:
     """Return the packets of a port. It reaches a workload of another network on the same paths as the internet does."""
-    request, network = check.request, ends.network
+    request = check.request
     is_workload = receiver.name and not receiver.service and receiver.port in ends.names.of_ports
-    is_apart = is_workload and ends.internet.separates(
-        network.port(request.sender, "from"), network.port(receiver.port or "", "to")
-    )
-    if is_workload and not is_apart and check.expect == DENY:
-        return [check, *_indirect(ends, check, receiver)]
-    if not is_apart:
-        addresses = (
-            [ends.internet.address(request.ip_version or 4)]
-            if receiver == THE_INTERNET
-            else _addresses(ends, receiver, request)
-        )
-        return (
-            [replace(check, request=replace(request, to=address)) for address in addresses]
-            if not receiver.port or receiver.service
-            else [check]
-        )
-    check, ways = _ways_in(ends, check, receiver)
-    public = dict.fromkeys(way.to for way in ways if not way.is_hidden)
-    hidden = [
-        _arriving(ends, replace(check, request=replace(request, source=None, source_mac=None)), way)
-        for way in ways
-        if way.is_hidden
-    ]
-    return [replace(check, request=replace(request, to=to.address, destination_port=to.port)) for to in public] + hidden
+    if is_workload:
+        sender_port = ends.network.port(request.sender, "from")
+        receiver_port = ends.network.port(receiver.port or "", "to")
+        if ends.internet.separates(sender_port, receiver_port):
+            return _to_other_network(ends, check, receiver)
+        if check.expect == DENY:
+            return [check, *_indirect(ends, check, receiver)]
+
+    if receiver == THE_INTERNET:
+        return [check.with_request(to=ends.internet.address(request.ip_version or 4))]
+    if receiver.port and not receiver.service:
+        return [check]
+    return [check.with_request(to=address) for address in _addresses(ends, receiver, request)]
+
+
+def _to_other_network(ends: Ends, check: Check, receiver: End) -> list[Check]:
+    """Return the packets to the public addresses of a workload, and those that reach its hidden ones from outside."""
+    check, paths = _inbound_paths(ends, check, receiver)
+    public = dict.fromkeys(path.to for path in paths if not path.is_hidden)
+    from_outside = check.with_request(source=None, source_mac=None)
+    hidden = [_arriving(ends, from_outside, path) for path in paths if path.is_hidden]
+    return [check.sent_to(endpoint) for endpoint in public] + hidden
 
 
 def _indirect(ends: Ends, check: Check, receiver: End) -> list[Check]:
-    """Return the packets to a workload of the same network that are not sent to its own address: rules see other
-    addresses then.
+    """Return the packets that reach a workload of the same network by another address than its own.
+
+    Rules see other addresses then.
     """
-    port, own = ends.network.port(receiver.port or "", "to"), _addresses(ends, receiver, check.request)
+    port = ends.network.port(receiver.port or "", "to")
+    direct = _addresses(ends, receiver, check.request)
     targets = _targets(ends, check, receiver)
-    found = [
-        *(to for to in targets if to.address not in own),
-        *(outer for to in targets for outer in ends.internet.leading_to(port, to)),
-    ]
-    check = replace(check, backends=tuple(to.address for to in targets))
-    return [
-        replace(check, request=replace(check.request, to=to.address, destination_port=to.port))
-        for to in dict.fromkeys(found)
-    ]
+    indirect = [target for target in targets if target.address not in direct]
+    for target in targets:
+        indirect += ends.internet.leading_to(port, target)
+    check = replace(check, backends=tuple(target.address for target in targets))
+    return [check.sent_to(endpoint) for endpoint in dict.fromkeys(indirect)]
 
 
 def _targets(ends: Ends, check: Check, receiver: End) -> list[PublicEndpoint]:
     """Return where a receiver listens. For `deny`, a workload also counts with the addresses that it may take."""
     request = check.request
-    is_port = check.expect == DENY and receiver.port and not receiver.service and not receiver.address
-    shared = ends.internet.shared_addresses(ends.network.port(receiver.port or "", "to")) if is_port else []
-    found = [
-        PublicEndpoint(address, request.protocol, request.destination_port)
-        for address in (*_addresses(ends, receiver, request), *shared)
-    ]
-    return [to for to in found if to.address not in shared or to.version == request.ip_version]
+    shared = []
+    if check.expect == DENY and receiver.port and not receiver.service and not receiver.address:
+        shared = ends.internet.shared_addresses(ends.network.port(receiver.port, "to"))
+    targets = []
+    for address in (*_addresses(ends, receiver, request), *shared):
+        target = PublicEndpoint(address, request.protocol, request.destination_port)
+        if address not in shared or target.version == request.ip_version:
+            targets.append(target)
+    return targets
 
 
 def _from_internet(ends: Ends, check: Check, receiver: End) -> list[Check]:
     """Return a packet for each path from the internet."""
-    check, ways = _ways_in(ends, check, receiver)
+    check, paths = _inbound_paths(ends, check, receiver)
     gateway = check.request.gateway
-    chosen = [way for way in ways if gateway in (None, way.gateway)]
-    if ways and not chosen:
+    chosen = [path for path in paths if gateway in (None, path.gateway)]
+    if paths and not chosen:
         raise NotFound(
             f"{gateway} is not the router port of an uplink that leads to {receiver.label}",
             option="gateway",
             object=gateway,
         )
-    return [_arriving(ends, check, way) for way in chosen]
+    return [_arriving(ends, check, path) for path in chosen]
 
 
-def _ways_in(ends: Ends, check: Check, receiver: End) -> tuple[Check, list[WayIn]]:
+def _inbound_paths(ends: Ends, check: Check, receiver: End) -> tuple[Check, list[InboundPath]]:
     """Return the check with its backends, and the paths from the internet.
 
     `allow` uses no address behind SNAT, but `deny` does not rely on other routers.
     """
-    internet, targets = ends.internet, _targets(ends, check, receiver)
+    targets = _targets(ends, check, receiver)
+    paths = []
     if receiver.port and not receiver.service:
-        check = replace(check, backends=tuple(to.address for to in targets))
-        ways = [way for to in targets for way in internet.ways_to_port(ends.network.port(receiver.port, "to"), to)]
+        check = replace(check, backends=tuple(target.address for target in targets))
+        for target in targets:
+            paths += ends.internet.paths_to_port(ends.network.port(receiver.port, "to"), target)
     else:
-        ways = [way for to in targets for way in internet.ways_to_address(to, receiver.balancer)]
-    return check, [way for way in dict.fromkeys(ways) if check.expect == DENY or not way.is_hidden]
+        for target in targets:
+            paths += ends.internet.paths_to_address(target, receiver.balancer)
+    return check, [path for path in dict.fromkeys(paths) if check.expect == DENY or not path.is_hidden]
 
 
 def _addresses(ends: Ends, receiver: End, request: Request) -> list[str]:
@@ -282,70 +322,63 @@ def _addresses(ends: Ends, receiver: End, request: Request) -> list[str]:
             raise InvalidValue(f"{receiver.address!r} is not a valid IP address", option="to.addresses")
         return [str(ip_address(receiver.address))]
     if receiver.service:
-        return [*dict.fromkeys(one.address for one in receiver.service if one.version == request.ip_version)]
-    own = ends.network.addresses(ends.network.port(receiver.port or "", "to"))
-    return [one.ip for one in own if one.ip and one.version == request.ip_version and not one.is_link_local]
+        vips = [endpoint.address for endpoint in receiver.service if endpoint.version == request.ip_version]
+        return list(dict.fromkeys(vips))
+    of_port = ends.network.addresses(ends.network.port(receiver.port or "", "to"))
+    return [address.ip for address in _routable(of_port, request.ip_version) if address.ip]
 
 
-def _arriving(ends: Ends, check: Check, way: WayIn) -> Check:
+def _routable(addresses: list[Address], version: Optional[int]) -> list[Address]:
+    """Return the addresses of one IP version, without link-local ones."""
+    return [address for address in addresses if address.version == version and not address.is_link_local]
+
+
+def _arriving(ends: Ends, check: Check, path: InboundPath) -> Check:
     """Return the packet as it arrives from the physical network."""
-    request = replace(
-        check.request, sender=way.localnet, to=way.to.address, destination_port=way.to.port, gateway=way.gateway
-    )
-    return replace(
-        check,
-        request=replace(
-            request,
-            source=request.source or ends.internet.address(way.to.version),
-            source_mac=request.source_mac or STRANGER,
-        ),
+    return check.sent_to(path.to).with_request(
+        sender=path.localnet,
+        gateway=path.gateway,
+        source=check.request.source or ends.internet.address(path.to.version),
+        source_mac=check.request.source_mac or STRANGER,
     )
 
 
-def _no_way(ends: Ends, check: Check, receiver: End) -> Verdict:
+def _no_path(ends: Ends, check: Check, receiver: End) -> Verdict:
     """Return why no path leads to a receiver from outside its network."""
     if receiver.port and ends.internet.may_have_other_uplinks(ends.network.port(receiver.port, "to")):
         return Verdict(
             UNKNOWN, reason="no uplink of this site leads to it, but one of another zone or of a hardware switch can"
         )
     versions = [version for version in ends.versions(receiver) if check.request.ip_version in (None, version)]
-    if any(
-        _ways_in(ends, replace(check, expect=DENY, request=replace(check.request, ip_version=version)), receiver)[1]
-        for version in versions
-    ):
-        return Verdict(
-            DROPPED,
-            reason=(
+    for version in versions:
+        _check, paths = _inbound_paths(ends, replace(check.with_request(ip_version=version), expect=DENY), receiver)
+        if paths:
+            reason = (
                 "its address is behind NAT, and no floating IP, "
                 "forward or load balancer leads to it for this protocol and port"
-            ),
-        )
-    return Verdict(
-        DROPPED,
-        reason=f"no uplink with an {' or '.join(f'IPv{version}' for version in sorted(versions))} address leads to it",
-    )
+            )
+            return Verdict(DROPPED, reason=reason)
+    families = " or ".join(f"IPv{version}" for version in sorted(versions))
+    return Verdict(DROPPED, reason=f"no uplink with an {families} address leads to it")
 
 
 def with_each_address(network: Network, check: Check) -> list[Check]:
     """Return a check, and for `deny` also one for each further address of its ports, with the same IP version."""
     request = check.request
-    if check.expect != DENY or check.no_way:
+    if check.expect != DENY or check.no_path:
         return [check]
-    own = network.addresses(network.port(request.sender, "from"))
+    sender_addresses = network.addresses(network.port(request.sender, "from"))
     try:
-        first, version = destination_of(network, request, own)
+        first, version = destination_of(network, request, sender_addresses)
     except (InvalidValue, NotFound):  # the first packet reports this
         return [check]
-    target = [] if is_address(request.to or "") else network.addresses(network.port(request.to or "", "to"))
-    sources = (
-        []
-        if request.source or request.source_mac
-        else [address for address in own if address.version == version and not address.is_link_local][1:]
-    )
-    requests = [request, *(replace(request, source=address.ip, source_mac=address.mac) for address in sources)]
-    further = [
-        address.ip
-        for address in target
-        if address.version == version and address.ip != first and not address.is_link_local
-    ]
-    return [replace(check, request=replace(one, to=to)) for one in requests for to in (request.to, *further)]
+
+    destinations = [request.to]
+    if not is_address(request.to or ""):
+        receiver_addresses = network.addresses(network.port(request.to or "", "to"))
+        destinations += [address.ip for address in _routable(receiver_addresses, version) if address.ip != first]
+    from_each_source = [check]
+    if not request.source and not request.source_mac:
+        for address in _routable(sender_addresses, version)[1:]:  # the check itself uses the first one
+            from_each_source.append(check.with_request(source=address.ip, source_mac=address.mac))
+    return [each.with_request(to=to) for each, to in product(from_each_source, destinations)]

@@ -27,14 +27,27 @@ _LEARNING = Select("Logical_Router", (), ("_uuid", "options")), Select("Logical_
 
 
 class Explanation(NamedTuple):
-    """The verdict with its final reason, the deciding flow as a result, the ports that got the packet, and all of this
-    in one sentence.
+    """What has happened to a packet, and why.
+
+    :param verdict: with its final reason.
+    :param by: the deciding flow, as a result of the module.
+    :param outputs: the ports that got the packet.
+    :param receivers: these ports with the names that people use.
     """
 
     verdict: Verdict
     by: Optional[Row]
     outputs: list[Row]
-    sentence: str
+    receivers: list[Row]
+
+    @property
+    def text(self) -> str:
+        """All of this for people."""
+        return report.outcome_text(self.verdict, self.receivers, self.by)
+
+    def sentence(self, sender: str, to: str) -> str:
+        """Return the text with the ends of the packet."""
+        return report.sentence(sender, to, self.verdict, self.receivers, self.by)
 
 
 class Explainer:
@@ -44,41 +57,39 @@ class Explainer:
     """
 
     def __init__(self, southbound: Client, network: Network, knows_learned: bool) -> None:
-        self._southbound, self._northbound, self._network, self._knows_learned = (
-            southbound,
-            network.northbound,
-            network,
-            knows_learned,
-        )
+        self._southbound = southbound
+        self._northbound = network.northbound
+        self._network = network
+        self._knows_learned = knows_learned
         self.names = network.datapath_names()
         self.rows: dict[str, Row] = {}  # by flow
 
     def read(self, outcomes: Iterable[Outcome], whole: Iterable[Outcome]) -> None:
         """Read the Northbound rows that have decided some outcomes, and all rows on the paths of others."""
-        steps, known = [step for outcome in whole for step in outcome.path], dict[str, str]()
+        steps: list[Step] = []
+        for outcome in whole:
+            steps += outcome.path
+        known_hints: dict[str, str] = {}
         for outcome in outcomes:
-            last = outcome.verdict.step
-            steps += outcome.end or (
-                [step for step in outcome.path if step is last or "_acl" in step.stage] if last else []
-            )
-            known |= outcome.hints
+            steps += _deciding_steps(outcome)
+            known_hints.update(outcome.hints)
         steps = list({(step.datapath, step.flow): step for step in steps}.values())
         if self._northbound and steps:
-            self.rows = rows_of(self._northbound, steps, {**hints(self._southbound, steps), **known})
+            self.rows = rows_of(self._northbound, steps, {**hints(self._southbound, steps), **known_hints})
 
     def allow_for_learning(self, outcome: Outcome) -> Outcome:
         """Return an outcome, or `unknown` if the packet lacks a route or receiver that the real network can learn."""
         last = outcome.verdict.step
-        why = self._unknown_to_databases(last) if last and outcome.verdict.verdict in STOPPED else ""
-        return replace(outcome, verdict=Verdict(UNKNOWN, [], last, why), seen=None) if why else outcome
+        if not last or outcome.verdict.verdict not in STOPPED:
+            return outcome
+        reason = self._unknown_to_databases(last)
+        if not reason:
+            return outcome
+        return replace(outcome, verdict=Verdict(UNKNOWN, [], last, reason), seen=None)
 
     def _unknown_to_databases(self, last: Step) -> str:
-        if (
-            last.stage == "lr_in_ip_routing"
-            and not last.priority
-            and not self._knows_learned
-            and last.datapath in self._learning
-        ):
+        has_no_route = last.stage == "lr_in_ip_routing" and not last.priority
+        if has_no_route and not self._knows_learned and last.datapath in self._learning:
             return (
                 "the router has no static route to the destination, but can learn one; "
                 "set placement to a backup of the Southbound, or add a discard route"
@@ -92,60 +103,66 @@ class Explainer:
     @cached_property
     def _learning(self) -> set[str]:
         """The routers and switches that learn from a routing protocol."""
-        routers, switches = native_rows(self._northbound, *_LEARNING) if self._northbound else ([], [])
-        return {
-            row["_uuid"]
-            for row in (
-                *filter(can_learn, routers),
-                *(row for row in switches if "dynamic-routing-vni" in row["other_config"]),
-            )
-        }
+        if not self._northbound:
+            return set()
+        routers, switches = native_rows(self._northbound, *_LEARNING)
+        learning = {row["_uuid"] for row in routers if can_learn(row)}
+        return learning | {row["_uuid"] for row in switches if "dynamic-routing-vni" in row["other_config"]}
 
     @cached_property
     def _disabled(self) -> set[str]:
         """The ports that are disabled. The tables of port security drop their packets."""
         return {row["name"] for row in native_rows(self._northbound, _DISABLED)[0]} if self._northbound else set()
 
-    def explain(
-        self, outcome: Outcome, sender: str, to: str, workloads: Optional[Mapping[str, str]] = None
-    ) -> Explanation:
+    def explain(self, outcome: Outcome, workloads: Optional[Mapping[str, str]] = None) -> Explanation:
         """Explain an outcome whose rows have been read.
 
-        :param workloads: the names that the sentence uses for ports.
+        :param workloads: the names that the text uses for ports.
         """
         verdict = replace(outcome.verdict)
         last = report.deciding_step(outcome.end or outcome.path, verdict.step, self.rows)
         by = report.to_result(last, self.names, self.rows) if last else None
-        # then a later packet has ended
-        stopped = verdict
-        if last and verdict.verdict == DELIVERED:
-            stopped = Verdict(DROPPED, reason=drop_reason(last), drop=drop_kind(last))
+        if last and verdict.verdict == DELIVERED:  # the request has arrived, and a later packet has ended
+            later = Verdict(DROPPED, reason=drop_reason(last), drop=drop_kind(last))
+            self._refine_reason(later, outcome, last, by)
+            verdict.drop = later.drop
+            verdict.reason += f": {report.outcome_text(later, [], by)}"
+        else:
+            self._refine_reason(verdict, outcome, last, by)
+        outputs = report.delivered(self._network, verdict)
+        names = workloads or {}
+        receivers = [{"port": names.get(output["port"], output["port"])} for output in outputs]
+        return Explanation(verdict, by, outputs, receivers)
+
+    def _refine_reason(self, verdict: Verdict, outcome: Outcome, last: Optional[Step], by: Optional[Row]) -> None:
+        """Replace the reason of a verdict where the Northbound or the real packets tell more than the flow."""
         if any("ct.inv" in step.match for step in outcome.end):
-            stopped.drop = DropKind.INVALID_CONNECTION
-            stopped.reason = (
+            verdict.drop = DropKind.INVALID_CONNECTION
+            verdict.reason = (
                 "connection tracking finds the packet invalid, for instance since it has not tracked the request"
             )
         else:
-            report.explain_acl(stopped, by, self._northbound is not None)
-        if (
-            last
-            and "port_sec" in last.stage
-            and (port := last.outport if last.pipeline == "egress" else last.inport) in self._disabled
-        ):
-            stopped.drop = DropKind.PORT_DISABLED
-            stopped.reason = f"the port {port} is disabled"
-        if (
-            last
-            and verdict.verdict != UNKNOWN
-            and (routers := disabled_routers(self._network, last.stage, last.inport))
-        ):
-            stopped.reason = f"{stopped.reason}; the router {' and '.join(routers)} is disabled"
-        if stopped is not verdict:
-            verdict.drop = stopped.drop
-            verdict.reason += f": {report.outcome_text(stopped, [], by)}"
-        outputs = report.delivered(self._network, verdict)
-        named = [{"port": (workloads or {}).get(output["port"], output["port"])} for output in outputs]
-        return Explanation(verdict, by, outputs, report.sentence(sender, to, verdict, named, by))
+            report.explain_acl(verdict, by, self._northbound is not None)
+        if not last:
+            return
+        port = last.outport if last.pipeline == "egress" else last.inport
+        if "port_sec" in last.stage and port in self._disabled:
+            verdict.drop = DropKind.PORT_DISABLED
+            verdict.reason = f"the port {port} is disabled"
+        if verdict.verdict != UNKNOWN:
+            routers = disabled_routers(self._network, last.stage, last.inport)
+            if routers:
+                verdict.reason += f"; the router {' and '.join(routers)} is disabled"
+
+
+def _deciding_steps(outcome: Outcome) -> list[Step]:
+    """Return the steps among which one has ended the packet."""
+    if outcome.end:
+        return outcome.end
+    last = outcome.verdict.step
+    if not last:
+        return []
+    return [step for step in outcome.path if step is last or "_acl" in step.stage]
 
 
 def disabled_routers(network: Network, stage: str, inport: str) -> list[str]:

@@ -5,20 +5,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
 from ipaddress import ip_address
+from itertools import chain
 from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client
 from ..._base.packets.frames import request as resolution
 from ..._base.program.daemons import Daemons
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.ports import Network, Row
 from ..._ovn.graph.routers import reachable
 from ..._ovn.southbound.wait import synchronise
 from ..copy.conversation import ConversationResult, Question, finish
 from ..copy.fewer_chassis import merge_chassis
+from ..copy.flow_reports import FlowReport
 from ..copy.hosts import Population
 from ..copy.network_copy import NetworkCopy
 from ..copy.placement import Layout, SiteBindings, layout
@@ -65,114 +67,138 @@ class Tester(NamedTuple):
                 northbound.transact([{**_ORDINARY, "where": [["name", "==", name]]} for name in foreign])
                 synchronise(northbound, "sb", lambda: self.databases.client("OVN_Southbound"))
                 network = Network(southbound, northbound)
-            within = reachable(
-                network,
-                [network.port(check.request.sender, "from")["datapath"] for check in checks],
-                through_physical=True,
-            )
-            places = layout(southbound, network, ports, self.site, self.failed, within=within)
-            gateways = {name for check in checks for name in _gateways(network, check)}
-            merge_chassis(
-                northbound,
-                places,
-                [port for check in checks for port in (check.request.sender, *check.via)],
-                gateways,
-                self.is_limited,
-            )
-            with closing(NetworkCopy(self.daemons, self.programs, self.schema, self.databases, places)) as twin:
-                answers = ask(twin, northbound, southbound, places, checks, needed)
-            return [
-                [self._observation(network, places, needed, foreign, check, one) for one in some]
-                for check, some in zip(checks, answers)
-            ]
+            places = self._layout(northbound, southbound, network, ports, checks)
+            with closing(NetworkCopy(self.daemons, self.programs, self.schema, self.databases, places)) as copy:
+                answers = ask(copy, northbound, southbound, places, checks, needed)
+            observer = _Observer(network, places, needed, foreign, self.site, self.failed)
+            observations = []
+            for check, of_check in zip(checks, answers):
+                observations.append([observer.observation(check, answer) for answer in of_check])
+            return observations
 
-    def _observation(
-        self,
-        network: Network,
-        places: Layout,
-        needed: NeededHosts,
-        foreign: Collection[str],
-        check: Check,
-        answer: ConversationResult,
-    ) -> Observation:
-        # they only get copies for other hosts
-        sinks = {*network.mirrors.values()} - {answer.answered_by, *check.via} if answer.arrived else ()
-        answer = replace(answer, arrived=[port for port in answer.arrived if port not in sinks])
+    def _layout(
+        self, northbound: Client, southbound: Client, network: Network, ports: list[str], checks: Sequence[Check]
+    ) -> Layout:
+        """Return the chassis that the packets need, with the ports of each."""
+        switches = [network.port(check.request.sender, "from")["datapath"] for check in checks]
+        within = reachable(network, switches, through_physical=True)
+        places = layout(southbound, network, ports, self.site, self.failed, within=within)
+        on_paths: list[str] = []
+        gateways: set[str] = set()
+        for check in checks:
+            on_paths += [check.request.sender, *check.via]
+            gateways.update(_gateways(network, check))
+        merge_chassis(northbound, places, on_paths, gateways, self.is_limited)
+        return places
+
+
+class _Observer(NamedTuple):
+    """Adds to the results of a copy what is different in the site.
+
+    :param foreign: the ports that lead to another zone or a hardware switch in the site, and to a host in the copy.
+    """
+
+    network: Network
+    places: Layout
+    needed: NeededHosts
+    foreign: Collection[str]
+    site: Optional[SiteBindings]
+    failed: Collection[str]
+
+    def observation(self, check: Check, answer: ConversationResult) -> Observation:
+        """Return what the packets on one path have shown."""
+        answer = self._without_mirror_sinks(check, answer)
         last = answer.end[-1] if answer.end else None
-        seen = observation(
-            network, answer, bool(last and last.next_hop and needed.is_unused(last.outport, last.next_hop))
-        )
-        workloads = [port for port in answer.arrived if port not in foreign and network.port(port, "to")["type"] == ""]
-        limits = [
-            f"{port} is bound to no chassis, so no host receives the packet there"
-            for port in workloads
-            if self.site and port in self.site.unbound
-        ]
-        limits += [
-            f"{port} leads to another zone or a hardware switch, whose rules are not tested"
-            for port in answer.arrived
-            if port in foreign
-        ]
-        guessed = [
-            guess
-            for some in needed.guesses
-            for guess in some
-            if guess.port == answer.answered_by and guess.address in answer.destinations
-        ]
-        limits += [
-            f"no port lists {guess.address}; the copy assumes that the host at {guess.port} has it"
-            for guess in guessed[:1]
-        ]
+        is_unused = bool(last and last.next_hop and self.needed.is_unused(last.outport, last.next_hop))
+        seen = observation(self.network, answer, is_unused)
         if seen.passes:
-            return replace(seen, limits=limits)
-        port = last and (last.outport if last.flow["pipeline"] == "egress" else last.inport)
-        beyond = [name for name in check.via if (row := network.find(name)) and row["type"] in FOREIGN]  # of routers
-        if port in foreign or (beyond and not seen.is_evident):
-            return replace(
-                seen,
-                doubt=(
-                    "the copy cannot show how another zone or a hardware switch handles the packets of "
-                    f"{(*beyond, port)[0]}"
-                ),
-            )
-        return seen if seen.is_evident else replace(seen, obstacle=self._obstacle(network, places, check))
+            return replace(seen, limits=self._limits(answer))
+        foreign_port = self._foreign_port(check, seen, last)
+        if foreign_port:
+            doubt = f"the copy cannot show how another zone or a hardware switch handles the packets of {foreign_port}"
+            return replace(seen, doubt=doubt)
+        if seen.is_evident:
+            return seen
+        return replace(seen, obstacle=self._obstacle(check))
 
-    def _obstacle(self, network: Network, places: Layout, check: Check) -> str:
+    def _without_mirror_sinks(self, check: Check, answer: ConversationResult) -> ConversationResult:
+        """Leave out the ports that only get copies of packets for other hosts."""
+        if not answer.arrived:
+            return answer
+        sinks = set(self.network.mirrors.values()) - {answer.answered_by, *check.via}
+        return replace(answer, arrived=[port for port in answer.arrived if port not in sinks])
+
+    def _limits(self, answer: ConversationResult) -> list[str]:
+        """Return why a request that has arrived in the copy may not arrive in the site."""
+        limits = []
+        for port in answer.arrived:
+            is_workload = port not in self.foreign and self.network.port(port, "to")["type"] == ""
+            if is_workload and self.site and port in self.site.unbound:
+                limits.append(f"{port} is bound to no chassis, so no host receives the packet there")
+        for port in answer.arrived:
+            if port in self.foreign:
+                limits.append(f"{port} leads to another zone or a hardware switch, whose rules are not tested")
+        for guess in chain.from_iterable(self.needed.guesses):
+            if guess.port == answer.answered_by and guess.address in answer.destinations:
+                limits.append(f"no port lists {guess.address}; the copy assumes that the host at {guess.port} has it")
+                break
+        return limits
+
+    def _foreign_port(self, check: Check, seen: Observation, last: Optional[FlowReport]) -> Optional[str]:
+        """Return the port to another zone or a hardware switch at which the copy can have lost a packet."""
+        of_routers = [row["logical_port"] for row in _rows(self.network, check.via) if row["type"] in FOREIGN]
+        if last and last.port in self.foreign:
+            return of_routers[0] if of_routers else last.port
+        if of_routers and not seen.is_evident:
+            return str(of_routers[0])
+        return None
+
+    def _obstacle(self, check: Check) -> str:
         """Return which chassis on the path has failed, or lacks a physical network; empty if none does."""
-        ports, gateways = (
-            [check.request.sender, *check.via, *filter(None, [check.request.to])],
-            _gateways(network, check),
-        )
-        failed = [
-            f"the gateway {name} is on {places.homes[name]}, which has failed"
-            for name in gateways
-            if places.homes.get(name) in self.failed
-        ]
-        if (off := _is_off(places, *ports)) or failed:
-            return off or failed[0]
-        site = self.site.networks if self.site else {}
-        homes = [
-            name
-            for name in dict.fromkeys(places.homes[port] for port in gateways or ports if port in places.homes)
-            if name in site
-        ]
-        physical = [
-            row["options"].get("network_name")
-            for name in ports
-            if (row := network.find(name)) and row["type"] == "localnet"
-        ]
-        missing = [name for name in physical if homes and not any(name in site[home] for home in homes)]
-        return f"{' and '.join(homes)} has no bridge mapping for the physical network {missing[0]}" if missing else ""
+        ports = [check.request.sender, *check.via]
+        if check.request.to:
+            ports.append(check.request.to)
+        without_host = _is_off(self.places, *ports)
+        if without_host:
+            return without_host
+        gateways = _gateways(self.network, check)
+        for gateway in gateways:
+            chassis = self.places.homes.get(gateway)
+            if chassis in self.failed:
+                return f"the gateway {gateway} is on {chassis}, which has failed"
+        return self._missing_bridge_mapping(ports, gateways or ports)
+
+    def _missing_bridge_mapping(self, ports: Sequence[str], exits: Sequence[str]) -> str:
+        """Return which physical network of the `ports` the chassis of all `exits` lack; empty if there is none."""
+        if not self.site:
+            return ""
+        mappings = self.site.networks
+        homes = dict.fromkeys(self.places.homes[port] for port in exits if port in self.places.homes)
+        chassis = [name for name in homes if name in mappings]
+        if not chassis:
+            return ""
+        for row in _rows(self.network, ports):
+            physical = row["options"].get("network_name")
+            if row["type"] == "localnet" and not any(physical in mappings[name] for name in chassis):
+                return f"{' and '.join(chassis)} has no bridge mapping for the physical network {physical}"
+        return ""
+
+
+def _rows(network: Network, names: Iterable[str]) -> list[Row]:
+    """Return the rows of the ports that exist."""
+    return [row for row in map(network.find, names) if row]
 
 
 def _gateways(network: Network, check: Check) -> list[str]:
     """Return the gateways of the routers on the path of a packet."""
-    rows = (network.find(name) for port in check.via for name in (port, f"cr-{port}"))
-    return [*dict.fromkeys(row["logical_port"] for row in rows if row and row["type"] in _GATEWAYS)]
+    gateways = []
+    for port in check.via:
+        gateways += [row["logical_port"] for row in _rows(network, [port, f"cr-{port}"]) if row["type"] in _GATEWAYS]
+    return list(dict.fromkeys(gateways))
 
 
 def ask(
-    twin: NetworkCopy,
+    copy: NetworkCopy,
     northbound: Client,
     southbound: Client,
     places: Layout,
@@ -181,86 +207,102 @@ def ask(
 ) -> list[list[ConversationResult]]:
     """Return what happens to the packets of each expectation, on each of its paths."""
     network = Network(southbound, northbound)
-    if claim(twin, network, places):
+    if claim(copy, network, places):
         network = Network(southbound, northbound)
     answers: dict[Check, list[ConversationResult]] = {check: [] for check in checks}
-    questions, groups = dict[Check, Question](), dict[Optional[str], list[Check]]()
-    for check, found in answers.items():
-        if reason := _is_off(places, check.request.sender, check.request.to):
-            found.append(ConversationResult(reason=reason, was_sent=False))
+    questions: dict[Check, Question] = {}
+    by_gateway: dict[Optional[str], list[Check]] = {}
+    for check, of_check in answers.items():
+        without_host = _is_off(places, check.request.sender, check.request.to)
+        if without_host:
+            of_check.append(ConversationResult(reason=without_host, was_sent=False))
             continue
         questions[check] = _question(network, places, check)
         for gateway in _routers(network, check):
-            groups.setdefault(gateway, []).append(check)
-    for gateway, some in groups.items():  # hosts have one router at a time, and an address is at one port at a time
-        for turn in range(max(map(len, needed.guesses), default=1)):
-            guessed = [guesses[turn % len(guesses)] for guesses in needed.guesses]
-            if turn:
-                twin.forget_neighbors()
+            by_gateway.setdefault(gateway, []).append(check)
+
+    # Hosts have one router at a time, and an address is at one port at a time.
+    for gateway, using_gateway in by_gateway.items():
+        for number, turn in enumerate(needed.turns()):
+            if number > 0:
+                copy.forget_neighbors()
             # a sender does not ask itself
-            own = {(guess.port, guess.address) for guess, guesses in zip(guessed, needed.guesses) if guesses[1:]}
-            asked = [check for check in some if (check.request.sender, questions[check].destination) not in own]
-            hosts = Population(northbound, network, places, [*needed.external(asked), *guessed], gateway).hosts()
-            for check, found in zip(asked, twin.examine(hosts, [questions[check] for check in asked])):
-                answers[check] += found
-    for check, found in answers.items():
-        for answer in (answer for answer in found if answer.unresolved and check.request.to):
-            answer.reason = "; ".join(filter(None, [answer.reason, unannounced(northbound, check.request.to or "")]))
+            asked = [check for check in using_gateway if not turn.is_at_sender(check, questions[check].destination)]
+            hosts = Population(northbound, network, places, [*needed.external(asked), *turn.hosts], gateway).hosts()
+            for check, of_check in zip(asked, copy.examine(hosts, [questions[check] for check in asked])):
+                answers[check] += of_check
+
+    for check, of_check in answers.items():
+        _name_silent_balancers(northbound, check, of_check)
     return [answers[check] for check in checks]
 
 
-def _routers(network: Network, check: Check) -> Iterator[Optional[str]]:
+def _name_silent_balancers(northbound: Client, check: Check, answers: list[ConversationResult]) -> None:
+    """Add to the reason of an unanswered ARP request if it was for a load balancer that OVN does not announce."""
+    for answer in answers:
+        if answer.unresolved and check.request.to:
+            answer.reason = "; ".join(filter(None, [answer.reason, unannounced(northbound, check.request.to)]))
+
+
+def _routers(network: Network, check: Check) -> list[Optional[str]]:
     """Return the router ports that the sender uses.
 
     If nothing tells which of several, a packet that must not pass tries each.
     """
     request = check.request
-    routers = (
-        network.routers(network.port(request.sender, "from")["datapath"])
-        if check.expect == DENY and not request.gateway and not check.mac
-        else []
-    )
-    yield from (row["logical_port"] for row, dummy in routers) if len(routers) > 1 else [request.gateway]
+    if check.expect == DENY and not request.gateway and not check.mac:
+        routers = network.routers(network.port(request.sender, "from")["datapath"])
+        if len(routers) > 1:
+            return [port["logical_port"] for port, _addresses in routers]
+    return [request.gateway]
 
 
 def _is_off(places: Layout, *ports: Optional[str]) -> str:
     """Return why one of the ports has no host; empty if all have one."""
-    failed = ((port, places.failed.get(places.others.get(port, port))) for port in ports if port)
-    return next((f"{port} is on {chassis}, which has failed" for port, chassis in failed if chassis), "")
+    for port in filter(None, ports):
+        chassis = places.failed.get(places.host_port(port))
+        if chassis:
+            return f"{port} is on {chassis}, which has failed"
+    return ""
 
 
-def claim(twin: NetworkCopy, network: Network, places: Layout) -> bool:
+def claim(copy: NetworkCopy, network: Network, places: Layout) -> bool:
     """Let the parents of virtual ports announce their addresses, as keepalived does. Return whether there are any."""
-    rows = {name: network.port(name, "to") for name, parent in places.others.items() if parent not in places.failed}
-    virtual = [(row, places.others[name]) for name, row in rows.items() if row["type"] == "virtual"]
-    for row, parent in virtual:
-        address, mac = row["options"]["virtual-ip"], network.addresses(network.port(parent, "to"))[0].mac
-        twin.wire.send(
-            parent, resolution(mac, address, address).frame(places.parents.get(parent, ("", None))[1]).pack()
-        )
-    if virtual:
-        finish(twin.wire)
-        twin.settle()
-    return bool(virtual)
+    has_claimed = False
+    for name, parent in places.others.items():
+        if parent in places.failed:
+            continue
+        row = network.port(name, "to")
+        if row["type"] != "virtual":
+            continue
+        address = row["options"]["virtual-ip"]
+        mac = network.addresses(network.port(parent, "to"))[0].mac
+        _parent, vlan = places.parents.get(parent, ("", None))
+        copy.wire.send(parent, resolution(mac, address, address).frame(vlan).pack())
+        has_claimed = True
+    if has_claimed:
+        finish(copy.wire)
+        copy.settle()
+    return has_claimed
 
 
 def _question(network: Network, places: Layout, check: Check) -> Question:
-    request, name = check.request, places.others.get(check.request.sender, check.request.sender)
+    request = check.request
+    port = places.host_port(request.sender)
     if request.protocol == "dhcp":
-        return Question(name, None, "ff02::1:2" if request.ip_version == 6 else "255.255.255.255", "dhcp")
+        return Question(port, None, "ff02::1:2" if request.ip_version == 6 else "255.255.255.255", "dhcp")
     sender = network.port(request.sender, "from")
-    own = network.addresses(sender)
-    destination, dummy = destination_of(network, request, own)
-    # its host also has other addresses
-    source = request.source or (own[0].ip if own and sender["type"] == "virtual" else None)
-    mac = request.source_mac and request.source_mac.lower()
+    sender_addresses = network.addresses(sender)
+    destination, _version = destination_of(network, request, sender_addresses)
+    source = request.source
+    if not source and sender_addresses and sender["type"] == "virtual":  # its host also has other addresses
+        source = sender_addresses[0].ip
     return Question(
-        name,
-        source and str(ip_address(source)),
-        destination,
-        request.protocol,
-        request.destination_port,
-        "",
-        mac,
-        check.mac or _NO_PORT,
+        sender=port,
+        source=str(ip_address(source)) if source else None,
+        destination=destination,
+        protocol=request.protocol,
+        destination_port=request.destination_port,
+        source_mac=request.source_mac.lower() if request.source_mac else None,
+        forced_mac=check.mac or _NO_PORT,
     )

@@ -11,12 +11,13 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
+from itertools import chain
 from typing import NamedTuple, Optional, Union
 
 from ..._base.addresses import host, is_address, parse_entry, split_endpoint
 from ..._base.errors import InvalidValue
 from ..._base.ovsdb.client import Select
-from ..._ovn.graph.ports import SECURED, Network, Row
+from ..._ovn.graph.ports import SECURED, Address, Network, Row
 from ..._ovn.graph.routers import Router, Routers, localnet, reachable
 from ..._ovn.graph.walk import walk
 from ..._ovn.southbound.read import native_rows
@@ -55,15 +56,26 @@ class PublicEndpoint(NamedTuple):
 
 def endpoints(text: str, protocol: Optional[str]) -> list[PublicEndpoint]:
     """Return the virtual IP or the backends of a load balancer, without templates."""
-    parts = [split_endpoint(one.strip()) for one in text.split(",")]
-    return [
-        PublicEndpoint(str(ip_address(ip)), *((protocol or "tcp", int(port)) if port.isdecimal() else ()))
-        for ip, port in parts
-        if is_address(ip)
-    ]
+    parsed = []
+    for entry in text.split(","):
+        ip, port = split_endpoint(entry.strip())
+        if not is_address(ip):
+            continue
+        if port.isdecimal():
+            parsed.append(PublicEndpoint(str(ip_address(ip)), protocol or "tcp", int(port)))
+        else:
+            parsed.append(PublicEndpoint(str(ip_address(ip))))
+    return parsed
 
 
-class WayIn(NamedTuple):
+class _Translation(NamedTuple):
+    """What a DNAT rule or a load balancer translates, and into what."""
+
+    outer: PublicEndpoint
+    inner: PublicEndpoint
+
+
+class InboundPath(NamedTuple):
     """A path from the internet.
 
     :param gateway: the router port of the uplink; `None` if the receiver is in the physical network itself.
@@ -85,13 +97,16 @@ class Internet:
         self._addresses: dict[int, str] = {}
         self._connected: dict[str, set[str]] = {}
         self._in_front: dict[str, list[Router]] = {}
-        self._translations: dict[str, dict[str, list[tuple[PublicEndpoint, PublicEndpoint]]]] = {}
+        self._translations: dict[str, dict[str, list[_Translation]]] = {}
 
     def address(self, version: int) -> str:
         """Return an address in no network of the site, and if possible one that no rule names."""
         if version not in self._addresses:
-            own = [f"{one.network or one.ip}" for row in self._network.load() for one in self._network.addresses(row)]
-            used, in_rules = _networks([*own, *self._texts(_USED)]), _networks(self._texts(_RULES))
+            of_ports = []
+            for row in self._network.load():
+                of_ports += [str(address.network or address.ip) for address in self._network.addresses(row)]
+            used = _networks([*of_ports, *self._texts(_USED)])
+            in_rules = _networks(self._texts(_RULES))
             free = [ip for ip in _FAR[version] if not _contains(used, ip)]
             if not free:
                 raise InvalidValue(
@@ -104,11 +119,14 @@ class Internet:
 
     def localnets(self, ports: Iterable[str]) -> set[str]:
         """Return the ports to the physical networks through which some ports reach the internet."""
-        switches = {self._network.port(name, "to")["datapath"] for name in ports}
-        found = {
-            uplink.localnet for switch in switches for router in self._routers_of(switch) for uplink in router.uplinks
-        }
-        return found | {name for switch in switches if (name := self._own_localnet(switch))}
+        names: set[str] = set()
+        for switch in {self._network.port(name, "to")["datapath"] for name in ports}:
+            for router in self._routers_of(switch):
+                names.update(uplink.localnet for uplink in router.uplinks)
+            of_switch = self._own_localnet(switch)
+            if of_switch:
+                names.add(of_switch)
+        return names
 
     def separates(self, sender: Row, receiver: Row) -> bool:
         """Return whether no router of OVN connects two ports, except through a physical network."""
@@ -116,68 +134,77 @@ class Internet:
 
     def may_have_other_uplinks(self, port: Row) -> bool:
         """Return whether a port is connected to another zone or a hardware switch."""
-        return any(
-            row["type"] in _UNSEEN
-            for datapath in self._inside(port["datapath"])
-            for row in self._network.members(datapath)
-        )
+        for datapath in self._inside(port["datapath"]):
+            if any(row["type"] in _UNSEEN for row in self._network.members(datapath)):
+                return True
+        return False
 
-    def ways_to_port(self, port: Row, own: PublicEndpoint) -> list[WayIn]:
-        """Return the paths to an address of a port: through NAT rules and load balancers first, and then without a
-        translation.
+    def paths_to_port(self, port: Row, target: PublicEndpoint) -> list[InboundPath]:
+        """Return the paths to an address of a port: first through NAT rules and load balancers, then the direct
+        ones.
         """
-        ways = [
-            way for to in (*self.leading_to(port, own), own) for way in _through(self._routers_of(port["datapath"]), to)
-        ]
-        return ways + [WayIn(name, None, own) for name in filter(None, [self._own_localnet(port["datapath"])])]
+        paths = []
+        for endpoint in (*self.leading_to(port, target), target):
+            paths += _through(self._routers_of(port["datapath"]), endpoint)
+        of_switch = self._own_localnet(port["datapath"])
+        if of_switch:
+            paths.append(InboundPath(of_switch, None, target))
+        return paths
 
-    def leading_to(self, port: Row, own: PublicEndpoint) -> list[PublicEndpoint]:
+    def leading_to(self, port: Row, target: PublicEndpoint) -> list[PublicEndpoint]:
         """Return what NAT rules and load balancers translate into an address of a port."""
         routers = self._routers_of(port["datapath"])
-        return [
-            *walk([own], lambda inner: [outer for router in routers for outer in self._before(router, inner, own)])
-        ][1:]
+
+        def outer_endpoints(inner: PublicEndpoint) -> list[PublicEndpoint]:
+            outer: list[PublicEndpoint] = []
+            for router in routers:
+                outer += self._before(router, inner, target)
+            return outer
+
+        _target, *leading = walk([target], outer_endpoints)
+        return leading
 
     def shared_addresses(self, port: Row) -> list[str]:
-        """Return the further addresses that a workload may take, as for VRRP: those of its port security, and
-        translated ones that no port has.
+        """Return the further addresses that a workload may take, as for VRRP.
+
+        These are the addresses of its port security, and translated ones that no port has.
         """
-        own = {one.ip for one in self._network.addresses(port)}
-        permitted = [ip for entry in self._security.get(port["logical_port"], ()) for ip in parse_entry(entry).ips]
-        subnets = _parsed(ip.interface for ip in permitted if ip.is_subnet)
+        listed = {address.ip for address in self._network.addresses(port) if address.ip}
+        rules = map(parse_entry, self._security.get(port["logical_port"], ()))
+        permitted = [ip for rule in rules for ip in rule.ips]
         routers = self._routers_of(port["datapath"])
         if not permitted and "unknown" in port["mac"]:
-            links = (one for router in routers for some in router.ports.values() for one in some)
-            subnets = _parsed(str(one.network) for one in links if any(one.is_neighbor(ip) for ip in own if ip))
-        translated = [
-            ip for router in routers if subnets for ip in self._translations_of(router) if _contains(subnets, ip)
-        ]
-        found = [
-            *(ip.address for ip in permitted if not ip.is_subnet),
-            *(ip for ip in translated if not self._network.with_address(ip)),
-        ]
-        return [ip for ip in dict.fromkeys(found) if ip not in own]
+            subnets = _subnets_around(routers, listed)
+        else:
+            subnets = _parsed(ip.interface for ip in permitted if ip.is_subnet)
+
+        shared = [ip.address for ip in permitted if not ip.is_subnet]
+        if subnets:
+            shared += self._translated_without_port(routers, subnets)
+        return [ip for ip in dict.fromkeys(shared) if ip not in listed]
+
+    def _translated_without_port(self, routers: list[Router], subnets: list[IpNetwork]) -> Iterator[str]:
+        """Yield the addresses in some subnets to which routers translate, and which no port has."""
+        for router in routers:
+            for ip in self._translations_of(router):
+                if _contains(subnets, ip) and not self._network.with_address(ip):
+                    yield ip
 
     @cached_property
     def _security(self) -> dict[str, list[str]]:
         rows = native_rows(self._network.northbound, SECURED)[0] if self._network.northbound else []
         return {row["name"]: row["port_security"] for row in rows}
 
-    def ways_to_address(self, to: PublicEndpoint, balancer: Optional[str] = None) -> list[WayIn]:
+    def paths_to_address(self, to: PublicEndpoint, balancer: Optional[str] = None) -> list[InboundPath]:
         """Return the paths to an address, or to that of the load balancer with a uuid."""
         if balancer:
-            return _through(
-                [router for router in self._routers if any(row["_uuid"] == balancer for row in router.balancers)], to
-            )
-        own = [
-            router
-            for router in self._routers
-            if router.serves(to.address) or any(one.ip == to.address for some in router.ports.values() for one in some)
-        ]
-        ways = _through(own, to) or [
-            way for row in self._network.with_address(to.address) for way in self.ways_to_port(row, to) if way.to == to
-        ]
-        return ways or _through(self._routers, to)
+            return _through([router for router in self._routers if _has_balancer(router, balancer)], to)
+        paths = _through([router for router in self._routers if _answers_for(router, to.address)], to)
+        if paths:
+            return paths
+        for port in self._network.with_address(to.address):
+            paths += [path for path in self.paths_to_port(port, to) if path.to == to]
+        return paths or _through(self._routers, to)
 
     @cached_property
     def _routers(self) -> Routers:
@@ -205,44 +232,78 @@ class Internet:
         for outer, backend in self._translations_of(router).get(inner.address, ()):
             if outer.port is None:
                 yield inner._replace(address=outer.address)
-            elif outer.protocol == inner.protocol and (
-                (backend.port or outer.port) == inner.port or (inner == asked and outer.port == asked.port)
-            ):
-                yield outer
+            elif outer.protocol == inner.protocol:
+                leads_to_port = (backend.port or outer.port) == inner.port
+                has_asked_port = inner == asked and outer.port == asked.port
+                if leads_to_port or has_asked_port:
+                    yield outer
 
-    def _translations_of(self, router: Router) -> dict[str, list[tuple[PublicEndpoint, PublicEndpoint]]]:
+    def _translations_of(self, router: Router) -> dict[str, list[_Translation]]:
         if router.datapath not in self._translations:
             self._translations[router.datapath] = _translations(router)
         return self._translations[router.datapath]
 
     def _texts(self, columns: Iterable[tuple[str, str]]) -> list[str]:
         northbound = self._network.northbound
-        tables = (
-            native_rows(northbound, *(Select(table, (), (column,)) for table, column in columns)) if northbound else []
-        )
-        values = [value for rows in tables for row in rows for value in row.values()]
-        return [" ".join(map(host, value)) if not isinstance(value, str) else value for value in values]
+        if not northbound:
+            return []
+        selects = [Select(table, (), (column,)) for table, column in columns]
+        texts = []
+        for row in chain.from_iterable(native_rows(northbound, *selects)):
+            for value in row.values():
+                texts.append(value if isinstance(value, str) else " ".join(map(host, value)))
+        return texts
 
 
-def _translations(router: Router) -> dict[str, list[tuple[PublicEndpoint, PublicEndpoint]]]:
-    """Return the outer and inner endpoint of each DNAT rule and load balancer backend, by inner address."""
-    pairs = [(row["external_ip"], row["logical_ip"], None) for row in router.nat if row["type"] != "snat"]
-    pairs += [(vip, backends, row["protocol"]) for row in router.balancers for vip, backends in row["vips"].items()]
-    found = defaultdict[str, list[tuple[PublicEndpoint, PublicEndpoint]]](list)
-    for outer, inner, protocol in pairs:
+def _router_addresses(router: Router) -> Iterator[Address]:
+    return chain.from_iterable(router.ports.values())
+
+
+def _has_balancer(router: Router, uuid: str) -> bool:
+    return any(row["_uuid"] == uuid for row in router.balancers)
+
+
+def _answers_for(router: Router, ip: str) -> bool:
+    """Return whether an address is that of a router's port, NAT rule or load balancer."""
+    return router.serves(ip) or any(address.ip == ip for address in _router_addresses(router))
+
+
+def _subnets_around(routers: Iterable[Router], ips: set[str]) -> list[IpNetwork]:
+    """Return the subnets of router ports that contain one of the addresses."""
+    subnets = []
+    for router in routers:
+        for address in _router_addresses(router):
+            if any(address.is_neighbor(ip) for ip in ips):
+                subnets.append(str(address.network))
+    return _parsed(subnets)
+
+
+def _translations(router: Router) -> dict[str, list[_Translation]]:
+    """Return the translation of each DNAT rule and load balancer backend, by inner address."""
+    by_address = defaultdict[str, list[_Translation]](list)
+
+    def add(outer: str, inner: str, protocol: Optional[str]) -> None:
         for backend in endpoints(inner, protocol):
-            found[backend.address] += [(one, backend) for one in endpoints(outer, protocol)]
-    return found
+            by_address[backend.address] += [_Translation(public, backend) for public in endpoints(outer, protocol)]
+
+    for row in router.nat:
+        if row["type"] != "snat":
+            add(row["external_ip"], row["logical_ip"], None)
+    for row in router.balancers:
+        for vip, backends in row["vips"].items():
+            add(vip, backends, row["protocol"])
+    return by_address
 
 
-def _through(routers: Iterable[Router], to: PublicEndpoint) -> list[WayIn]:
+def _through(routers: Iterable[Router], to: PublicEndpoint) -> list[InboundPath]:
     """Return the paths to an endpoint through the uplinks of some routers."""
-    return [
-        WayIn(uplink.localnet, uplink.port, to, not uplink.leads_to(to.address) and _is_translated(router, to.address))
-        for router in routers
-        for uplink in router.uplinks
-        if to.version in uplink.versions
-    ]
+    paths = []
+    for router in routers:
+        for uplink in router.uplinks:
+            if to.version in uplink.versions:
+                is_hidden = not uplink.leads_to(to.address) and _is_translated(router, to.address)
+                paths.append(InboundPath(uplink.localnet, uplink.port, to, is_hidden))
+    return paths
 
 
 def _is_translated(router: Router, address: str) -> bool:
@@ -257,11 +318,11 @@ def _networks(texts: Iterable[str]) -> list[IpNetwork]:
 
 
 def _parsed(words: Iterable[str]) -> list[IpNetwork]:
-    found = []
+    networks = []
     for word in words:
         with suppress(ValueError):  # OVN ignores it as well
-            found.append(ip_network(word, strict=False))
-    return found
+            networks.append(ip_network(word, strict=False))
+    return networks
 
 
 def _contains(networks: Iterable[IpNetwork], address: str) -> bool:

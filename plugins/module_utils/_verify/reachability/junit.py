@@ -20,22 +20,28 @@ def junit(checks: list[Row]) -> bytes:
         "testsuites", name="reachability", tests=str(len(checks)), failures=str(len(failures)), errors="0"
     )
     for number in dict.fromkeys(check["expectation"] for check in checks):
-        mine = [check for check in checks if check["expectation"] == number]
-        failed = sum(not check["passed"] for check in mine)
-        suite = ElementTree.SubElement(
-            root, "testsuite", name=mine[0]["name"], tests=str(len(mine)), failures=str(failed), errors="0", skipped="0"
-        )
-        for check in mine:
-            case = ElementTree.SubElement(
-                suite, "testcase", classname=check["name"], name=f"{check['expect']} {check['title']}"
-            )
-            how = f"answered by {check['answered_by']}" + (
-                f", because {check['simulated_because']}" if check["simulated_because"] else ""
-            )
-            if not check["passed"]:
-                failure = ElementTree.SubElement(case, "failure", type=check["verdict"], message=check["summary"])
-                failure.text = "\n".join(
-                    [check["summary"], *(f"{row['table']} {row['name']} {row['uuid']}" for row in check["rows"])]
-                )
-            ElementTree.SubElement(case, "system-out").text = f"{check['summary']}\n{how}"
+        _add_suite(root, [check for check in checks if check["expectation"] == number])
     return printable(ElementTree.tostring(root, encoding="utf-8", xml_declaration=True).decode()).encode()
+
+
+def _add_suite(root: ElementTree.Element, checks: list[Row]) -> None:
+    failed = sum(not check["passed"] for check in checks)
+    suite = ElementTree.SubElement(
+        root, "testsuite", name=checks[0]["name"], tests=str(len(checks)), failures=str(failed), errors="0", skipped="0"
+    )
+    for check in checks:
+        _add_case(suite, check)
+
+
+def _add_case(suite: ElementTree.Element, check: Row) -> None:
+    case = ElementTree.SubElement(
+        suite, "testcase", classname=check["name"], name=f"{check['expect']} {check['title']}"
+    )
+    if not check["passed"]:
+        rows = [f"{row['table']} {row['name']} {row['uuid']}" for row in check["rows"]]
+        failure = ElementTree.SubElement(case, "failure", type=check["verdict"], message=check["summary"])
+        failure.text = "\n".join([check["summary"], *rows])
+    how = f"answered by {check['answered_by']}"
+    if check["simulated_because"]:
+        how += f", because {check['simulated_because']}"
+    ElementTree.SubElement(case, "system-out").text = f"{check['summary']}\n{how}"

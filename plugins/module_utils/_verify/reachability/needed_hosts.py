@@ -8,11 +8,14 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_address, ip_interface
+from itertools import chain
+from typing import NamedTuple, Optional
 
 from ..._base.addresses import Entry, host, is_address, parse_entry
 from ..._base.ovsdb.client import Client, Select
 from ..._base.packets.frames import group_mac
-from ..._ovn.graph.ports import SECURED, Network, Row
+from ..._ovn.graph.ports import SECURED, Address, Network, Row
+from ..._ovn.graph.walk import walk
 from ..._ovn.southbound.read import native_rows
 from ..copy.hosts import ExternalHost, next_hops, virtual_addresses
 from .expect import Check
@@ -29,133 +32,166 @@ _PHYSICAL = ("localnet", "l2gateway")
 _GUESSES = 8  # ports at which the copy puts one address, one after the other
 
 
+class Turn(NamedTuple):
+    """One placement of the addresses that no port lists.
+
+    :param hosts: a host for each of these addresses.
+    :param movable: the port and address of those hosts that are at another port in another turn.
+    """
+
+    hosts: list[ExternalHost]
+    movable: set[tuple[Optional[str], str]]
+
+    def is_at_sender(self, check: Check, destination: str) -> bool:
+        """Return whether the sender of a packet has its destination in this turn, but not in all turns."""
+        return (check.request.sender, destination) in self.movable
+
+
 class NeededHosts:
     """The hosts that can send, forward or receive some packets."""
 
     def __init__(self, northbound: Client, network: Network, checks: Sequence[Check]) -> None:
         balancers, nats, self._groups, secured = native_rows(northbound, *_ROWS)
-        self._network, self._checks = network, checks
-        self._security = {row["name"]: [*map(parse_entry, row["port_security"])] for row in secured}
+        self._network = network
+        self._checks = checks
+        self._security = {row["name"]: list(map(parse_entry, row["port_security"])) for row in secured}
         self._virtual = virtual_addresses(northbound)
         self._switches = defaultdict[str, list[Row]](list)
         for row in network.load():
             if network.datapath(row["datapath"])[1] == "switch":
                 self._switches[row["datapath"]].append(row)
-        translated = [
-            (host(vip), host(backend))
-            for row in balancers
-            for vip, text in row["vips"].items()
-            for backend in text.split(",")
-        ]
-        translated += [(row["external_ip"], row["logical_ip"]) for row in nats]
-        pairs = [
-            (_canonical(before), _canonical(after))
-            for before, after in translated
-            if is_address(before) and is_address(after)
-        ]
-        self._reached = {
-            _canonical(check.request.to) for check in checks if check.request.to and is_address(check.request.to)
-        }
-        while behind := {after for before, after in pairs if before in self._reached} - self._reached:
-            self._reached |= behind
-        broadcasts = {
-            str(one.network.broadcast)
-            for row in network.load()
-            for one in network.addresses(row)
-            if one.version == 4 and one.network is not None
-        }
-        # no host has those
-        self._reached = {address for address in self._reached if not group_mac(address) and address not in broadcasts}
+        self._reached = _unicast(network, _reached_addresses(checks, _translations(balancers, nats)))
         self._hops = set(next_hops(northbound, network))
-        flexible = [datapath for datapath, rows in self._switches.items() if any(map(self._is_flexible, rows))]
-        guesses = [
-            self._guesses(datapath, address) for datapath in flexible for address in sorted(self._reached | self._hops)
-        ]
         # for each address that no port lists, the hosts that can have it
-        self.guesses = [some for some in guesses if 0 < len(some) <= _GUESSES]
+        self.guesses = list(self._all_guesses())
+
+    def _all_guesses(self) -> Iterator[list[ExternalHost]]:
+        addresses = sorted(self._reached | self._hops)
+        for switch, ports in self._switches.items():
+            if not any(map(self._is_flexible, ports)):
+                continue
+            for address in addresses:
+                hosts = self._guesses(switch, address)
+                if 0 < len(hosts) <= _GUESSES:
+                    yield hosts
+
+    def turns(self) -> Iterator[Turn]:
+        """Yield at least one turn, and so many that each address has been at each port that can have it."""
+        for number in range(max(map(len, self.guesses), default=1)):
+            turn = Turn([], set())
+            for candidates in self.guesses:
+                guess = candidates[number % len(candidates)]
+                turn.hosts.append(guess)
+                if len(candidates) > 1:
+                    turn.movable.add((guess.port, guess.address))
+            yield turn
 
     def ports(self) -> list[str]:
         """Return the ports of the hosts."""
-        ends = [
-            end
-            for check in self._checks
-            for end in (check.request.sender, check.request.to)
-            if end and not is_address(end)
-        ]
-        children = [port for row in self._groups if row["vip"] in self._reached for port in row["child_port"]]
-        found = dict.fromkeys([*ends, *children, *(guess.port or "" for some in self.guesses for guess in some)])
-        on_path, wanted = {port for check in self._checks for port in check.via}, self._reached | self._hops
-        for row in (row for rows in self._switches.values() for row in rows if row["type"] in _WORKLOADS):
-            if row["logical_port"] in on_path or not (
-                self._reached if row["type"] in ("virtual", "external") else wanted
-            ).isdisjoint(self._own(row)):
-                found[row["logical_port"]] = None
-        return list(found)
+        names = []
+        on_paths: set[str] = set()
+        for check in self._checks:
+            names += [end for end in (check.request.sender, check.request.to) if end and not is_address(end)]
+            on_paths.update(check.via)
+        for group in self._groups:
+            if group["vip"] in self._reached:
+                names += group["child_port"]
+        names += [guess.port or "" for guess in chain.from_iterable(self.guesses)]
+        for row in chain.from_iterable(self._switches.values()):
+            if row["type"] in _WORKLOADS and (row["logical_port"] in on_paths or self._has_needed_address(row)):
+                names.append(row["logical_port"])
+        return list(dict.fromkeys(names))
+
+    def _has_needed_address(self, row: Row) -> bool:
+        """Return whether a port has an address to which packets go, or is a next hop."""
+        addresses = self._own(row)
+        if not self._reached.isdisjoint(addresses):
+            return True
+        return row["type"] not in ("virtual", "external") and not self._hops.isdisjoint(addresses)
 
     def external(self, checks: Sequence[Check]) -> Iterator[ExternalHost]:
         """Return the hosts that OVN need not know: given senders, and addresses to which packets go."""
         for request in dict.fromkeys(check.request for check in checks):
-            mac = request.source_mac and request.source_mac.lower()
-            own = self._own(self._network.port(request.sender, "from")) if mac else []
-            yield from (
-                ExternalHost(_canonical(source), mac, request.sender)
-                for source in ([request.source] if request.source else own)
-            )
+            mac = request.source_mac.lower() if request.source_mac else None
+            if request.source:
+                yield ExternalHost(_canonical(request.source), mac, request.sender)
+            elif mac:
+                for source in self._own(self._network.port(request.sender, "from")):
+                    yield ExternalHost(_canonical(source), mac, request.sender)
         yield from map(ExternalHost, sorted(self._reached))
 
     def is_unused(self, router_port: str, address: str) -> bool:
         """Return whether no host behind a router port can have an address."""
         row = self._network.find(router_port)
-        row = row and self._network.find(row["options"].get("distributed-port", router_port))
-        peer = row and self._network.find(row["options"].get("peer", ""))
-        if not peer or peer["datapath"] not in self._switches:
-            return bool(row) and not peer
-        rows = self._switches[peer["datapath"]]
-        is_known = address in self._virtual or any(
-            address in self._own(one) or one["type"] in _PHYSICAL for one in rows
-        )
-        return not is_known and not self._guesses(peer["datapath"], address)
+        if row:
+            row = self._network.find(row["options"].get("distributed-port", router_port))
+        if not row:
+            return False
+        peer = self._network.find(row["options"].get("peer", ""))
+        if not peer:
+            return True
+        switch = peer["datapath"]
+        if switch not in self._switches or address in self._virtual:
+            return False
+        if any(address in self._own(port) or port["type"] in _PHYSICAL for port in self._switches[switch]):
+            return False
+        return not self._guesses(switch, address)
 
     def _own(self, row: Row) -> list[str]:
-        return [
-            address
-            for address in (row["options"].get("virtual-ip"), *(address.ip for address in self._network.addresses(row)))
-            if address
-        ]
+        """Return the IP addresses that a port lists."""
+        ips = [row["options"].get("virtual-ip")]
+        ips += [address.ip for address in self._network.addresses(row)]
+        return [ip for ip in ips if ip]
 
     def _is_open(self, row: Row) -> bool:
         """Return whether OVN does not know or limit the addresses of the hosts at a port."""
-        is_limited = any(entry.ips for entry in self._security.get(row["logical_port"], ()))
-        return (
-            row["type"] in ("", *FOREIGN)
-            and not is_limited
-            and ("unknown" in row["mac"] or (bool(row["mac"]) and not self._own(row)))
-        )
+        if row["type"] not in ("", *FOREIGN):
+            return False
+        if any(entry.ips for entry in self._security.get(row["logical_port"], ())):
+            return False
+        has_only_mac = bool(row["mac"]) and not self._own(row)
+        return "unknown" in row["mac"] or has_only_mac
 
     def _is_flexible(self, row: Row) -> bool:
         """Return whether the hosts at a port can have other addresses than its own."""
-        permitted = [ip for entry in self._security.get(row["logical_port"], ()) for ip in entry.ips]
-        return self._is_open(row) or any(ip.is_subnet or ip.address not in self._own(row) for ip in permitted)
+        if self._is_open(row):
+            return True
+        for entry in self._security.get(row["logical_port"], ()):
+            if any(ip.is_subnet or ip.address not in self._own(row) for ip in entry.ips):
+                return True
+        return False
 
     def _guesses(self, switch: str, address: str) -> list[ExternalHost]:
         """Return the hosts of a switch that can have an address which none of its ports lists."""
-        rows, routers = self._switches[switch], [one for dummy, own in self._network.routers(switch) for one in own]
-        senders = {check.request.sender for check in self._checks} if not routers else ()
-        is_near = any(one.network is not None and address in one.network for one in routers) or any(
-            row["logical_port"] in senders for row in rows
-        )
-        entries = [
-            (row["logical_port"], entry)
-            for row in rows
-            if row["type"] == ""
-            for entry in self._security.get(row["logical_port"], ())
-        ]
-        found = [ExternalHost(address, entry.mac, port) for port, entry in entries if _permits(entry, address, is_near)]
-        if not found and is_near and not any(row["type"] in _PHYSICAL for row in rows):
-            found = [ExternalHost(address, None, row["logical_port"]) for row in rows if self._is_open(row)]
-        if not found or address in self._virtual or any(one.ip == address for one in routers):
+        ports = self._switches[switch]
+        routers = []
+        for _port, router_addresses in self._network.routers(switch):
+            routers += router_addresses
+        if address in self._virtual or any(router.ip == address for router in routers):
             return []
-        return [] if any(address in self._own(row) for row in rows) else found
+        is_near = self._is_near(ports, routers, address)
+        hosts = list(self._permitted_hosts(ports, address, is_near))
+        if not hosts and is_near and not any(port["type"] in _PHYSICAL for port in ports):
+            hosts = [ExternalHost(address, None, port["logical_port"]) for port in ports if self._is_open(port)]
+        if hosts and any(address in self._own(port) for port in ports):
+            return []
+        return hosts
+
+    def _is_near(self, ports: list[Row], routers: list[Address], address: str) -> bool:
+        """Return whether an address is in a subnet of a switch. Without a router, a sender there looks for any."""
+        if routers:
+            return any(router.network is not None and address in router.network for router in routers)
+        senders = {check.request.sender for check in self._checks}
+        return any(port["logical_port"] in senders for port in ports)
+
+    def _permitted_hosts(self, ports: list[Row], address: str, is_near: bool) -> Iterator[ExternalHost]:
+        """Yield a host for each rule of port security that permits an address."""
+        for port in ports:
+            if port["type"] != "":
+                continue
+            for entry in self._security.get(port["logical_port"], ()):
+                if _permits(entry, address, is_near):
+                    yield ExternalHost(address, entry.mac, port["logical_port"])
 
 
 def _permits(entry: Entry, address: str, is_near: bool) -> bool:
@@ -163,10 +199,42 @@ def _permits(entry: Entry, address: str, is_near: bool) -> bool:
 
     Its subnets also contain what a machine only forwards, so they count within the network.
     """
-    return any(
-        is_near and ip_address(address) in ip_interface(ip.interface).network if ip.is_subnet else ip.address == address
-        for ip in entry.ips
-    )
+    for ip in entry.ips:
+        if ip.is_subnet:
+            if is_near and ip_address(address) in ip_interface(ip.interface).network:
+                return True
+        elif ip.address == address:
+            return True
+    return False
+
+
+def _translations(balancers: list[Row], nats: list[Row]) -> dict[str, set[str]]:
+    """Return the addresses into which load balancers and NAT rules translate each address."""
+    pairs = [(row["external_ip"], row["logical_ip"]) for row in nats]
+    for row in balancers:
+        for vip, backends in row["vips"].items():
+            pairs += [(host(vip), host(backend)) for backend in backends.split(",")]
+    translations = defaultdict[str, set[str]](set)
+    for before, after in pairs:
+        if is_address(before) and is_address(after):
+            translations[_canonical(before)].add(_canonical(after))
+    return translations
+
+
+def _reached_addresses(checks: Sequence[Check], translations: dict[str, set[str]]) -> set[str]:
+    """Return the destination addresses that the packets have, when they are sent and after each translation."""
+    sent = {_canonical(check.request.to) for check in checks if check.request.to and is_address(check.request.to)}
+    return set(walk(sent, lambda address: translations.get(address, ())))
+
+
+def _unicast(network: Network, addresses: set[str]) -> set[str]:
+    """Leave out multicast and broadcast addresses, which no host has."""
+    broadcasts = set()
+    for row in network.load():
+        for address in network.addresses(row):
+            if address.version == 4 and address.network is not None:
+                broadcasts.add(str(address.network.broadcast))
+    return {ip for ip in addresses if not group_mac(ip) and ip not in broadcasts}
 
 
 def _canonical(address: str) -> str:

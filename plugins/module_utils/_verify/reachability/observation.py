@@ -21,27 +21,25 @@ def observation(network: Network, answer: ConversationResult, is_unused: bool = 
     :param network: that of the copy.
     :param is_unused: whether no host of the real network can have the address whose MAC address the packet waits for.
     """
-    last, reason = next(reversed(answer.end), None), answer.reason
+    last = answer.end[-1] if answer.end else None
+    reason = answer.reason
+    is_stopped = last is not None
     if answer.left and not answer.arrived and not (last and last.is_decisive):
-        last, reason = (
-            None,
-            f"the request left OVN through {answer.left[0]}, where no host of the copy has its destination",
-        )
+        is_stopped = False
+        reason = f"the request left OVN through {answer.left[0]}, where no host of the copy has its destination"
     elif last and last.event is Event.WAITS and not is_unused:
-        reason, last = f"{reason}: the router got no reply to its request for the MAC address of {last.next_hop}", None
-    elif (
-        last
-        and last.event is Event.FLOODS
-        and not (answer.unresolved and network.port(last.inport, "from")["type"] == "localnet")
-    ):
-        last = None  # it continues at other ports, unless it only offers a frame from a physical network to OVN
+        is_stopped = False
+        reason += f": the router got no reply to its request for the MAC address of {last.next_hop}"
+    elif last and last.event is Event.FLOODS:
+        # it continues at other ports, unless it only offers a frame from a physical network to OVN
+        is_stopped = answer.unresolved and network.port(last.inport, "from")["type"] == "localnet"
     return Observation(
-        answer.connects,
-        answer.arrived,
-        answer.answered_by,
-        reason,
-        _stop(network, answer.end) if last else None,
-        answer.is_rejected,
+        connects=answer.connects,
+        arrived=answer.arrived,
+        answered_by=answer.answered_by,
+        reason=reason,
+        stop=_stop(network, answer.end) if is_stopped else None,
+        is_rejected=answer.is_rejected,
         doubt=answer.doubt,
         is_forced=answer.unresolved,
         was_sent=answer.was_sent,
@@ -51,34 +49,33 @@ def observation(network: Network, answer: ConversationResult, is_unused: bool = 
 
 
 def _stop(network: Network, end: Sequence[FlowReport]) -> Stop:
-    hints = {
-        one.flow["_uuid"][:8]: one.flow["external_ids"]["stage-hint"]
-        for one in end
-        if "stage-hint" in one.flow["external_ids"]
-    }
+    hints = {}
+    for report in end:
+        external_ids = report.flow["external_ids"]
+        if "stage-hint" in external_ids:
+            hints[report.flow["_uuid"][:8]] = external_ids["stage-hint"]
     is_invalid = "ct.inv" in end[0].flow["match"]  # connection tracking of the kernel can have another opinion
-    return Stop([_step(network, one) for one in end], hints, end[-1].is_decisive and not is_invalid)
+    return Stop([_step(network, report) for report in end], hints, end[-1].is_decisive and not is_invalid)
 
 
-def _step(network: Network, sighting: FlowReport) -> Step:
+def _step(network: Network, report: FlowReport) -> Step:
     """Return a flow as ovn-trace shows it."""
-    flow, datapath = sighting.flow, network.datapath(sighting.datapath)[2] or sighting.datapath
-    outport = sighting.outport if flow["pipeline"] == "egress" else ""
-    step = Step(
-        datapath,
-        flow["pipeline"],
-        sighting.inport,
-        outport,
-        (),
-        flow["table_id"],
-        sighting.stage,
-        flow["match"],
-        flow["priority"],
-        flow["_uuid"][:8],
+    flow = report.flow
+    northbound_uuid = network.datapath(report.datapath)[2]
+    actions = []
+    for action in actions_of(flow["actions"]):
+        actions.append(f"{action.text};" if action.nested is None else f"{action.text} {{ ... }};")
+    return Step(
+        datapath=northbound_uuid or report.datapath,
+        pipeline=flow["pipeline"],
+        inport=report.inport,
+        outport=report.outport if flow["pipeline"] == "egress" else "",
+        within=(),
+        table=flow["table_id"],
+        stage=report.stage,
+        match=flow["match"],
+        priority=flow["priority"],
+        flow=flow["_uuid"][:8],
+        source=flow["external_ids"].get("source", ""),
+        actions=actions,
     )
-    step.source = flow["external_ids"].get("source", "")
-    step.actions = [
-        f"{action.text};" if action.nested is None else f"{action.text} {{ ... }};"
-        for action in actions_of(flow["actions"])
-    ]
-    return step

@@ -16,6 +16,7 @@ from ..._base.errors import InvalidValue
 from ..._ovn.graph.ports import Network
 from ..trace import report
 from ..trace.addressing import Request, resolve
+from ..trace.rows import rows_met
 from ..trace.tracer import Tracer
 from ..trace.verdict import ANSWERED, Verdict
 from .expect import ALLOW, Check
@@ -55,21 +56,20 @@ class OnePacket:
         backend: Optional[str] = None,
         member: int = 1,
     ) -> None:
-        self._tools, self._request, self._states, self._backend, self._member = (
-            tools,
-            request,
-            list(states),
-            backend,
-            member,
-        )
+        self._tools = tools
+        self._request = request
+        self._states = list(states)
+        self._backend = backend
+        self._member = member
         self._trace()
 
     def _trace(self) -> None:
-        tools, complaints = self._tools, list[str]()
+        tools = self._tools
+        complaints = list[str]()
 
         def run(flow: str) -> str:
-            text, found = tools.program.run(tools.program.command(flow, self._states, member=self._member))
-            complaints.extend(found)
+            text, warnings = tools.program.run(tools.program.command(flow, self._states, member=self._member))
+            complaints.extend(warnings)
             return text
 
         self._network = Network(tools.southbound, tools.northbound)
@@ -80,38 +80,35 @@ class OnePacket:
             if traced.any_backend:
                 traced = tracer.trace(self._packet, backend)
             self._traced = replace(simulated(tracer, self._packet, traced), backend=backend)
-            self._text, self._chassis, self._complaints = (
-                traced.text,
-                tracer.places.names,
-                tracer.complaints(complaints),
-            )
+            self._text = traced.text
+            self._chassis = tracer.places.names
+            self._complaints = tracer.complaints(complaints)
 
     def outcomes(self) -> list[Outcome]:
         """Send real packets if that is possible, and return the outcome of each path.
 
         The first one belongs to the trace.
         """
-        (seen,) = observe(
-            self._tools, [Check(0, "", self._request, ALLOW, None)], [Simulation(self._packet, [self._traced])]
-        )
-        if self._tools.is_copy and not all(one.is_evident for one in seen):
+        check = Check(0, "", self._request, ALLOW, None)
+        (seen,) = observe(self._tools, [check], [Simulation(self._packet, [self._traced])])
+        if self._tools.is_copy and not all(observation.is_evident for observation in seen):
             self._trace()  # only now, the databases have chassis and what these have learned
-        first = combine(self._network, Simulation(self._packet, [self._traced]), seen[:1])
-        return [*first, *(combine(self._network, Simulation(), seen[1:]) if seen[1:] else ())]
+        outcomes = combine(self._network, Simulation(self._packet, [self._traced]), seen[:1])
+        if len(seen) > 1:
+            outcomes += combine(self._network, Simulation(), seen[1:])
+        return outcomes
 
     def worst(self, ignored: Collection[Optional[str]] = ()) -> Outcome:
         """Return the outcome of a path that does not connect, if there is one: a certain one first.
 
         :param ignored: backends whose paths do not count.
         """
-        return min(
-            self.outcomes(),
-            key=lambda outcome: (
-                outcome.backend in ignored,
-                bool(outcome.seen and outcome.seen.connects),
-                not outcome.seen,
-            ),
-        )
+
+        def rank(outcome: Outcome) -> tuple[bool, bool, bool]:
+            connects = outcome.seen is not None and outcome.seen.connects
+            return outcome.backend in ignored, connects, outcome.seen is None
+
+        return min(self.outcomes(), key=rank)
 
     def result(self, outcome: Optional[Outcome] = None) -> Row:
         """Return the result of the module: for an outcome, or else for the trace."""
@@ -120,30 +117,28 @@ class OnePacket:
 
     def explained(self, outcome: Optional[Outcome] = None) -> tuple[Verdict, Row]:
         """Return the final verdict, which has the kind of a drop, and the result of the module."""
-        traced, packet, request = self._traced, self._packet, self._request
+        traced = self._traced
+        packet = self._packet
+        request = self._request
         explainer = Explainer(self._tools.southbound, self._network, self._tools.knows_learned)
         outcome = explainer.allow_for_learning(self._detailed(outcome) if outcome else traced)
         explainer.read([outcome], [traced])
-        verdict, by, outputs, sentence = explainer.explain(outcome, request.sender, request.to or packet.destination)
-        rows, path = explainer.rows, traced.path
+        explanation = explainer.explain(outcome)
+        verdict = explanation.verdict
+        rows = explainer.rows
+        path = traced.path
         return verdict, {
             "verdict": verdict.verdict,
-            "summary": sentence,
+            "summary": explanation.sentence(request.sender, request.to or packet.destination),
             "connects": outcome.seen.connects if outcome.seen else None,
             "answered_by": outcome.answered_by,
             "simulated_because": outcome.simulated_because,
             "reason": verdict.reason or None,
             "answer": verdict.answer,
-            "delivered_to": outputs,
-            "decided_by": by,
+            "delivered_to": explanation.outputs,
+            "decided_by": explanation.by,
             "limits": outcome.limits,
-            "rows": list(
-                {
-                    row["uuid"]: row
-                    for step in (*path, *outcome.end)
-                    if not step.generated and (row := rows.get(step.flow or ""))
-                }.values()
-            ),
+            "rows": rows_met([*path, *outcome.end], rows),
             "load_balancing": report.balancing(path, traced.backend, rows),
             "nat": report.nats(path, rows),
             "gateways": report.gateways(self._network, self._chassis, path),
@@ -158,16 +153,15 @@ class OnePacket:
 
     def _detailed(self, outcome: Outcome) -> Outcome:
         """Return an outcome with the verdict of ovn-trace if the packets confirm it, since that tells more."""
-        seen, verdict = outcome.seen, self._traced.verdict
+        seen = outcome.seen
+        verdict = self._traced.verdict
         if outcome.answered_by != PACKETS or not seen or outcome.verdict.verdict in STOPPED:
             return outcome
-        is_flood = int(self._packet.destination_mac[:2], 16) & 1  # it gets no reply
-        if outcome.path is self._traced.path and (seen.connects or (is_flood and verdict.verdict != ANSWERED)):
+        expects_no_reply = self._packet.is_flooded and verdict.verdict != ANSWERED
+        if outcome.path is self._traced.path and (seen.connects or expects_no_reply):
             return replace(outcome, verdict=verdict, end=[])
-        return replace(
-            outcome,
-            verdict=replace(outcome.verdict, answer=_ANSWERS.get(self._request.protocol) if not seen.arrived else None),
-        )
+        answer = None if seen.arrived else _ANSWERS.get(self._request.protocol)
+        return replace(outcome, verdict=replace(outcome.verdict, answer=answer))
 
 
 def chosen(backend: str, choices: list[str]) -> str:
@@ -175,13 +169,16 @@ def chosen(backend: str, choices: list[str]) -> str:
 
     :raises InvalidValue: the load balancer does not have it.
     """
-    found = [entry for entry in choices if backend in (entry, host(entry))] or [
-        entry for entry in choices if host(entry) == host(backend)
-    ]
-    if choices and not found:
+    for entry in choices:
+        if backend in (entry, host(entry)):
+            return entry
+    for entry in choices:
+        if host(entry) == host(backend):
+            return entry
+    if choices:
         raise InvalidValue(
             f"the load balancer has no backend {backend}",
             option="backend",
             remedy=f"set backend to one of {', '.join(choices)}",
         )
-    return found[0] if found else backend
+    return backend

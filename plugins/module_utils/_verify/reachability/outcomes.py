@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass, field, replace
+from itertools import product
 from typing import NamedTuple, Optional
 
 from ..._base.addresses import host
@@ -112,19 +113,16 @@ class Simulation(NamedTuple):
 
     def guide(self, check: Check) -> Check:
         """Return a check that tells the copy which ports the packet needs."""
-        steps = [step for outcome in self.outcomes for step in outcome.path if not step.generated]
-        outputs = [
-            output
-            for outcome in self.outcomes
-            if outcome.verdict.verdict == UNRESOLVED
-            for output in outcome.verdict.outputs
-            if output.type
-        ]
-        ports = [
-            *(name for step in steps for name in (step.inport, step.outport) if name),
-            *(output.port for output in outputs),
-        ]
-        return replace(check, via=tuple(dict.fromkeys(ports)), mac=self.packet.destination_mac if self.packet else None)
+        ports = []
+        for outcome in self.outcomes:
+            for step in outcome.path:
+                if not step.generated:
+                    ports += [name for name in (step.inport, step.outport) if name]
+        for outcome in self.outcomes:
+            if outcome.verdict.verdict == UNRESOLVED:
+                ports += [output.port for output in outcome.verdict.outputs if output.type]
+        mac = self.packet.destination_mac if self.packet else None
+        return replace(check, via=tuple(dict.fromkeys(ports)), mac=mac)
 
 
 def simulated(tracer: Tracer, packet: Packet, traced: Traced) -> Outcome:
@@ -139,54 +137,59 @@ def simulate(network: Network, tracer: Tracer, request: Request, is_sent: bool =
 
     :param is_sent: whether a host of the copy sends it as well. This host knows its neighbors in a physical network.
     """
+    sender_chooses_mac = is_sent and not request.destination_mac
     try:
         packet = resolve(network, request, tracer.neighbor)
-        ways = tracer.ways(packet)
-        if is_sent and not request.destination_mac and _stays_outside(network, packet, ways):
+        traces = tracer.paths(packet)
+        if sender_chooses_mac and _stays_outside(network, packet, traces):
             return simulate(network, tracer, replace(request, destination_mac=STRANGER))
-        return Simulation(packet, [simulated(tracer, packet, traced) for traced in ways])
+        return Simulation(packet, [simulated(tracer, packet, traced) for traced in traces])
     except NotFound as e:
-        return (
-            _forced(network, tracer, request) if is_sent and not request.destination_mac else Simulation()
-        )._replace(error=e)
+        if sender_chooses_mac:
+            return _forced(network, tracer, request)._replace(error=e)
+        return Simulation(error=e)
     except (Ambiguous, InvalidValue, TraceFailed) as e:
         return Simulation(error=e)
 
 
 def _forced(network: Network, tracer: Tracer, request: Request) -> Simulation:
-    """Trace a packet for whose destination no host answers ARP: to a router or backend if this delivers it, and
-    otherwise to an unknown MAC address.
+    """Trace a packet for whose destination no host answers ARP.
+
+    It goes to a router or backend if this delivers it, and otherwise to an unknown MAC address.
     """
-    unknown = simulate(network, tracer, replace(request, destination_mac=STRANGER))
-    if not unknown.packet:
-        return unknown
+    to_unknown_mac = simulate(network, tracer, replace(request, destination_mac=STRANGER))
+    if not to_unknown_mac.packet:
+        return to_unknown_mac
     switch = network.port(request.sender, "from")["datapath"]
-    macs = [own[0].mac for dummy, own in network.routers(switch) if own]
-    macs += filter(
-        None, (network.mac(switch, host(outcome.backend)) for outcome in unknown.outcomes if outcome.backend)
-    )
-    others = (simulate(network, tracer, replace(request, destination_mac=mac)) for mac in macs)
-    return next((other for other in others if any(map(_reaches_workload, other.outcomes))), unknown)
+    macs: list[Optional[str]] = [addresses[0].mac for _port, addresses in network.routers(switch) if addresses]
+    macs += [network.mac(switch, host(outcome.backend)) for outcome in to_unknown_mac.outcomes if outcome.backend]
+    for mac in filter(None, macs):
+        simulation = simulate(network, tracer, replace(request, destination_mac=mac))
+        if any(map(_reaches_workload, simulation.outcomes)):
+            return simulation
+    return to_unknown_mac
 
 
 def _reaches_workload(outcome: Outcome) -> bool:
     return outcome.verdict.verdict == DELIVERED and any(output.type != "localnet" for output in outcome.verdict.outputs)
 
 
-def _stays_outside(network: Network, packet: Packet, ways: Sequence[Traced]) -> bool:
-    """Return whether a packet from a physical network is for another host of this network, to which a router of OVN
-    would only return it.
-    """
+def _stays_outside(network: Network, packet: Packet, traces: Sequence[Traced]) -> bool:
+    """Return whether a packet from a physical network is for a host there, to which a router would only return it."""
     sender = network.port(packet.inport, "from")
-    if sender["type"] != "localnet" or not all(
-        any(output.port == packet.inport for output in traced.verdict.outputs) for traced in ways
-    ):
+    if sender["type"] != "localnet" or not all(_is_only_returned(packet, traced) for traced in traces):
         return False
-    is_translated = any(translated(step) or balanced(step) for traced in ways for step in traced.path)
-    is_neighbor = any(
-        address.is_neighbor(packet.destination) for dummy, own in network.routers(sender["datapath"]) for address in own
-    )
-    return is_neighbor and not is_translated and all(traced.verdict.verdict != ANSWERED for traced in ways)
+    for _port, addresses in network.routers(sender["datapath"]):
+        if any(address.is_neighbor(packet.destination) for address in addresses):
+            return True
+    return False
+
+
+def _is_only_returned(packet: Packet, traced: Traced) -> bool:
+    """Return whether a packet leaves through the port of its sender, neither translated nor answered."""
+    if traced.verdict.verdict == ANSWERED or any(translated(step) or balanced(step) for step in traced.path):
+        return False
+    return any(output.port == packet.inport for output in traced.verdict.outputs)
 
 
 def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulation]) -> list[list[Observation]]:
@@ -211,25 +214,31 @@ def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulat
 def _disagree(seen: Sequence[Observation], simulation: Simulation) -> bool:
     """Return whether a rule stops all real packets and no simulated one, or the reverse."""
     outcomes = [] if simulation.error else simulation.outcomes
-    verdicts, stops = (
-        [outcome.verdict for outcome in outcomes],
-        [one.stop for one in seen if one.stop and one.stop.is_rule and not (one.passes or one.doubt)],
-    )
-    if len(stops) == len(seen):
-        return any(_gets_past(outcome, stop.steps[0]) for outcome in outcomes for stop in stops)
-    by_rule = [verdict.verdict in STOPPED and verdict.step and is_rule(verdict.step.stage) for verdict in verdicts]
-    return all(one.passes for one in seen) and bool(by_rule) and all(by_rule)
+    stopping_flows = []
+    for observation in seen:
+        if observation.stop and observation.stop.is_rule and not observation.passes and not observation.doubt:
+            stopping_flows.append(observation.stop.steps[0])
+    if len(stopping_flows) == len(seen):
+        return any(_gets_past(outcome, flow) for outcome, flow in product(outcomes, stopping_flows))
+    if not outcomes or not all(observation.passes for observation in seen):
+        return False
+    return all(_is_stopped_by_rule(outcome.verdict) for outcome in outcomes)
+
+
+def _is_stopped_by_rule(verdict: Verdict) -> bool:
+    return verdict.verdict in STOPPED and verdict.step is not None and is_rule(verdict.step.stage)
 
 
 def _gets_past(outcome: Outcome, flow: Step) -> bool:
     """Return whether a simulated packet passes the pipeline of a flow without meeting this flow."""
-    met = [
-        step
-        for step in outcome.path
-        if not step.generated
-        and (step.datapath, step.pipeline, step.inport) == (flow.datapath, flow.pipeline, flow.inport)
-    ]
-    return bool(met) and outcome.verdict.verdict not in STOPPED and _flow(flow) not in map(_flow, met)
+    if outcome.verdict.verdict in STOPPED:
+        return False
+    pipeline = (flow.datapath, flow.pipeline, flow.inport)
+    met = set()
+    for step in outcome.path:
+        if not step.generated and (step.datapath, step.pipeline, step.inport) == pipeline:
+            met.add(_flow(step))
+    return bool(met) and _flow(flow) not in met
 
 
 def combine(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:
@@ -238,75 +247,121 @@ def combine(network: Network, simulation: Simulation, seen: Sequence[Observation
     :param seen: what real packets have shown on each path; empty if none were to be sent.
     :raises OvsdbError: only ovn-trace can answer, and it cannot.
     """
-    if simulation.error and all(one.doubt and not one.passes for one in seen):
+    if simulation.error and all(observation.doubt and not observation.passes for observation in seen):
         if seen:
             simulation.error.notes.append(f"real packets cannot answer either: {seen[0].doubt}")
         raise simulation.error
-    traced, found = simulation.outcomes, list[Outcome]()
-    for one in seen:
-        same = [
-            outcome for outcome in traced if outcome.backend and host(outcome.backend) in one.destinations
-        ] or traced
-        right, why = who_is_right(one, [outcome.verdict for outcome in same])
-        if right == SIMULATION:
-            found += [
-                replace(outcome, limits=[*outcome.limits, *one.limits], simulated_because=why) for outcome in same
-            ]
-        else:
-            found.append(
-                _observed(network, one, same)
-                if right
-                else Outcome(Verdict(UNKNOWN, reason=why), limits=one.limits, answered_by=PACKETS)
-            )
-    return [*found, *_untried(traced, seen)] if seen else [*traced]
+    if not seen:
+        return list(simulation.outcomes)
+    outcomes = []
+    for observation in seen:
+        outcomes += _of_path(network, observation, simulation.outcomes)
+    return [*outcomes, *_untried(simulation.outcomes, seen)]
+
+
+def _of_path(network: Network, seen: Observation, traced: Sequence[Outcome]) -> list[Outcome]:
+    """Return the outcome of the path that real packets have taken, or those of ovn-trace if it is right."""
+    same_path = _with_backend_among(traced, seen.destinations) or traced
+    right, why = who_is_right(seen, [outcome.verdict for outcome in same_path])
+    if right == PACKETS:
+        return [_observed(network, seen, same_path)]
+    if right == SIMULATION:
+        return [replace(outcome, limits=outcome.limits + seen.limits, simulated_because=why) for outcome in same_path]
+    return [Outcome(Verdict(UNKNOWN, reason=why), limits=seen.limits, answered_by=PACKETS)]
+
+
+def _with_backend_among(traced: Sequence[Outcome], addresses: Collection[str]) -> list[Outcome]:
+    return [outcome for outcome in traced if outcome.backend and host(outcome.backend) in addresses]
 
 
 def _untried(traced: Sequence[Outcome], seen: Sequence[Observation]) -> Iterator[Outcome]:
     """Return the outcomes for paths that ovn-trace knows, and the copy lacks."""
-    tried = {address for one in seen for address in one.destinations}
-    others = [outcome for outcome in traced if outcome.backend and host(outcome.backend) not in tried]
-    if len(others) < sum(bool(outcome.backend) for outcome in traced):
-        yield from (
-            replace(outcome, simulated_because=f"no packet of the copy went to the backend {outcome.backend}")
-            for outcome in others
-        )
-    elif (
-        len(seen) < len(traced)
-        and not any(one.is_evident or one.doubt for one in seen)
-        and any(outcome.verdict.verdict not in STOPPED for outcome in traced)
-    ):
-        yield Outcome(
-            Verdict(UNKNOWN, reason="ovn-trace lets the packet pass on a path that the copy lacks"), answered_by=PACKETS
-        )
+    tried: set[str] = set()
+    for observation in seen:
+        tried.update(observation.destinations)
+    if _with_backend_among(traced, tried):
+        for outcome in traced:
+            if outcome.backend and host(outcome.backend) not in tried:
+                yield replace(outcome, simulated_because=f"no packet of the copy went to the backend {outcome.backend}")
+        return
+    if len(seen) >= len(traced) or any(observation.is_evident or observation.doubt for observation in seen):
+        return
+    if any(outcome.verdict.verdict not in STOPPED for outcome in traced):
+        reason = "ovn-trace lets the packet pass on a path that the copy lacks"
+        yield Outcome(Verdict(UNKNOWN, reason=reason), answered_by=PACKETS)
 
 
 def _observed(network: Network, seen: Observation, traced: Sequence[Outcome]) -> Outcome:
     """Return what packets have shown, with the path of ovn-trace where it agrees."""
-    end, hints = (seen.stop.steps, seen.stop.hints) if seen.stop and not seen.obstacle else ([], {})
+    end: list[Step] = []
+    hints: dict[str, str] = {}
+    if seen.stop and not seen.obstacle:
+        end = seen.stop.steps
+        hints = seen.stop.hints
     last = end[-1] if end else None
+
     if seen.passes:
-        outputs = [Output(port, network.port(port, "to")["type"], (), False) for port in seen.arrived]
-        verdict = Verdict(DELIVERED if seen.arrived else ANSWERED, outputs, last, "" if seen.connects else seen.reason)
-        same = [outcome for outcome in traced if outcome.verdict.verdict not in (*STOPPED, UNKNOWN)]
-        same.sort(key=lambda outcome: not any(output.port in seen.arrived for output in outcome.verdict.outputs))
+        verdict = _passing_verdict(network, seen, last)
+        agreeing = _passing_trace(seen, traced)
     else:
-        reasons = [*map(drop_reason, end[-1:]), *([seen.reason] if seen.is_forced else [])]
-        verdict = Verdict(REJECTED if seen.is_rejected else DROPPED, [], last, seen.obstacle or "; ".join(reasons))
-        verdict.drop = drop_kind(last) if last else None
-        same = [outcome for outcome in traced if end and _ends_at(outcome, end)]
-        # ovn-trace has more details
-        if same and same[0].verdict.verdict == verdict.verdict and (seen.is_evident or not seen.is_forced):
-            return replace(same[0], limits=seen.limits, seen=seen, answered_by=PACKETS)
-    backend = next(
-        (outcome.backend for outcome in traced if outcome.backend and host(outcome.backend) in seen.destinations), None
+        verdict = _stopping_verdict(seen, last)
+        agreeing = _trace_ending_at(end, traced)
+        if agreeing and agreeing.verdict.verdict == verdict.verdict and (seen.is_evident or not seen.is_forced):
+            # ovn-trace has more details
+            return replace(agreeing, limits=seen.limits, seen=seen, answered_by=PACKETS)
+
+    to_same_backend = _with_backend_among(traced, seen.destinations)
+    return Outcome(
+        verdict=verdict,
+        path=agreeing.path if agreeing else [],
+        backend=to_same_backend[0].backend if to_same_backend else None,
+        limits=seen.limits,
+        end=end,
+        hints=hints,
+        seen=seen,
+        answered_by=PACKETS,
     )
-    return Outcome(verdict, same[0].path if same else [], backend, seen.limits, end, hints, seen, PACKETS)
 
 
-def _ends_at(outcome: Outcome, end: Sequence[Step]) -> bool:
-    """Return whether ovn-trace ends a packet at the flows at which the real one has ended."""
-    last = outcome.verdict.step
-    return last is not None and _flow(last) == _flow(end[-1]) and {*map(_flow, end)} <= {*map(_flow, outcome.path)}
+def _passing_verdict(network: Network, seen: Observation, last: Optional[Step]) -> Verdict:
+    outputs = [Output(port, network.port(port, "to")["type"], (), False) for port in seen.arrived]
+    reason = "" if seen.connects else seen.reason
+    return Verdict(DELIVERED if seen.arrived else ANSWERED, outputs, last, reason)
+
+
+def _stopping_verdict(seen: Observation, last: Optional[Step]) -> Verdict:
+    reasons = []
+    if last:
+        reasons.append(drop_reason(last))
+    if seen.is_forced:
+        reasons.append(seen.reason)
+    return Verdict(
+        REJECTED if seen.is_rejected else DROPPED,
+        step=last,
+        reason=seen.obstacle or "; ".join(reasons),
+        drop=drop_kind(last) if last else None,
+    )
+
+
+def _passing_trace(seen: Observation, traced: Sequence[Outcome]) -> Optional[Outcome]:
+    """Return a trace whose packet passes, if possible to a port at which the real one has arrived."""
+    passing = [outcome for outcome in traced if outcome.verdict.verdict not in (*STOPPED, UNKNOWN)]
+    for outcome in passing:
+        if any(output.port in seen.arrived for output in outcome.verdict.outputs):
+            return outcome
+    return passing[0] if passing else None
+
+
+def _trace_ending_at(end: Sequence[Step], traced: Sequence[Outcome]) -> Optional[Outcome]:
+    """Return the first trace that ends at the flows at which the real packet has ended."""
+    if not end:
+        return None
+    flows = set(map(_flow, end))
+    for outcome in traced:
+        last = outcome.verdict.step
+        if last and _flow(last) == _flow(end[-1]) and flows.issubset(map(_flow, outcome.path)):
+            return outcome
+    return None
 
 
 def _flow(step: Step) -> tuple[object, ...]:

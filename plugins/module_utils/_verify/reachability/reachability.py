@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, islice
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.addresses import host
 from ..._ovn.graph.ports import Network
 from ..proof.source import FlowSource
 from ..trace.addressing import Request
+from ..trace.rows import rows_met
 from ..trace.verdict import ANSWERED, DELIVERED, DROPPED, UNKNOWN, UNRESOLVED, Verdict
 from .ends import Ends
 from .every_packet import PROVEN, Proof, check_options, prove, summary
@@ -22,48 +23,75 @@ from .outcomes import Outcome, Simulation, Tools, combine, observe, simulate
 from .rule import STOPPED, Observation
 
 Row = dict[str, Any]
-Result = tuple[Check, Outcome, bool]  # with whether it meets the expectation
+
 _DECIDING = ("ACL", "Logical_Router_Policy", "Logical_Router_Static_Route", "NAT", "Load_Balancer", "QoS")
+
+
+class _Result(NamedTuple):
+    """The outcome of a packet, and whether it meets the expectation."""
+
+    check: Check
+    outcome: Outcome
+    passed: bool
 
 
 def check(tools: Tools, expectations: list[Row], state: str, member: int = 1) -> tuple[list[Row], list[str], list[str]]:
     """Return the result for every packet, the ports that were left out, and the warnings of ovn-trace."""
-    every = [(number, entry) for number, entry in enumerate(expectations) if entry.get("packets") == ANY]
-    for number, entry in every:
+    to_prove = [(number, entry) for number, entry in enumerate(expectations) if entry.get("packets") == ANY]
+    for number, entry in to_prove:
         check_options(entry, f"expectations[{number}]", state)
+
     with tools.tracer(state, member) as (network, tracer, complaints):
         ends = Ends(network, tools.network)
-        groups = expand(ends, expectations)
-        checks = [entry for entry in chain.from_iterable(groups) if not entry.no_way]
-        simulations = [simulate(network, tracer, entry.request, bool(tools.observe)) for entry in checks]
-        proofs = prove(FlowSource(tools.southbound), ends, tracer, every, tools.program.deadline) if every else []
+        connections = expand(ends, expectations)
+        checks = [packet for packet in chain.from_iterable(connections) if not packet.no_path]
+        simulations = [simulate(network, tracer, packet.request, bool(tools.observe)) for packet in checks]
+        proofs = []
+        if to_prove:
+            proofs = prove(FlowSource(tools.southbound), ends, tracer, to_prove, tools.program.deadline)
         complaints = tracer.complaints(complaints)
     observed = _observe(tools, checks, simulations)
+
     explainer = Explainer(tools.southbound, network, tools.knows_learned)
-    single = (_result(network, explainer, *each) for each in zip(checks, simulations, observed))
-    results = [*(_decisive(group, single) for group in groups), *map(_proven, proofs)]
-    explainer.read(
-        [outcome for _entry, outcome, _passed in results],
-        [outcome for _entry, outcome, passed in results if not passed],
-    )
-    reports = [_report(explainer, ends.names.of_ports if result[0].words else {}, *result) for result in results]
-    for proof, report in zip(proofs, reports[len(groups) :]):
-        report.update(
-            verdict=proof.result,
-            summary=summary(proof, report["rows"]),
-            packet=proof.example.match if proof.example else None,
-        )
-    return sorted(reports, key=lambda entry: entry["expectation"]), [*ends.left_out], complaints
+    of_packets = (_result(network, explainer, *packet) for packet in zip(checks, simulations, observed))
+    results = [_decisive(connection, of_packets) for connection in connections]
+    reports = _reports(explainer, ends, results, proofs)
+    return reports, list(ends.left_out), complaints
 
 
-def _decisive(group: Sequence[Check], results: Iterator[Result]) -> Result:
-    """Take the results of the packets of one connection, and return the first one that fails `deny` or meets `allow`,
-    or else the first one.
+def _reports(explainer: Explainer, ends: Ends, results: list[_Result], proofs: list[Proof]) -> list[Row]:
+    """Return the results of single packets and of proofs as data, in the order of the expectations."""
+    of_proofs = [_proven(proof) for proof in proofs]
+    outcomes = [result.outcome for result in results + of_proofs]
+    failed = [result.outcome for result in results + of_proofs if not result.passed]
+    explainer.read(outcomes, failed)
+
+    reports = []
+    for result in results:
+        workloads = ends.names.of_ports if result.check.words else {}
+        reports.append(_report(explainer, workloads, result))
+    for proof, result in zip(proofs, of_proofs):
+        report = _report(explainer, {}, result)
+        report["verdict"] = proof.result
+        report["summary"] = summary(proof, report["rows"])
+        report["packet"] = proof.example.match if proof.example else None
+        reports.append(report)
+    return sorted(reports, key=lambda report: report["expectation"])
+
+
+def _decisive(connection: Sequence[Check], of_packets: Iterator[_Result]) -> _Result:
+    """Return the first result of a connection's packets that fails `deny` or meets `allow`, or else the first one.
+
+    :param of_packets: begins with the results of these packets, which this function consumes.
     """
-    first = group[0]
-    if first.no_way:
-        return first, Outcome(first.no_way), first.expect == DENY and first.no_way.verdict in STOPPED
-    return (min if first.expect == DENY else max)([*islice(results, len(group))], key=lambda result: result[2])
+    first = connection[0]
+    if first.no_path:
+        passed = first.expect == DENY and first.no_path.verdict in STOPPED
+        return _Result(first, Outcome(first.no_path), passed)
+    results = list(islice(of_packets, len(connection)))
+    if first.expect == DENY:
+        return min(results, key=lambda result: result.passed)
+    return max(results, key=lambda result: result.passed)
 
 
 def _observe(tools: Tools, checks: Sequence[Check], simulations: list[Simulation]) -> list[list[Observation]]:
@@ -72,7 +100,9 @@ def _observe(tools: Tools, checks: Sequence[Check], simulations: list[Simulation
     Simulate those again that ovn-trace must judge, if only now its databases have chassis and what these have learned.
     """
     observed = observe(tools, checks, simulations)
-    again = [index for index, seen in enumerate(observed) if tools.is_copy and not all(one.is_evident for one in seen)]
+    if not tools.is_copy:
+        return observed
+    again = [index for index, seen in enumerate(observed) if not all(path.is_evident for path in seen)]
     if again:
         with tools.tracer() as (network, tracer, dummy):
             for index in again:
@@ -82,20 +112,21 @@ def _observe(tools: Tools, checks: Sequence[Check], simulations: list[Simulation
 
 def _result(
     network: Network, explainer: Explainer, entry: Check, simulation: Simulation, seen: Sequence[Observation]
-) -> Result:
+) -> _Result:
     """Return the outcome that tells most about a packet, and whether all of its paths meet the expectation."""
     with named(entry):
         outcomes = [*map(explainer.allow_for_learning, combine(network, simulation, seen))]
     if entry.backends:
-        outcomes = [
-            outcome for outcome in outcomes if not outcome.backend or host(outcome.backend) in entry.backends
-        ] or outcomes
-    is_flood = bool(simulation.packet and int(simulation.packet.destination_mac[:2], 16) & 1)
-    met = [(meets(entry, outcome, is_flood), outcome) for outcome in outcomes]
-    passed, outcome = min(
-        met, key=lambda one: (one[0], one[1].verdict.verdict == UNKNOWN, not one[1].simulated_because)
-    )
-    return entry, outcome, passed
+        to_target = [outcome for outcome in outcomes if not outcome.backend or host(outcome.backend) in entry.backends]
+        outcomes = to_target or outcomes
+    is_flood = simulation.packet is not None and simulation.packet.is_flooded
+    results = [_Result(entry, outcome, meets(entry, outcome, is_flood)) for outcome in outcomes]
+    return min(results, key=_rank)
+
+
+def _rank(result: _Result) -> tuple[bool, bool, bool]:
+    """Order failures first, among them certain verdicts, and then those that real packets could not confirm."""
+    return result.passed, result.outcome.verdict.verdict == UNKNOWN, not result.outcome.simulated_because
 
 
 def meets(entry: Check, outcome: Outcome, is_flood: bool = False) -> bool:
@@ -105,7 +136,8 @@ def meets(entry: Check, outcome: Outcome, is_flood: bool = False) -> bool:
     is given. A simulation has no replies, and a flood gets none, so there the request must arrive, or wait for a MAC
     address that only a host can provide.
     """
-    verdict, seen = outcome.verdict, outcome.seen
+    verdict = outcome.verdict
+    seen = outcome.seen
     if entry.expect == DENY:
         return verdict.verdict in STOPPED
     if seen and not is_flood:
@@ -115,47 +147,45 @@ def meets(entry: Check, outcome: Outcome, is_flood: bool = False) -> bool:
     return verdict.verdict in (DELIVERED, ANSWERED, UNRESOLVED)
 
 
-def _proven(proof: Proof) -> Result:
+def _proven(proof: Proof) -> _Result:
     """Return the result for all packets in the form of a single one: that of the example, if there is one."""
     outcome = Outcome(proof.traced.verdict, proof.traced.path) if proof.traced else Outcome(Verdict(DROPPED))
-    return (
-        Check(proof.number, proof.name, Request(*proof.ends, protocol=ANY), DENY, None),
-        outcome,
-        proof.result == PROVEN,
-    )
+    sender, to = proof.ends
+    entry = Check(proof.number, proof.name, Request(sender, to, protocol=ANY), DENY, None)
+    return _Result(entry, outcome, proof.result == PROVEN)
 
 
-def _report(explainer: Explainer, workloads: Mapping[str, str], entry: Check, outcome: Outcome, passed: bool) -> Row:
+def _report(explainer: Explainer, workloads: Mapping[str, str], result: _Result) -> Row:
     """Return a result as data.
 
     :param workloads: the names to use for ports.
     """
-    verdict, by, outputs, sentence = explainer.explain(outcome, entry.connection.sender, entry.destination, workloads)
-    steps = [] if passed else [step for step in (*outcome.path, *outcome.end) if not step.generated]
-    met = {
-        row["uuid"]: row for step in steps if (row := explainer.rows.get(step.flow or "")) and row["table"] in _DECIDING
-    }
+    entry, outcome, passed = result
+    explanation = explainer.explain(outcome, workloads)
+    sentence = explanation.sentence(entry.connection.sender, entry.destination)
+    rows = [] if passed else rows_met([*outcome.path, *outcome.end], explainer.rows)
+    was_sent = not entry.no_path and entry.request.protocol != ANY
     return {
         "expectation": entry.number,
         "name": entry.name,
         "title": entry.title,
         "from": entry.connection.sender,
         "to": entry.connection.to,
-        "sent_by": None if entry.no_way or entry.request.protocol == ANY else entry.request.sender,
-        "sent_to": None if entry.no_way or entry.request.protocol == ANY else entry.request.to,
+        "sent_by": entry.request.sender if was_sent else None,
+        "sent_to": entry.request.to if was_sent else None,
         "sent_to_port": entry.request.destination_port,
         "protocol": entry.request.protocol,
         "destination_port": entry.connection.port,
         "expect": entry.expect,
         "passed": passed,
-        "verdict": verdict.verdict,
+        "verdict": explanation.verdict.verdict,
         "answered_by": outcome.answered_by,
         "simulated_because": outcome.simulated_because,
-        "delivered_to": [output["port"] for output in outputs],
+        "delivered_to": [output["port"] for output in explanation.outputs],
         "backend": outcome.backend,
         "summary": sentence if passed else f"{entry.expect} expected, but {sentence}",
-        "decided_by": by,
+        "decided_by": explanation.by,
         "limits": outcome.limits,
-        "rows": list(met.values()),
+        "rows": [row for row in rows if row["table"] in _DECIDING],
         "packet": None,
     }

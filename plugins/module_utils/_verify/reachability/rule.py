@@ -17,7 +17,8 @@ from ..._base.errors import OvsdbError
 from ..trace.parse import Step
 from ..trace.verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNRESOLVED, Verdict
 
-PACKETS, SIMULATION = "packets", "simulation"
+PACKETS = "packets"
+SIMULATION = "simulation"
 STOPPED = (DROPPED, REJECTED)
 _UNAVAILABLE = ("invalid_value", "not_found", "program_missing", "other_release", "not_isolated")  # codes of errors
 
@@ -87,26 +88,57 @@ def is_unavailable(error: OvsdbError, deadline: float) -> bool:
     return error.code in _UNAVAILABLE or time.monotonic() > deadline - 1
 
 
-def who_is_right(seen: Observation, simulated: Collection[Verdict]) -> tuple[Optional[str], str]:
-    """Return `PACKETS`, `SIMULATION` or `None`, and why the packets are not right.
+class Ruling(NamedTuple):
+    """Which answer counts.
+
+    :param right: `PACKETS`, `SIMULATION`, or `None` for neither.
+    :param why: why the packets are not right.
+    """
+
+    right: Optional[str]
+    why: str = ""
+
+
+def who_is_right(seen: Observation, simulated: Collection[Verdict]) -> Ruling:
+    """Decide between real packets and ovn-trace.
 
     :param simulated: what ovn-trace says about the paths that the packets can have taken; empty if it cannot tell.
     """
     if seen.is_evident:
-        return PACKETS, ""
+        return Ruling(PACKETS)
     if seen.doubt:
-        return SIMULATION if simulated else None, seen.doubt
-    waits = bool(seen.stop and seen.stop.steps[-1].stage.endswith("arp_request"))
-    passing = [
-        one for one in simulated if one.verdict in (DELIVERED, ANSWERED) or (one.verdict == UNRESOLVED and not waits)
-    ]
-    ports = ", ".join(
-        dict.fromkeys(output.port for one in passing if one.verdict != UNRESOLVED for output in one.outputs)
-    )
-    against = f", although ovn-trace lets it pass{f' to {ports}' if ports else ''}" if passing else ""
-    if seen.stop:
-        if len(passing) < max(len(simulated), 1):
-            return PACKETS, ""
-        return None, f"the request ended in table {seen.stop.steps[-1].stage} of the copy{against}"
-    why = f"{seen.reason}, and no flow of the copy stopped it{against}" if seen.was_sent else seen.reason
-    return SIMULATION if seen.was_sent and simulated and all(one.verdict in STOPPED for one in simulated) else None, why
+        return Ruling(SIMULATION if simulated else None, seen.doubt)
+
+    if seen.stop:  # no rule has stopped the packet: something is missing, perhaps only in the copy
+        stage = seen.stop.steps[-1].stage
+        passing = _passing(simulated, waits_in_copy=stage.endswith("arp_request"))
+        if simulated and len(passing) == len(simulated):
+            return Ruling(None, f"the request ended in table {stage} of the copy{_objection(passing)}")
+        return Ruling(PACKETS)
+
+    if not seen.was_sent:
+        return Ruling(None, seen.reason)
+    passing = _passing(simulated, waits_in_copy=False)
+    why = f"{seen.reason}, and no flow of the copy stopped it{_objection(passing)}"
+    if simulated and all(verdict.verdict in STOPPED for verdict in simulated):
+        return Ruling(SIMULATION, why)
+    return Ruling(None, why)
+
+
+def _passing(simulated: Collection[Verdict], waits_in_copy: bool) -> list[Verdict]:
+    """Return the verdicts with which a simulated packet gets further than the real one."""
+    further = (DELIVERED, ANSWERED) if waits_in_copy else (DELIVERED, ANSWERED, UNRESOLVED)
+    return [verdict for verdict in simulated if verdict.verdict in further]
+
+
+def _objection(passing: list[Verdict]) -> str:
+    """Return the end of a sentence that says where ovn-trace delivers a packet; empty if it does not."""
+    if not passing:
+        return ""
+    ports = []
+    for verdict in passing:
+        if verdict.verdict != UNRESOLVED:
+            ports += [output.port for output in verdict.outputs]
+    if not ports:
+        return ", although ovn-trace lets it pass"
+    return f", although ovn-trace lets it pass to {', '.join(dict.fromkeys(ports))}"

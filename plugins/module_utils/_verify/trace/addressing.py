@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Choose the addresses of a packet as its sender does: its own addresses, and the MAC address that ARP or neighbor
-discovery returns.
-"""
+"""Choose the IP and MAC addresses of a packet as its sender does, with DHCP routes, ARP and neighbor discovery."""
 
 from __future__ import annotations
 
@@ -11,7 +9,7 @@ import contextlib
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from ipaddress import ip_address, ip_network
-from typing import Any, Optional
+from typing import Optional
 
 # the module reports a missing library when it runs; its documentation does not need one
 with contextlib.suppress(ImportError):
@@ -31,10 +29,13 @@ from .causes import (
     unannounced,
 )
 from .neighbors import NeighborReply
-from .packet import BROADCAST, PROTOCOLS, Packet, check_ports, group_mac
+from .packet import BROADCAST, PROTOCOLS, Packet, check_ports, group_mac, solicited_node
 
-_ROUTERS, _DHCP_SERVERS = "ff02::2", "ff02::1:2"
+_ROUTERS = "ff02::2"
+_DHCP_SERVERS = "ff02::1:2"
+_WITHOUT_DESTINATION = ("dhcp", "rs")  # protocols whose requests go to all servers or routers
 Neighbor = Callable[[Packet], Optional[NeighborReply]]
+_RouterPorts = list[tuple[Row, list[Address]]]
 
 
 @dataclass(frozen=True)
@@ -63,12 +64,12 @@ class Request:
         if self.protocol not in PROTOCOLS:
             raise InvalidValue(f"must be one of {', '.join(PROTOCOLS)}, not {self.protocol!r}", option="protocol")
         check_ports(self.protocol, self.source_port, self.destination_port)
-        if self.to is None and self.protocol not in ("dhcp", "rs"):
+        if self.to is None and self.protocol not in _WITHOUT_DESTINATION:
             raise InvalidValue("missing", option="to", remedy="set it to the destination port or address of the packet")
         for name, mac in (("source_mac", self.source_mac), ("destination_mac", self.destination_mac)):
             if mac is not None and not is_mac(mac):
                 raise InvalidValue(
-                    f"{name}: {mac!r} is not a valid MAC address", remedy="write it like 02:00:00:00:00:01"
+                    f"{mac!r} is not a valid MAC address", option=name, remedy="write it like 02:00:00:00:00:01"
                 )
         if self.source is not None and not is_address(self.source):
             raise InvalidValue(f"{self.source!r} is not a valid IP address", option="source")
@@ -90,33 +91,28 @@ def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
     sender = network.port(request.sender, "from")
     tagged = _of_vlan(network, sender, request.vlan) if request.vlan else None
     if tagged:  # OVN removes the tag
-        sender, request = tagged, replace(request, vlan=None)
-    own = network.addresses(sender) if network.datapath(sender["datapath"])[1] == "switch" else []
+        sender = tagged
+        request = replace(request, vlan=None)
+    is_on_switch = network.datapath(sender["datapath"])[1] == "switch"
+    sender_addresses = network.addresses(sender) if is_on_switch else []
     inport = _inport(network, sender)
-    source_mac = request.source_mac or (own[0].mac if own else None)
-    if source_mac is None:
-        missing = " and ".join(
-            ["source_mac", *(["source"] if request.source is None and request.protocol not in ("dhcp", "rs") else [])]
-        )
-        raise NoSourceAddress(
-            f"{missing}: missing, and port {request.sender} has no addresses of its own", remedy=f"set {missing}"
-        )
-    if request.protocol in ("dhcp", "rs"):
+    source_mac = _source_mac(request, sender_addresses)
+    if request.protocol in _WITHOUT_DESTINATION:
         return _to_all(request, inport, source_mac)
-    destination, version = destination_of(network, request, own)
-    source = _source(request, own, version, destination)
+
+    destination, version = destination_of(network, request, sender_addresses)
     packet = Packet(
-        inport,
-        version,
-        source_mac.lower(),
-        _solicited(destination, version),
-        source,
-        destination,
-        request.protocol,
-        request.source_port,
-        request.destination_port,
-        request.vlan,
-        request.ttl,
+        inport=inport,
+        version=version,
+        source_mac=source_mac.lower(),
+        destination_mac=_solicited(destination, version),
+        source=_source(request, sender_addresses, version, destination),
+        destination=destination,
+        protocol=request.protocol,
+        source_port=request.source_port,
+        destination_port=request.destination_port,
+        vlan=request.vlan,
+        ttl=request.ttl,
         has_data=request.has_data,
     )
     if request.destination_mac:
@@ -124,26 +120,35 @@ def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
     if request.protocol == "arp":
         return packet
     group = group_mac(destination)
-    macs, assumption = NeighborReply((group,)) if group else _next_hop(network, request, sender, packet, neighbor)
-    return replace(packet, destination_mac=macs[0].lower(), other_macs=macs[1:], assumption=assumption)
+    reply = NeighborReply((group,)) if group else _next_hop(network, request, sender, packet, neighbor)
+    first_mac, *other_macs = reply.macs
+    return replace(packet, destination_mac=first_mac.lower(), other_macs=tuple(other_macs), assumption=reply.assumption)
+
+
+def _source_mac(request: Request, sender_addresses: list[Address]) -> str:
+    if request.source_mac:
+        return request.source_mac
+    if sender_addresses:
+        return sender_addresses[0].mac
+    options = "source_mac"
+    if request.source is None and request.protocol not in _WITHOUT_DESTINATION:
+        options = "source_mac and source"
+    raise NoSourceAddress(
+        f"missing, and port {request.sender} has no addresses of its own", option=options, remedy=f"set {options}"
+    )
 
 
 def _of_vlan(network: Network, sender: Row, vlan: int) -> Optional[Row]:
-    """Return the port to which OVN assigns the packets with a VLAN tag: a child port, or a port of the same physical
-    network.
-    """
+    """Return the port that gets the packets with a VLAN tag: a child port, or a port of the same physical network."""
     if sender["tag"] == vlan:
         return sender
-    found = [row for row in network.load() if row["tag"] == vlan]
+    tagged = [row for row in network.load() if row["tag"] == vlan]
     if sender["type"] == "localnet":
-        found = [
-            row
-            for row in found
-            if row["type"] == "localnet" and row["options"].get("network_name") == sender["options"].get("network_name")
-        ]
+        physical = sender["options"].get("network_name")
+        ports = [row for row in tagged if row["type"] == "localnet" and row["options"].get("network_name") == physical]
     else:
-        found = [row for row in found if row["parent_port"] == sender["logical_port"]]
-    return min(found, key=lambda row: str(row["logical_port"]), default=None)
+        ports = [row for row in tagged if row["parent_port"] == sender["logical_port"]]
+    return min(ports, key=lambda row: str(row["logical_port"]), default=None)
 
 
 def _inport(network: Network, sender: Row) -> str:
@@ -158,14 +163,14 @@ def _inport(network: Network, sender: Row) -> str:
         return str(sender["virtual_parent"])
     if sender["type"] != "external":
         return name
-    found = sorted(row["logical_port"] for row in network.members(sender["datapath"]) if row["type"] == "localnet")
-    if not found:
+    localnets = sorted(row["logical_port"] for row in network.members(sender["datapath"]) if row["type"] == "localnet")
+    if not localnets:
         raise NotFound(
             f"the switch of the external port {name} has no port of type localnet, which transports its packets",
             option="from",
             object=name,
         )
-    return str(found[0])
+    return str(localnets[0])
 
 
 def _without_parent(port: Row) -> str:
@@ -209,19 +214,10 @@ def _solicited(destination: str, version: int) -> str:
     """Return the MAC address to which a request for the MAC address of `destination` is sent."""
     if version == 4:
         return BROADCAST
-    return (
-        group_mac(
-            str(
-                netaddr.IPAddress(
-                    (0xFF0200000000000000000001FF << 24) | (int(netaddr.IPAddress(destination)) & 0xFFFFFF)
-                )
-            )
-        )
-        or ""
-    )
+    return group_mac(solicited_node(destination)) or ""
 
 
-def destination_of(network: Network, request: Request, own: list[Address]) -> tuple[str, int]:
+def destination_of(network: Network, request: Request, sender_addresses: list[Address]) -> tuple[str, int]:
     """Return the destination address and its IP version."""
     to = request.to or ""
     if is_address(to):
@@ -233,11 +229,7 @@ def destination_of(network: Network, request: Request, own: list[Address]) -> tu
     target = network.addresses(port)
     if port["type"] == "virtual" and not target:
         raise UnclaimedVirtualAddress(_without_parent(port), option="to", table="Port_Binding", object=to)
-    versions = [request.ip_version] if request.ip_version else [4, 6]
-    if request.source and not request.ip_version:
-        versions = [int(netaddr.IPAddress(request.source).version)]
-    elif own and not request.ip_version:  # IPv4 first, if the port has both
-        versions = [version for version in versions if any(address.version == version for address in own)] or versions
+    versions = _possible_versions(request, sender_addresses)
     for version in versions:
         for address in target:
             if address.version == version and address.ip:
@@ -252,7 +244,17 @@ def destination_of(network: Network, request: Request, own: list[Address]) -> tu
     )
 
 
-def _source(request: Request, own: list[Address], version: int, destination: str) -> str:
+def _possible_versions(request: Request, sender_addresses: list[Address]) -> list[int]:
+    """Return the IP versions that a packet to a port can have, IPv4 first."""
+    if request.ip_version:
+        return [request.ip_version]
+    if request.source:
+        return [int(netaddr.IPAddress(request.source).version)]
+    of_sender = {address.version for address in sender_addresses}
+    return [version for version in (4, 6) if version in of_sender] or [4, 6]
+
+
+def _source(request: Request, sender_addresses: list[Address], version: int, destination: str) -> str:
     if request.source:
         source = netaddr.IPAddress(request.source)
         if source.version != version:
@@ -260,11 +262,11 @@ def _source(request: Request, own: list[Address], version: int, destination: str
                 f"{source} and the destination {destination} have different IP versions", option="source"
             )
         return str(source)
-    for address in own:
+    for address in sender_addresses:
         if address.version == version and address.ip:
             return address.ip
-    if version == 6 and own and netaddr.IPAddress(destination).is_link_local():
-        return link_local(own[0].mac)
+    if version == 6 and sender_addresses and netaddr.IPAddress(destination).is_link_local():
+        return link_local(sender_addresses[0].mac)
     raise NoSourceAddress(
         f"missing, and port {request.sender} has no IPv{version} address of its own",
         option="source",
@@ -274,56 +276,96 @@ def _source(request: Request, own: list[Address], version: int, destination: str
 
 def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, neighbor: Neighbor) -> NeighborReply:
     """Return the MAC address that the sender uses: that of the destination, or of the router on the path to it."""
-    switch, destination = sender["datapath"], packet.destination
-    name, kind = network.datapath(switch)[:2]
+    switch = sender["datapath"]
+    switch_name, kind = network.datapath(switch)[:2]
     if kind == "router":  # the packet enters the router through this port
         return NeighborReply((addresses(sender)[0].mac,))
-    uses_dhcp = packet.version == 4 and not request.gateway
-    routes = (network.routes.get(sender["logical_port"]) or network.routes.get(packet.inport, {})) if uses_dhcp else {}
-    hop = next_hop(routes, destination)
-    if hop and hop != destination:
+
+    dhcp_routes = _dhcp_routes(network, request, sender, packet)
+    hop = next_hop(dhcp_routes, packet.destination)
+    if hop and hop != packet.destination:
         return _router_of_dhcp(network, switch, hop, packet, neighbor)
-    off = (
-        []
-        if network.routers(switch)
-        else [address for own in network.disabled_routers(switch).values() for address in own]
-    )
-    gateways = [address for address in off if _contains(address, packet.source)]
-    if gateways and not any(_contains(address, destination) for address in gateways):
-        return NeighborReply((gateways[0].mac,))
-    answer = _listed(network, switch, destination)
-    if answer:
-        return answer
+    reply = _disabled_gateway(network, switch, packet) or _listed(network, switch, packet.destination)
+    if reply:
+        return reply
+
     routers = network.routers(switch)
-    local = [(row, found) for row, found in routers if any(_contains(address, packet.source) for address in found)]
-    shared = [
-        address
-        for dummy, found in local
-        for address in found
-        if _contains(address, packet.source) and _contains(address, destination)
-    ]
-    networks = [str(address.network.cidr) for address in shared]
-    networks += [one for one, via in routes.items() if via == ON_LINK and ip_address(destination) in ip_network(one)]
-    is_routed = bool(routers) and not networks
-    if is_routed and (
-        request.gateway or any(address.version == packet.version for dummy, found in routers for address in found)
-    ):
-        return NeighborReply((_choose_router(request, local or routers, name),))
-    if (
-        networks
-        and packet.version == 4
-        and ip_network(networks[0]).num_addresses > 2
-        and destination == str(ip_network(networks[0]).broadcast_address)
-    ):
+    subnet = _common_subnet(routers, dhcp_routes, packet)
+    is_routed = bool(routers) and subnet is None
+    if is_routed and (request.gateway or _has_version(routers, packet.version)):
+        candidates = _in_subnet_of(routers, packet.source) or routers
+        return NeighborReply((_choose_router(request, candidates, switch_name),))
+    if subnet and _is_broadcast(packet, subnet):
         return NeighborReply((BROADCAST,))
-    answer = _asked(network, switch, packet, neighbor)
-    if answer or is_routed:
-        return answer or NeighborReply((_choose_router(request, routers, name),))
-    where = (
-        f"network {networks[0]} of switch {name}" if networks else f"switch {name}, which is not connected to a router,"
-    )
-    error = UnknownNeighbor if networks else NoRouterOnSwitch
-    raise error(
+    reply = _asked(network, switch, packet, neighbor)
+    if reply:
+        return reply
+    if is_routed:
+        return NeighborReply((_choose_router(request, routers, switch_name),))
+    raise _no_such_address(packet.destination, switch_name, subnet)
+
+
+def _dhcp_routes(network: Network, request: Request, sender: Row, packet: Packet) -> dict[str, str]:
+    """Return the next hops by network that DHCP gives to the sender, unless the request names a gateway."""
+    if packet.version != 4 or request.gateway:
+        return {}
+    return network.routes.get(sender["logical_port"]) or network.routes.get(packet.inport, {})
+
+
+def _disabled_gateway(network: Network, switch: str, packet: Packet) -> Optional[NeighborReply]:
+    """Return the MAC address of the sender's router if all routers are disabled, and the packet needs one."""
+    if network.routers(switch):
+        return None
+    gateways: list[Address] = []
+    for router_addresses in network.disabled_routers(switch).values():
+        gateways += [address for address in router_addresses if _contains(address, packet.source)]
+    if not gateways or any(_contains(address, packet.destination) for address in gateways):
+        return None
+    return NeighborReply((gateways[0].mac,))
+
+
+def _common_subnet(routers: _RouterPorts, dhcp_routes: dict[str, str], packet: Packet) -> Optional[str]:
+    """Return the subnet in which the sender reaches the destination without a router, if there is one."""
+    for _port, router_addresses in routers:
+        for address in router_addresses:
+            if _contains(address, packet.source) and _contains(address, packet.destination):
+                return str(address.network.cidr)
+    for subnet, hop in dhcp_routes.items():
+        if hop == ON_LINK and ip_address(packet.destination) in ip_network(subnet):
+            return subnet
+    return None
+
+
+def _has_version(routers: _RouterPorts, version: int) -> bool:
+    versions: set[Optional[int]] = set()
+    for _port, router_addresses in routers:
+        versions.update(address.version for address in router_addresses)
+    return version in versions
+
+
+def _in_subnet_of(routers: _RouterPorts, ip: str) -> _RouterPorts:
+    """Return the router ports with a subnet that contains an address."""
+    near = []
+    for port, router_addresses in routers:
+        if any(_contains(address, ip) for address in router_addresses):
+            near.append((port, router_addresses))
+    return near
+
+
+def _is_broadcast(packet: Packet, subnet: str) -> bool:
+    if packet.version != 4:
+        return False
+    parsed = ip_network(subnet)
+    return parsed.num_addresses > 2 and packet.destination == str(parsed.broadcast_address)
+
+
+def _no_such_address(destination: str, switch_name: str, subnet: Optional[str]) -> NotFound:
+    if subnet:
+        where = f"network {subnet} of switch {switch_name}"
+    else:
+        where = f"switch {switch_name}, which is not connected to a router,"
+    error = UnknownNeighbor if subnet else NoRouterOnSwitch
+    return error(
         f"no port in {where} has the address {destination}",
         option="to",
         remedy="if it belongs to a host that OVN does not know, set destination_mac",
@@ -352,13 +394,16 @@ def _router_of_dhcp(network: Network, switch: str, hop: str, packet: Packet, nei
 
 def _listed(network: Network, switch: str, ip: str) -> Optional[NeighborReply]:
     """Return the MAC address of the switch port or router port that has an address."""
-    routers = (
-        found[0].mac
-        for dummy, found in network.routers(switch)
-        if found and ip in (*(address.ip for address in found), link_local(found[0].mac))
-    )
-    mac = network.mac(switch, ip) or next(routers, None)
-    return NeighborReply((mac,)) if mac else None
+    mac = network.mac(switch, ip)
+    if mac:
+        return NeighborReply((mac,))
+    for _port, router_addresses in network.routers(switch):
+        if not router_addresses:
+            continue
+        router_mac = router_addresses[0].mac
+        if ip == link_local(router_mac) or any(address.ip == ip for address in router_addresses):
+            return NeighborReply((router_mac,))
+    return None
 
 
 def _asked(network: Network, switch: str, packet: Packet, neighbor: Neighbor) -> Optional[NeighborReply]:
@@ -393,31 +438,29 @@ def _contains(address: Address, ip: str) -> bool:
     return address.network is not None and netaddr.IPAddress(ip) in address.network
 
 
-def _choose_router(request: Request, routers: list[tuple[Row, list[Address]]], switch: str) -> str:
+def _choose_router(request: Request, routers: _RouterPorts, switch: str) -> str:
     """Return the MAC address of the router port to send to."""
     if request.gateway:
-        wanted: list[tuple[Any, list[Address]]] = [
-            (row, found) for row, found in routers if is_gateway(request.gateway, row, found)
-        ]
-        if not wanted:
+        routers = [router for router in routers if is_gateway(request.gateway, *router)]
+        if not routers:
             raise NotFound(
                 f"switch {switch} has no router port {request.gateway!r} for this packet",
                 option="gateway",
                 table="Port_Binding",
                 object=request.gateway,
             )
-        routers = wanted
-    routers = [(row, found) for row, found in routers if found]
-    if len(routers) > 1:
-        names = ", ".join(row["logical_port"] for row, dummy in routers)
+    macs = {port["logical_port"]: router_addresses[0].mac for port, router_addresses in routers if router_addresses}
+    if len(macs) > 1:
+        names = ", ".join(macs)
         raise Ambiguous(
             f"switch {switch} has several routers ({names})",
             option="gateway",
             remedy="set gateway to the router port that the sender uses",
             details=names,
         )
-    if not routers:
+    if not macs:
         raise NotFound(
             f"the router port of switch {switch} has no MAC address", option="to", table="Port_Binding", object=switch
         )
-    return routers[0][1][0].mac
+    (mac,) = macs.values()
+    return mac

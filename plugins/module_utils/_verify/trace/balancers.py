@@ -28,7 +28,9 @@ def balanced(step: Step) -> dict[str, Optional[str]]:
         return {entry[2]: json.loads(entry[1]) if entry[1] else None for entry in _BACKEND.finditer(found[1])}
     stateless = _STATELESS.search(actions)
     if stateless:
-        return {f"[{stateless[1]}]:{stateless[2]}" if ":" in stateless[1] else f"{stateless[1]}:{stateless[2]}": None}
+        address, port = stateless.groups()
+        backend = f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
+        return {backend: None}
     return {}
 
 

@@ -14,7 +14,8 @@ from collections.abc import Iterator
 
 from .balancers import entries, list_of, with_list
 
-_FIRST, BITS = 20, 12
+_FIRST = 20  # the lowest bit of `pkt.mark` that holds choices
+BITS = 12
 _SELECT = re.compile(r"(select\((?:values=\()?)([\d=, ]+)")
 
 
@@ -56,8 +57,10 @@ def split(match: str, actions: str, among: list[str]) -> Iterator[tuple[str, str
 
 def restored(action: str, original: str) -> str:
     """Return an action of a split flow with all options of the `original` actions."""
-    found = _SELECT.search(original)
-    return _SELECT.sub(lambda own: own[1] + found[2], action) if found else with_list(action, list_of(original))
+    selection = _SELECT.search(original)
+    if not selection:
+        return with_list(action, list_of(original))
+    return _SELECT.sub(lambda chosen: chosen[1] + selection[2], action)
 
 
 def _bits(start: int, end: int) -> str:

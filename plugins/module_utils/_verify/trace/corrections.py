@@ -30,9 +30,10 @@ from .program import TEMPLATE, Daemon, Program, TracedServer
 from .view import CorrectingProxy, Tables
 
 # Actions that ovn-trace does not execute as ovn-controller does, and others with the right effect.
-# - It aborts at the first one, ends the path in a gateway router at the second one, and leaves a router solicitation as
-# it is at the third one. - The last one drops the first packet of a client to a load balancer with affinity_timeout.
-# The path is that of the repeated packet.
+# - It aborts at `nd_na_router`, and ends the path in a gateway router at `ct_snat`.
+# - It leaves a router solicitation as it is at `put_nd_ra_opts`.
+# - `commit_lb_aff` drops the first packet of a client to a load balancer with affinity_timeout. The path is that of the
+#   repeated packet.
 _SPECIAL = re.compile(r"nd_na_router|ct_snat;|put_nd_ra_opts|commit_lb_aff|pkt\.mark")
 _REPLACED = (
     (re.compile(r"pkt\.mark = \d+; ?"), ""),
@@ -84,13 +85,11 @@ class CorrectedTracers:
     def __init__(
         self, program: Program, southbound: Client, places: PortLocations, states: list[str], member: int
     ) -> None:
-        self._program, self._southbound, self._places, self._states, self._member = (
-            program,
-            southbound,
-            places,
-            states,
-            member,
-        )
+        self._program = program
+        self._southbound = southbound
+        self._places = places
+        self._states = states
+        self._member = member
         self._running: dict[Optional[str], tuple[Daemon, ExitStack]] = {}
         self._numbers: dict[Optional[str], int] = {None: 0}
         self._gateways: dict[str, str] = {}  # the chassis of gateway ports, by their quoted names
@@ -109,27 +108,33 @@ class CorrectedTracers:
         """
         key = self._key(chassis)
         if key not in self._running:
-            if len(self._running) >= KEPT:
-                self._running.pop(next(iter(self._running)))[1].close()
-            self._gateways = {
-                json.dumps(port, ensure_ascii=False): place for port, place in self._places.gateways().items()
-            }
-            (self._static_macs,) = self._southbound.select(STATIC_MACS)
-            with ExitStack() as stack:
-                folder = stack.enter_context(closing(self._program.shell())).folder
-                view = stack.enter_context(
-                    CorrectingProxy(
-                        self._southbound.remote or "",
-                        folder,
-                        lambda tables: self._correct(tables, key),
-                        self._program.deadline,
-                    )
-                )
-                daemon = self._program.daemon(self._states, self._member, TracedServer((view.remote,)), FEW)
-                stack.callback(daemon.close)
-                self.complaints += daemon.complaints
-                self._running[key] = (daemon, stack.pop_all())
-        return self._running[key][0].trace(f"{flow} && pkt.mark == {self._number(chassis) << 7 | choices.mark(chosen)}")
+            self._start(key)
+        daemon, _stack = self._running[key]
+        mark = self._number(chassis) << 7 | choices.mark(chosen)
+        return daemon.trace(f"{flow} && pkt.mark == {mark}")
+
+    def _start(self, chassis: Optional[str]) -> None:
+        """Start an ovn-trace with the template variables of a chassis, in place of the oldest if there are many."""
+        if len(self._running) >= KEPT:
+            oldest = next(iter(self._running))
+            _daemon, oldest_stack = self._running.pop(oldest)
+            oldest_stack.close()
+        gateways = self._places.gateways()
+        self._gateways = {json.dumps(port, ensure_ascii=False): place for port, place in gateways.items()}
+        (self._static_macs,) = self._southbound.select(STATIC_MACS)
+        with ExitStack() as stack:
+            folder = stack.enter_context(closing(self._program.shell())).folder
+            proxy = CorrectingProxy(
+                self._southbound.remote or "",
+                folder,
+                lambda tables: self._correct(tables, chassis),
+                self._program.deadline,
+            )
+            stack.enter_context(proxy)
+            daemon = self._program.daemon(self._states, self._member, TracedServer((proxy.remote,)), FEW)
+            stack.callback(daemon.close)
+            self.complaints += daemon.complaints
+            self._running[chassis] = (daemon, stack.pop_all())
 
     def _key(self, chassis: Optional[str]) -> Optional[str]:
         """Return the chassis if it needs a process of its own."""
@@ -161,53 +166,54 @@ class CorrectedTracers:
         self._running.clear()
 
     def _correct(self, tables: Tables, chassis: Optional[str]) -> None:
-        variables, flows = self._places.variables(chassis), tables.get("Logical_Flow", {})
+        """Change the rows of the Southbound so that ovn-trace treats packets as a chassis does."""
+        variables = self._places.variables(chassis)
+        flows = tables.get("Logical_Flow", {})
         split = self._actions[chassis] = {}
         for key, flow in list(flows.items()):
-            original = flow.get("match", "")
-            match, actions = original, flow.get("actions", "")
-            if variables:
-                match, actions = (
-                    TEMPLATE.sub(lambda name: variables.get(name[1], name[0]), text) for text in (match, actions)
-                )
-            if "pkt.mark" in match:
-                match = _READS_MARK.sub(_UNMARKED, match)
-            if _SPECIAL.search(actions):
-                for wrong, right in _REPLACED:
-                    actions = wrong.sub(right, actions)
-            if omits(match) and _is_valid(match):
-                match = _OMITTED.sub("ip", match)
+            original_match = flow.get("match", "")
+            match = _corrected_match(original_match, variables)
+            actions = _corrected_actions(flow.get("actions", ""), variables)
             flow["match"], flow["actions"] = self._place(match, actions, flow)
             if not flow.get("table_id") and flow["pipeline"] == "ingress" and "next" in actions:
                 flow["actions"] = f"{_CLEAR} {flow['actions']}"
-            variants = [*_with_new_port(flow)] if "ct_dnat" in actions else []
+
+            variants = list(_with_new_port(flow)) if "ct_dnat" in actions else []
             if variants:
                 self._priorities[key[:8]] = flow.get("priority", 0)
-            among = choices.options(actions, self._member) if "select(" in actions or "backends=" in actions else []
-            if len(among) > 1 and choices.width(len(among)) <= choices.BITS:
+            flow_per_option = self._split(flow, actions)
+            if flow_per_option:
                 split[key[:8]] = actions
                 del flows[key]
-                variants = [
-                    {**flow, "match": own, "actions": its}
-                    for own, its in choices.split(flow["match"], flow["actions"], among)
-                ]
-            for index, variant in enumerate(variants):  # ovn-trace only shows the first digits of a uuid
-                flows[f"{key[:9]}{int(key[9:13], 16) ^ (index + 1):04x}{key[13:]}"] = variant
-            if variants or flow["match"] != original:
-                self._matches[key[:8]] = original
-        for key, own, flow in list(exceptions(tables)):
-            self._matches[key[:8]], self._priorities[key[:8]], flows[own] = (
-                flows[key]["match"],
-                flows[key].get("priority", 0),
-                flow,
-            )
+                variants = flow_per_option
+            for index, variant in enumerate(variants):
+                flows[_similar_uuid(key, index + 1)] = variant
+            if variants or flow["match"] != original_match:
+                self._matches[key[:8]] = original_match
+
+        for exception in list(exceptions(tables)):
+            check = flows[exception.precedes]
+            self._matches[exception.precedes[:8]] = check["match"]
+            self._priorities[exception.precedes[:8]] = check.get("priority", 0)
+            flows[exception.uuid] = exception.row
         _add_static_macs(tables, [*self._static_macs, *answers_of_hosts(tables)])
         _open_gateways(tables)
+
+    def _split(self, flow: dict[str, Any], actions: str) -> list[dict[str, Any]]:
+        """Return a flow for each backend or ECMP member; none if there is no choice, or too many options."""
+        if "select(" not in actions and "backends=" not in actions:
+            return []
+        options = choices.options(actions, self._member)
+        if len(options) <= 1 or choices.width(len(options)) > choices.BITS:
+            return []
+        parts = choices.split(flow["match"], flow["actions"], options)
+        return [{**flow, "match": match, "actions": chosen} for match, chosen in parts]
 
     def _place(self, match: str, actions: str, flow: dict[str, Any]) -> tuple[str, str]:
         """Make a flow compare the chassis of the packet, and write it when the packet goes to another one."""
         for flag, mark in _FLAGS.items():
-            match, actions = match.replace(flag, mark), actions.replace(flag, mark)
+            match = match.replace(flag, mark)
+            actions = actions.replace(flag, mark)
         if GROUP in actions:
             actions = f"{_CHASSIS} = 0; {actions}"
         elif 'outport = "' in actions:
@@ -217,18 +223,56 @@ class CorrectedTracers:
         stage = dict(flow["external_ids"][1])["stage-name"]
         if not moves(stage):
             return _ANY_RESIDENT.sub(self._compare, match), actions
-        place = next(filter(None, (self._places.of(json.loads(name)) for name in RESIDENT.findall(match))), None)
+        place = self._required_chassis(match)
         if not place or actions == "drop;":
             return match, actions
-        return match, f"{_CHASSIS} = {0 if returns(stage) else self._number(place)}; {actions}"
+        number = 0 if returns(stage) else self._number(place)
+        return match, f"{_CHASSIS} = {number}; {actions}"
 
-    def _compare(self, found: re.Match[str]) -> str:
-        place = self._places.of(json.loads(found[1]))
-        return f"({_CHASSIS} == {{0, {self._number(place)}}})" if place else found[0]
+    def _required_chassis(self, match: str) -> Optional[str]:
+        """Return the chassis of the first port in `is_chassis_resident` that has one."""
+        for name in RESIDENT.findall(match):
+            chassis = self._places.of(json.loads(name))
+            if chassis:
+                return chassis
+        return None
 
-    def _leave(self, found: re.Match[str]) -> str:
-        place = self._gateways.get(found[1])
-        return f"{found[0]} {_CHASSIS} = {self._number(place)};" if place else found[0]
+    def _compare(self, condition: re.Match[str]) -> str:
+        place = self._places.of(json.loads(condition[1]))
+        return f"({_CHASSIS} == {{0, {self._number(place)}}})" if place else condition[0]
+
+    def _leave(self, assignment: re.Match[str]) -> str:
+        place = self._gateways.get(assignment[1])
+        return f"{assignment[0]} {_CHASSIS} = {self._number(place)};" if place else assignment[0]
+
+
+def _with_values(text: str, variables: dict[str, str]) -> str:
+    """Replace the template variables that a chassis has by their values."""
+    return TEMPLATE.sub(lambda name: variables.get(name[1], name[0]), text)
+
+
+def _corrected_match(match: str, variables: dict[str, str]) -> str:
+    if variables:
+        match = _with_values(match, variables)
+    if "pkt.mark" in match:
+        match = _READS_MARK.sub(_UNMARKED, match)
+    if omits(match) and _is_valid(match):
+        match = _OMITTED.sub("ip", match)
+    return match
+
+
+def _corrected_actions(actions: str, variables: dict[str, str]) -> str:
+    if variables:
+        actions = _with_values(actions, variables)
+    if _SPECIAL.search(actions):
+        for wrong, right in _REPLACED:
+            actions = wrong.sub(right, actions)
+    return actions
+
+
+def _similar_uuid(original: str, number: int) -> str:
+    """Return another uuid with the same first 8 digits, which are all that ovn-trace shows."""
+    return f"{original[:9]}{int(original[9:13], 16) ^ number:04x}{original[13:]}"
 
 
 def _with_new_port(flow: dict[str, Any]) -> Iterator[dict[str, Any]]:
@@ -236,16 +280,17 @@ def _with_new_port(flow: dict[str, Any]) -> Iterator[dict[str, Any]]:
 
     ovn-trace ignores the range.
     """
-    found = PORT_RANGE.search(flow["actions"])
-    if not found:
+    port_range = PORT_RANGE.search(flow["actions"])
+    if not port_range:
         return
+    first = port_range[1]
+    last = port_range[2] or first
     for protocol in PORTED:
-        match = f"({flow['match']}) && {protocol} && !({found[1]} <= {protocol}.dst <= {found[2] or found[1]})"
         yield {
             **flow,
             "priority": flow.get("priority", 0) + 1,
-            "match": match,
-            "actions": f"{protocol}.dst = {found[1]}; {flow['actions']}",
+            "match": f"({flow['match']}) && {protocol} && !({first} <= {protocol}.dst <= {last})",
+            "actions": f"{protocol}.dst = {first}; {flow['actions']}",
         }
 
 
@@ -262,9 +307,8 @@ def _add_static_macs(tables: Tables, macs: list[dict[str, Any]]) -> None:
     for static in macs:
         address = (static["logical_port"], static["ip"])
         if address not in keys or static["override_dynamic_mac"]:
-            learned[keys.setdefault(address, str(uuid.uuid4()))] = {
-                name: static[name] for name in ("logical_port", "ip", "mac", "datapath")
-            }
+            key = keys.setdefault(address, str(uuid.uuid4()))
+            learned[key] = {name: static[name] for name in ("logical_port", "ip", "mac", "datapath")}
 
 
 def _open_gateways(tables: Tables) -> None:

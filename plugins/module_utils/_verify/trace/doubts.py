@@ -28,31 +28,36 @@ def doubted(verdict: Verdict, path: list[Step], states: list[str]) -> Verdict:
 
     :param states: the connection tracking states of the packet.
     """
-    own = [step for step in path if not step.generated]
-    if any(flag in state.split(",") for state in states for flag in ("rpl", "rel")):
-        for index, step in enumerate(own):
-            if (
-                "unsnat" in step.stage
-                and step.changes
-                and not any(_has_new_destination(later, step) for later in own[index:])
-            ):
-                return Verdict(
-                    UNKNOWN,
-                    [],
-                    step,
-                    "only connection tracking knows to which host the reply to a connection with SNAT returns",
-                )
+    steps = [step for step in path if not step.generated]
+    if any(_is_reply(state) for state in states):
+        unsnat = _unresolved_unsnat(steps)
+        if unsnat:
+            reason = "only connection tracking knows to which host the reply to a connection with SNAT returns"
+            return Verdict(UNKNOWN, [], unsnat, reason)
     if verdict.verdict in (DROPPED, REJECTED):
-        for step in own:
+        for step in steps:
             ports = port_range(step)
             if ports and "-" in ports:
-                return Verdict(
-                    UNKNOWN,
-                    [],
-                    step,
-                    f"connection tracking chooses a destination port in {ports}, and only the first one is simulated",
+                reason = (
+                    f"connection tracking chooses a destination port in {ports}, and only the first one is simulated"
                 )
+                return Verdict(UNKNOWN, [], step, reason)
     return verdict
+
+
+def _is_reply(state: str) -> bool:
+    flags = state.split(",")
+    return "rpl" in flags or "rel" in flags
+
+
+def _unresolved_unsnat(steps: list[Step]) -> Optional[Step]:
+    """Return the first step that undoes SNAT, if no rule of its router gives the packet a new destination."""
+    for index, step in enumerate(steps):
+        if "unsnat" not in step.stage or not step.changes:
+            continue
+        if not any(_has_new_destination(later, step) for later in steps[index:]):
+            return step
+    return None
 
 
 def _has_new_destination(step: Step, unsnat: Step) -> bool:

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the hosts that can answer an ARP request or neighbor solicitation for an address that no port has in
-`addresses`.
-"""
+"""Find the hosts that can answer ARP or neighbor discovery for an address that no port has in `addresses`."""
 
 from __future__ import annotations
 
@@ -11,7 +9,7 @@ from collections.abc import Collection, Iterator
 from ipaddress import ip_address, ip_network
 from typing import NamedTuple, Optional
 
-from ..._base.addresses import ips_of, link_local, parse_entry
+from ..._base.addresses import Entry, ips_of, link_local, parse_entry
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.southbound.read import native_rows, where
@@ -21,7 +19,10 @@ STRANGER = "02:00:5e:00:53:01"  # a MAC address that no port has
 _PORTS = Select("Port_Binding", (), ("logical_port", "type", "mac", "port_security"))
 # How well a host fits. A subnet of `port_security` that does not contain the sender ranks above these, by its prefix
 # length.
-_WIDE, _WITHOUT_IP, _UNKNOWN = -3, -2, -1
+_WIDE = -3
+_WITHOUT_IP = -2
+_UNKNOWN = -1
+_NAMED = 3  # ports in a sentence
 
 
 class NeighborReply(NamedTuple):
@@ -31,11 +32,20 @@ class NeighborReply(NamedTuple):
     assumption: str = ""
 
 
+class _Candidate(NamedTuple):
+    """A host that can have the requested address. The one with the highest rank fits best."""
+
+    rank: int
+    port: str
+    mac: str
+
+
 class Neighbors:
     """The hosts of switches, read when first needed."""
 
     def __init__(self, southbound: Client, network: Network) -> None:
-        self._southbound, self._network = southbound, network
+        self._southbound = southbound
+        self._network = network
         self._ports: dict[str, list[Row]] = {}
 
     def _beside(self, port: str) -> list[Row]:
@@ -51,45 +61,68 @@ class Neighbors:
 
     def answer(self, request: Packet) -> Optional[NeighborReply]:
         """Return the answer of the hosts that fit best; `None` if no host of the switch can have the address."""
-        others = [row for row in self._beside(request.inport) if row["logical_port"] != request.inport]
-        found = sorted((-rank, row["logical_port"], mac) for row in others for rank, mac in _hosts(row, request))
-        if not found:
+        candidates: list[_Candidate] = []
+        for port in self._beside(request.inport):
+            if port["logical_port"] != request.inport:
+                candidates += _hosts(port, request)
+        if not candidates:
             return None
-        dummy, ports, macs = zip(*(one for one in found if one[0] == found[0][0]))
-        names = list(dict.fromkeys(ports))
-        behind = " or ".join([*names[:3], *(["other ports"] if names[3:] else [])])
+        best_rank = max(candidate.rank for candidate in candidates)
+        best = sorted(candidate for candidate in candidates if candidate.rank == best_rank)
+        ports = list(dict.fromkeys(candidate.port for candidate in best))
+        if len(ports) > _NAMED:
+            ports = [*ports[:_NAMED], "other ports"]
+        behind = " or ".join(ports)
         return NeighborReply(
-            tuple(dict.fromkeys(macs)),
+            tuple(dict.fromkeys(candidate.mac for candidate in best)),
             f"no port has {request.destination} in addresses; the simulation assumes a host with it behind {behind}",
         )
 
 
 def unlisted(addresses: Collection[str], security: Collection[str]) -> dict[str, str]:
     """Return the MAC address for each single IP address that a port has in `port_security`, but not in `addresses`."""
-    more = [parse_entry(rule) for rule in security if rule not in addresses]
-    listed = ips_of(addresses) if more else []
-    return {
-        ip.address: entry.mac
-        for entry in more
-        for ip in entry.ips
-        if entry.mac and ip.address not in listed and not ip.is_subnet
-    }
+    rules = [parse_entry(rule) for rule in security if rule not in addresses]
+    if not rules:
+        return {}
+    listed = ips_of(addresses)
+    macs = {}
+    for rule in rules:
+        for ip in rule.ips:
+            if rule.mac and ip.address not in listed and not ip.is_subnet:
+                macs[ip.address] = rule.mac
+    return macs
 
 
-def _hosts(port: Row, request: Packet) -> Iterator[tuple[int, str]]:
-    """Yield the rank and the MAC address of each host behind a port that can have the requested address."""
-    wanted, is_open = ip_address(request.destination), "unknown" in port["mac"]
-    listed = [entry for entry in map(parse_entry, port["mac"]) if entry.mac]
-    rules = [entry for entry in map(parse_entry, port.get("port_security", ())) if entry.mac]
+def _hosts(port: Row, request: Packet) -> Iterator[_Candidate]:
+    """Yield each host behind a port that can have the requested address."""
+    name = port["logical_port"]
+    wanted = ip_address(request.destination)
+    is_open = "unknown" in port["mac"]
+    listed = _entries(port["mac"])
+    rules = _entries(port.get("port_security", ()))
     if is_open and not rules:
-        yield _UNKNOWN, STRANGER
+        yield _Candidate(_UNKNOWN, name, STRANGER)
+
+    has_ips = any(entry.ips or entry.dynamic for entry in listed)
+    can_have_any_ip = port["type"] == "" and (is_open or not has_ips)
     for entry in rules or listed:
         mac = str(entry.mac)
         if wanted.is_link_local and request.destination == link_local(mac):
-            yield wanted.max_prefixlen, mac
-        if not entry.ips and port["type"] == "" and (is_open or not any(one.ips or one.dynamic for one in listed)):
-            yield _WITHOUT_IP, mac
-        for ip in entry.ips if rules else ():
-            allowed = ip_network(ip.interface if ip.is_subnet else ip.address)
-            if wanted in allowed:
-                yield _WIDE if ip_address(request.source) in allowed else allowed.prefixlen, mac
+            yield _Candidate(wanted.max_prefixlen, name, mac)
+        if can_have_any_ip and not entry.ips:
+            yield _Candidate(_WITHOUT_IP, name, mac)
+    for rule in rules:
+        yield from _permitted_hosts(name, rule, request)
+
+
+def _entries(texts: Collection[str]) -> list[Entry]:
+    return [entry for entry in map(parse_entry, texts) if entry.mac]
+
+
+def _permitted_hosts(port: str, rule: Entry, request: Packet) -> Iterator[_Candidate]:
+    """Yield a host for each address or subnet of a `port_security` rule that contains the requested address."""
+    for ip in rule.ips:
+        allowed = ip_network(ip.interface if ip.is_subnet else ip.address)
+        if ip_address(request.destination) in allowed:
+            rank = _WIDE if ip_address(request.source) in allowed else allowed.prefixlen
+            yield _Candidate(rank, port, str(rule.mac))

@@ -49,6 +49,11 @@ class Packet:
     assumption: str = ""
     has_data: bool = False
 
+    @property
+    def is_flooded(self) -> bool:
+        """Whether the destination MAC address is a multicast or broadcast address."""
+        return bool(int(self.destination_mac[:2], 16) & 1)
+
     def microflow(self) -> str:
         """Return the packet as an OVN match expression."""
         terms = [
@@ -66,19 +71,15 @@ class Packet:
             return [f"arp.op == 1 && {hardware} && arp.spa == {self.source} && arp.tpa == {self.destination}"]
         if self.protocol == "arp":
             target = netaddr.IPAddress(self.destination)
-            group = netaddr.IPAddress((0xFF0200000000000000000001FF << 24) | (int(target) & 0xFFFFFF))
+            group = solicited_node(self.destination)
             return [
                 f"ip6.src == {self.source} && ip6.dst == {group} && ip.ttl == 255",
                 f"nd_ns && nd.target == {target} && nd.sll == {self.source_mac}",
             ]
         if self.protocol == "rs":
             return [f"ip6.src == {self.source} && ip6.dst == {self.destination} && ip.ttl == 255 && nd_rs"]
-        return [
-            (
-                f"ip{self.version}.src == {self.source} && ip{self.version}.dst == {self.destination} && "
-                f"ip.ttl == {self.ttl}"
-            )
-        ]
+        ip = f"ip{self.version}"
+        return [f"{ip}.src == {self.source} && {ip}.dst == {self.destination} && ip.ttl == {self.ttl}"]
 
     def _layer4(self) -> list[str]:
         if self.protocol == "icmp":
@@ -87,14 +88,13 @@ class Packet:
             client, server = _DHCP[self.version]
             return [f"udp.src == {client} && udp.dst == {server}"]
         if self.protocol in PORTED:
-            flags = ["tcp.flags == 0x18"] if self.has_data else []
-            return [
-                (
-                    f"{self.protocol}.src == {self.source_port or EPHEMERAL} && "
-                    f"{self.protocol}.dst == {self.destination_port}"
-                ),
-                *flags,
+            terms = [
+                f"{self.protocol}.src == {self.source_port or EPHEMERAL}",
+                f"{self.protocol}.dst == {self.destination_port}",
             ]
+            if self.has_data:
+                terms.append("tcp.flags == 0x18")
+            return terms
         return []
 
 
@@ -119,11 +119,18 @@ def check_ports(protocol: str, source_port: Optional[int], destination_port: Opt
     for name, number in (("source_port", source_port), ("destination_port", destination_port)):
         if number is not None and protocol not in PORTED:
             raise InvalidValue(
-                f"{name}: {protocol} has no ports",
+                f"{protocol} has no ports",
+                option=name,
                 remedy=f"remove {name}, or set protocol to one of {', '.join(PORTED)}",
             )
         if number is not None and not 0 < number < 65536:
-            raise InvalidValue(f"{name}: must be between 1 and 65535, not {number}")
+            raise InvalidValue(f"must be between 1 and 65535, not {number}", option=name)
+
+
+def solicited_node(address: str) -> str:
+    """Return the multicast address to which a neighbor solicitation for an IPv6 address is sent."""
+    last_bits = int(netaddr.IPAddress(address)) & 0xFFFFFF
+    return str(netaddr.IPAddress((0xFF0200000000000000000001FF << 24) | last_bits))
 
 
 def group_mac(destination: str) -> Optional[str]:
@@ -133,9 +140,8 @@ def group_mac(destination: str) -> Optional[str]:
         return BROADCAST
     if not address.is_multicast():
         return None
-    value = (
-        0x01005E000000 | (int(address) & 0x7FFFFF)
-        if address.version == 4
-        else 0x333300000000 | (int(address) & 0xFFFFFFFF)
-    )
+    if address.version == 4:
+        value = 0x01005E000000 | (int(address) & 0x7FFFFF)
+    else:
+        value = 0x333300000000 | (int(address) & 0xFFFFFFFF)
     return ":".join(f"{value:012x}"[position : position + 2] for position in range(0, 12, 2))

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
 # Packets that OVN creates from the traced packet. ovn-trace follows them as well.
@@ -37,9 +37,7 @@ _LEADS_ON = re.compile(r"(?:next(?:\(.*\))?|output);")  # actions after which a 
 
 
 class NotATrace(Exception):
-    """The output of ovn-trace is an error message instead of a trace, is incomplete, or has lines of an unknown
-    format.
-    """
+    """The output of ovn-trace is an error message, is incomplete, or has lines of an unknown format."""
 
 
 @dataclass
@@ -162,11 +160,13 @@ class _Reader:
 
     def read(self) -> list[Step]:
         for number, line in enumerate(self._lines):
-            indent, text = _indent(line), line.strip()
+            indent = _indent(line)
+            text = line.strip()
             following = self._lines[number + 1] if number + 1 < len(self._lines) else ""
             while len(self._contexts) > 1 and self._contexts[-1].base > indent:
                 self._contexts.pop()
-            table, title = _TABLE.fullmatch(line), _title(text)
+            table = _TABLE.fullmatch(line)
+            title = _title(text)
             if table:
                 self._table(table, indent, following)
             elif title:
@@ -180,16 +180,20 @@ class _Reader:
     def _table(self, table: Any, indent: int, following: str) -> None:
         here = self._contexts[-1]
         text = table[3]
-        found, missing = _FLOW.fullmatch(text), _NO_FLOW.fullmatch(text)
+        flow = _FLOW.fullmatch(text)
+        no_flow = _NO_FLOW.fullmatch(text)
         step = Step(
             here.datapath, here.pipeline, here.inport, here.outport, here.within, int(table[2]), "", before=here.last
         )
         here.last = step
-        if found:
-            step.stage, step.source, step.match = found[1] or "", found[2] or "", found[3]
-            step.priority, step.flow = int(found[4]), found[5]
-        elif missing:
-            step.stage = missing[1] or ""
+        if flow:
+            step.stage = flow[1] or ""
+            step.source = flow[2] or ""
+            step.match = flow[3]
+            step.priority = int(flow[4])
+            step.flow = flow[5]
+        elif no_flow:
+            step.stage = no_flow[1] or ""
         else:
             raise NotATrace(f"unknown line {table[0].strip()!r}")
         self._steps.append(step)
@@ -206,33 +210,22 @@ class _Reader:
         if title in ("ingress", "egress", "multicast"):
             where = _PIPELINE.fullmatch(text)
             datapath, inport, outport = where.group(2, 3, 4) if where else ("", "", "")
-            pipeline = here.pipeline if title == "multicast" else title
-            self._contexts.append(
-                _Context(
-                    _base(indent, following),
-                    datapath,
-                    pipeline,
-                    inport or here.inport,
-                    outport or "",
-                    here.within,
-                    here.last,
-                )
+            context = _Context(
+                base=_base(indent, following),
+                datapath=datapath,
+                pipeline=here.pipeline if title == "multicast" else title,
+                inport=inport or here.inport,
+                outport=outport or "",
+                within=here.within,
+                last=here.last,
             )
+            self._contexts.append(context)
         elif title in _FORKS:
             if self._acting:
-                title = MIRROR if self._acting.actions and self._acting.actions[-1].startswith("mirror(") else title
+                if self._acting.actions and self._acting.actions[-1].startswith("mirror("):
+                    title = MIRROR
                 self._acting.forks.append(title)
-            self._contexts.append(
-                _Context(
-                    _base(indent, following),
-                    here.datapath,
-                    here.pipeline,
-                    here.inport,
-                    here.outport,
-                    (*here.within, title),
-                    here.last,
-                )
-            )
+            self._contexts.append(replace(here, base=_base(indent, following), within=(*here.within, title)))
         elif self._acting:
             self._acting.changes.append(text)
 
@@ -240,7 +233,8 @@ class _Reader:
         if not self._open:
             return
         step = self._acting = self._owner(indent)
-        output, redirect = _OUTPUT.fullmatch(text), _REDIRECT.fullmatch(text)
+        output = _OUTPUT.fullmatch(text)
+        redirect = _REDIRECT.fullmatch(text)
         if output:
             handed_on = output[2] in _HANDED_ON and following.strip().startswith("ingress(")
             step.outputs.append(Output(output[1], output[2], self._contexts[-1].within, handed_on))

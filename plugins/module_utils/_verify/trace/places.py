@@ -73,54 +73,52 @@ class PortLocations:
     @cached_property
     def _templated(self) -> set[str]:
         """The words in the matches of the flows whose backends are template variables."""
-        (flows,) = self._southbound.select(_FLOWS) if self._templates else [[]]
-        return {
-            word
-            for flow in flows
-            if "^" in flow["actions"] and "backends=" in flow["actions"]
-            for word in _WORD.findall(flow["match"])
-        }
+        if not self._templates:
+            return set()
+        (flows,) = self._southbound.select(_FLOWS)
+        words: set[str] = set()
+        for flow in flows:
+            if "^" in flow["actions"] and "backends=" in flow["actions"]:
+                words.update(_WORD.findall(flow["match"]))
+        return words
 
     def has_variable_backends(self, address: str) -> bool:
         """Return whether an address is that of a load balancer whose backends are template variables."""
         return address in self._templated
 
     def is_virtual_elsewhere(self, chassis: Optional[str], address: str) -> bool:
-        """Return whether an address can be that of a load balancer template whose variables this chassis does not
-        have.
-        """
+        """Return whether an address can be that of a load balancer template whose variables the chassis lacks."""
         if self.has_variable_backends(address):
             return not self.variables(chassis)
-        owners = {
-            row["chassis"]
-            for row in self._templates
-            for name, value in row["variables"].items()
-            if value == address and f"^{name}" in self._templated
-        }
+        owners = set()
+        for row in self._templates:
+            for name, value in row["variables"].items():
+                if value == address and f"^{name}" in self._templated:
+                    owners.add(row["chassis"])
         return bool(owners) and chassis not in owners
 
     def with_variable(self, address: str) -> Optional[str]:
         """Return the only chassis with a template variable that has this address, or `None`."""
-        found = [row["chassis"] for row in self._templates if self.has_variable(row["chassis"], address)]
-        return found[0] if len(found) == 1 else None
+        owners = [row["chassis"] for row in self._templates if self.has_variable(row["chassis"], address)]
+        return owners[0] if len(owners) == 1 else None
 
     @cached_property
     def _preferred(self) -> dict[str, str]:
         """The name of the chassis with the highest priority in each HA chassis group."""
         groups, rows = native_rows(self._southbound, HA_GROUPS, HA_CHASSIS)
         members = {row["_uuid"]: row for row in rows}
-        found = {group["_uuid"]: candidates(group, members, self.names) for group in groups}
-        return {group: entries[0]["name"] for group, entries in found.items() if entries}
+        by_group = {group["_uuid"]: candidates(group, members, self.names) for group in groups}
+        return {group: entries[0]["name"] for group, entries in by_group.items() if entries}
 
     def of(self, port: str) -> Optional[str]:
-        """Return the name of the port's chassis; for a gateway that is not bound yet, the one with the highest
-        priority.
-        """
+        """Return the name of the port's chassis; for an unbound gateway, the one with the highest priority."""
         row = self._network.find(port)
         if row is None:
             return None
-        name = self.names.get(row["chassis"] or "")
-        return name or (self._preferred.get(row["ha_chassis_group"]) if row["ha_chassis_group"] else None)
+        bound = self.names.get(row["chassis"] or "")
+        if bound:
+            return bound
+        return self._preferred.get(row["ha_chassis_group"]) if row["ha_chassis_group"] else None
 
     def port_type(self, port: str) -> str:
         """Return the type of a port."""
@@ -138,19 +136,26 @@ class PortLocations:
     def contradict(self, path: list[Step], sender: str) -> bool:
         """Return whether the packet meets a flow that does not apply on the chassis where the packet is."""
         start = self.of(sender)
-        after: dict[int, Optional[str]] = {}
+        chassis_after: dict[int, Optional[str]] = {}  # by the id of a step
         for step in path:
-            here = after.get(id(step.before), start)
+            current = chassis_after.get(id(step.before), start)
             for name in RESIDENT.findall(step.match):
-                place = self.of(json.loads(name))
-                if place and here and here != place and not moves(step.stage):
+                required = self.of(json.loads(name))
+                if not required:
+                    continue
+                if moves(step.stage):
+                    current = required
+                elif current and current != required:
                     return True
-                if place and moves(step.stage):
-                    here = place
-            for port in (
-                *(redirect[0] for redirect in step.redirects),
-                *(output.port for output in step.outputs if output.type == "l3gateway"),
-            ):
-                here = self.of(port) or here
-            after[id(step)] = None if returns(step.stage) or any(GROUP in action for action in step.actions) else here
+            chassis_after[id(step)] = self._chassis_after(step, current)
         return False
+
+    def _chassis_after(self, step: Step, current: Optional[str]) -> Optional[str]:
+        """Return the chassis to which the actions of a step send the packet; `None` if it can be any."""
+        if returns(step.stage) or any(GROUP in action for action in step.actions):
+            return None
+        gateways = [redirect_port for redirect_port, _router_port in step.redirects]
+        gateways += [output.port for output in step.outputs if output.type == "l3gateway"]
+        for port in gateways:
+            current = self.of(port) or current
+        return current

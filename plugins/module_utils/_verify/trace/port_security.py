@@ -11,7 +11,7 @@ from __future__ import annotations
 import json
 import uuid
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.addresses import Entry, parse_entry
 from .neighbors import unlisted
@@ -21,46 +21,68 @@ Row = dict[str, Any]
 _CHECKS = {"inport": ("check_in_port_sec()", "src"), "outport": ("check_out_port_sec()", "dst")}
 
 
-def exceptions(tables: Tables) -> Iterator[tuple[str, str, Row]]:
-    """Yield flows that accept the packets which only ovn-trace refuses: the uuid of the flow that each precedes, its
-    own uuid, and its row.
-    """
+class PermittingFlow(NamedTuple):
+    """A new row of Logical_Flow, and the uuid of the port security check that it `precedes`."""
+
+    precedes: str
+    uuid: str
+    row: Row
+
+
+def exceptions(tables: Tables) -> Iterator[PermittingFlow]:
+    """Yield flows that accept the packets which only ovn-trace refuses."""
     flows = tables.get("Logical_Flow", {})
-    checks = {
-        (side, flow["match"]): key
-        for key, flow in flows.items()
-        for side, (check, dummy) in _CHECKS.items()
-        if check in flow.get("actions", "")
-    }
+    checks = _checks(flows)
     for port in tables.get("Port_Binding", {}).values():
         rules = [rule for rule in map(parse_entry, _texts(port.get("port_security"))) if rule.mac and rule.ips]
-        if len({rule.mac for rule in rules}) == len(rules) and all(
-            ip.length is None for rule in rules for ip in rule.ips
-        ):
+        if _is_simulated(rules):
             continue
         for side, (check, end) in _CHECKS.items():
-            own = f"{side} == {json.dumps(port['logical_port'], ensure_ascii=False)}"
-            key = checks.get((side, own)) or checks.get((side, "1"))
-            if key:
-                permitted = " || ".join(term for rule in rules for term in _terms(rule, end))
-                flow = {name: value for name, value in flows[key].items() if name != "logical_dp_group"}
-                flow.update(logical_datapath=port["datapath"], priority=flow.get("priority", 0) + 1)
-                flow.update(match=f"{own} && ({permitted})", actions=flow["actions"].replace(check, "0"))
-                yield key, key[:8] + str(uuid.uuid4())[8:], flow
+            of_port = f"{side} == {json.dumps(port['logical_port'], ensure_ascii=False)}"
+            key = checks.get((side, of_port)) or checks.get((side, "1"))
+            if not key:
+                continue
+            flow = dict(flows[key])
+            flow.pop("logical_dp_group", None)
+            flow["logical_datapath"] = port["datapath"]
+            flow["priority"] = flow.get("priority", 0) + 1
+            flow["match"] = f"{of_port} && ({' || '.join(_terms(rules, end))})"
+            flow["actions"] = flow["actions"].replace(check, "0")
+            yield PermittingFlow(key, key[:8] + str(uuid.uuid4())[8:], flow)
 
 
-def _terms(rule: Entry, end: str) -> Iterator[str]:
-    """Yield the matches for the packets that a rule permits."""
-    for ip in rule.ips:
-        value, version = ip.interface if ip.is_subnet else ip.address, 6 if ":" in ip.address else 4
-        yield f"(eth.{end} == {rule.mac} && ip{version}.{end} == {value})"
-        if (end, version) == ("src", 4):
-            yield f"(eth.src == {rule.mac} && arp.sha == {rule.mac} && arp.spa == {value})"
+def _checks(flows: dict[str, Row]) -> dict[tuple[str, str], str]:
+    """Return the uuids of the flows that check port security, by `inport` or `outport`, and their match."""
+    checks = {}
+    for key, flow in flows.items():
+        for side, (check, _end) in _CHECKS.items():
+            if check in flow.get("actions", ""):
+                checks[side, flow["match"]] = key
+    return checks
+
+
+def _is_simulated(rules: list[Entry]) -> bool:
+    """Return whether ovn-trace applies the rules correctly: one for each MAC address, without prefix lengths."""
+    if len({rule.mac for rule in rules}) != len(rules):
+        return False
+    return all(ip.length is None for rule in rules for ip in rule.ips)
+
+
+def _terms(rules: list[Entry], end: str) -> Iterator[str]:
+    """Yield the matches for the packets that the rules permit."""
+    for rule in rules:
+        for ip in rule.ips:
+            value = ip.interface if ip.is_subnet else ip.address
+            version = 6 if ":" in ip.address else 4
+            yield f"(eth.{end} == {rule.mac} && ip{version}.{end} == {value})"
+            if end == "src" and version == 4:
+                yield f"(eth.src == {rule.mac} && arp.sha == {rule.mac} && arp.spa == {value})"
 
 
 def answers_of_hosts(tables: Tables) -> Iterator[Row]:
-    """Yield the MAC addresses that routers learn for the addresses that are only in the `port_security` of one port, as
-    rows of Static_MAC_Binding.
+    """Yield rows of Static_MAC_Binding for the addresses that are only in the `port_security` of one port.
+
+    A running router learns them from the host.
     """
     ports = {row["logical_port"]: row for row in tables.get("Port_Binding", {}).values()}
     switches: dict[str, dict[str, set[str]]] = {}
@@ -83,4 +105,6 @@ def answers_of_hosts(tables: Tables) -> Iterator[Row]:
 
 def _texts(value: Any) -> list[str]:
     """Return the elements of a set in wire format."""
-    return [value] if isinstance(value, str) else value[1] if value else []
+    if isinstance(value, str):
+        return [value]
+    return value[1] if value else []

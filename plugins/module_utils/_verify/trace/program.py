@@ -164,15 +164,14 @@ class Program:
             [_which("timeout") or "timeout", "--kill-after=2", f"{left:.1f}", *command], errors="replace"
         )
         if code in (124, 137):
-            text = (
-                "ovn-trace did not finish in time; it reads the whole Southbound database, "
-                "so raise timeout if the database is large"
+            raise Timeout(
+                "ovn-trace did not finish in time",
+                remedy="it reads the whole Southbound database, so raise timeout if the database is large",
+                remote=",".join(self._server.remotes),
             )
-            raise Timeout(text, remote=",".join(self._server.remotes))
         if code:
-            raise (Crashed if code < 0 or code > 128 else TraceFailed)(
-                f"ovn-trace failed with exit code {code}: {errors.strip()[-1000:]}", details=errors.strip()
-            )
+            error = Crashed if code < 0 or code > 128 else TraceFailed
+            raise error(f"ovn-trace failed with exit code {code}: {errors.strip()[-1000:]}", details=errors.strip())
         return output, self.complaints(errors)
 
     def complaints(self, log: str) -> list[str]:
@@ -182,22 +181,25 @@ class Program:
 
         :raises OtherRelease: ovn-trace has another release, so ovn-controller may well read them.
         """
-        found = complaints(log)
-        if found:
-            own = (self._run_command([self.path, "--version"], errors="replace")[1].split() or ["", ""])[1]
-            deployed = (
-                Progress.of(native_rows(self._southbound, GLOBAL)[0], []).northd_version or "of an unknown release"
-            )
-            if not deployed.startswith(f"{own}-"):
-                raise OtherRelease(
-                    f"ovn-trace {own} on {socket.gethostname()} cannot read all rows of ovn-northd "
-                    f"{deployed.partition('-')[0]}, so its answers can be wrong; use the ovn-trace of that release: "
-                    "run the task on a central host with delegate_to, or set executable. The first unreadable row: "
-                    f"{found[0]:.300}",
-                    object=self.path,
-                    details="\n".join(found),
-                )
-        return found
+        warnings = complaints(log)
+        if not warnings:
+            return []
+        version_words = self._run_command([self.path, "--version"], errors="replace")[1].split()
+        installed = version_words[1] if version_words else ""
+        (global_rows,) = native_rows(self._southbound, GLOBAL)
+        deployed = Progress.of(global_rows, []).northd_version or "of an unknown release"
+        if deployed.startswith(f"{installed}-"):
+            return warnings
+        raise OtherRelease(
+            f"ovn-trace {installed} on {socket.gethostname()} cannot read all rows of ovn-northd "
+            f"{deployed.partition('-')[0]}, so its answers can be wrong",
+            remedy=(
+                "use the ovn-trace of that release: run the task on a central host with delegate_to, "
+                f"or set executable. The first unreadable row: {warnings[0]:.300}"
+            ),
+            object=self.path,
+            details="\n".join(warnings),
+        )
 
     def shell(self) -> Shell:
         """Return a shell that removes a temporary directory, and ends the ovn-trace in it, when the task ends."""
@@ -227,7 +229,9 @@ class Daemon:
     def _start(self) -> None:
         self._shell = self._program.shell()
         # warnings go to a file, since a pipe would stay open as long as the daemon runs
-        control, log, pidfile = (f"{self._shell.folder}/{name}" for name in ("ctl", "log", PIDFILE))
+        log = f"{self._shell.folder}/log"
+        control = f"{self._shell.folder}/ctl"
+        pidfile = f"{self._shell.folder}/{PIDFILE}"
         options = [
             "-vconsole:off",
             "-vfile:warn",
@@ -261,7 +265,8 @@ class Daemon:
             self.close()
             self._start()
             raise Crashed(
-                f"ovn-trace crashed while it traced the packet {flow}, so its path is unknown; test another packet",
+                f"ovn-trace crashed while it traced the packet {flow}, so its path is unknown",
+                remedy="test another packet",
                 object=flow,
             ) from e
         if EXHAUSTED in text:  # the daemon has used up all states
@@ -288,9 +293,8 @@ def complaints(text: str) -> list[str]:
 
     Flows with template variables are left out: each chassis inserts its own values, which ovn-trace does not know.
     """
-    found = [
-        line.split("|", 4)[-1]
-        for line in text.splitlines()
-        if ("|WARN|" in line or "|ERR|" in line) and not _UNRELATED.search(line)
-    ]
-    return [line for line in dict.fromkeys(found) if not TEMPLATE.search(line)]
+    warnings = []
+    for line in text.splitlines():
+        if ("|WARN|" in line or "|ERR|" in line) and not _UNRELATED.search(line):
+            warnings.append(line.split("|", 4)[-1])
+    return [line for line in dict.fromkeys(warnings) if not TEMPLATE.search(line)]

@@ -52,24 +52,25 @@ _OWNERS = {
 def hints(southbound: Client, steps: list[Step]) -> dict[str, str]:
     """Return the first 8 digits of the uuid of the Northbound row of each flow, by the flow as the steps name it."""
     flows = {step.flow: step for step in steps if step.flow}
-    selects = [
-        FLOWS._replace(
-            where=(
-                ("pipeline", "==", step.pipeline),
-                ("table_id", "==", step.table),
-                ("priority", "==", step.priority),
-                ("match", "==", step.match),
-            )
-        )
-        for step in flows.values()
-    ]
-    found = {}
-    for rows in native_rows(southbound, *selects) if selects else ():
+    if not flows:
+        return {}
+    by_flow = {}
+    for rows in native_rows(southbound, *map(_select_flow, flows.values())):
         for row in rows:
             hint = row["external_ids"].get("stage-hint")
             if hint and row["_uuid"][:8] in flows:
-                found[row["_uuid"][:8]] = hint
-    return found
+                by_flow[row["_uuid"][:8]] = hint
+    return by_flow
+
+
+def _select_flow(step: Step) -> Select:
+    conditions = (
+        ("pipeline", "==", step.pipeline),
+        ("table_id", "==", step.table),
+        ("priority", "==", step.priority),
+        ("match", "==", step.match),
+    )
+    return FLOWS._replace(where=conditions)
 
 
 def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> dict[str, Row]:
@@ -80,12 +81,36 @@ def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> d
         hint = of_flow.get(step.flow or "")
         if hint is None:
             continue
-        for table in next((tables for piece, tables in _TABLES if piece in step.stage), ()):
+        for table in _tables_of(step.stage):
             wanted.setdefault(table, set()).add(hint)
         ports.setdefault(hint, set()).update(_ports_of(step))
     uuids = {**_by_prefix(northbound, wanted), **_by_name(northbound, ports)}
     rows = read_rows(northbound, set(uuids.values()))
     return {flow: rows[uuids[hint]] for flow, hint in of_flow.items() if hint in uuids and uuids[hint] in rows}
+
+
+def title_of(row: Row) -> str:
+    """Return a row of `rows_of` for people: its table, its name, and that of its parent."""
+    title = f"{row['table']} {row['name']}"
+    return f"{title} of {row['of']['name']}" if row["of"] else title
+
+
+def rows_met(steps: Iterable[Step], rows: dict[str, Row]) -> list[Row]:
+    """Return the rows of `rows_of` that the packet itself meets in some steps, each once."""
+    by_uuid = {}
+    for step in steps:
+        row = rows.get(step.flow or "")
+        if row and not step.generated:
+            by_uuid[row["uuid"]] = row
+    return list(by_uuid.values())
+
+
+def _tables_of(stage: str) -> tuple[str, ...]:
+    """Return the Northbound tables from which the flows of a logical flow table can come."""
+    for piece, tables in _TABLES:
+        if piece in stage:
+            return tables
+    return ()
 
 
 def _ports_of(step: Step) -> set[str]:
@@ -97,51 +122,50 @@ def _ports_of(step: Step) -> set[str]:
 
 def _by_prefix(northbound: Client, wanted: dict[str, set[str]]) -> dict[str, tuple[str, str]]:
     selects = [Select(table, (), ("_uuid",)) for table in wanted if northbound.schema.has(table)]
-    found = {}
+    by_hint = {}
     for select, rows in zip(selects, northbound.select(*selects)):
         for row in rows:
             uuid = row["_uuid"][1]
             if uuid[:8] in wanted[select.table]:
-                found[uuid[:8]] = (select.table, uuid)
-    return found
+                by_hint[uuid[:8]] = (select.table, uuid)
+    return by_hint
 
 
 def _by_name(northbound: Client, ports: dict[str, set[str]]) -> dict[str, tuple[str, str]]:
     names = sorted(set().union(*ports.values())) if ports else []
     selects = [Select(table, (("name", "==", name),), ("_uuid",)) for name in names for table in _PORTS]
-    found = {}
+    by_hint = {}
     for select, rows in zip(selects, northbound.select(*selects)):
         for row in rows:
             uuid = row["_uuid"][1]
             if uuid[:8] in ports:
-                found[uuid[:8]] = (select.table, uuid)
-    return found
+                by_hint[uuid[:8]] = (select.table, uuid)
+    return by_hint
 
 
 def read_rows(northbound: Client, keys: Iterable[tuple[str, str]]) -> dict[tuple[str, str], Row]:
     """Return complete rows and the names of their parents, read in one transaction."""
     schema = northbound.schema
     ordered = sorted(keys)
-    rows = [of_uuid(Select(table, (), ("_uuid", *schema.columns(table))), uuid) for table, uuid in ordered]
-    owners = [
-        (key, Select(table, ((column, "includes", ["uuid", key[1]]),), ("_uuid", "name")))
-        for key in ordered
-        for table, column in _OWNERS.get(key[0], ())
-    ]
-    results = native_rows(northbound, *rows, *(select for dummy, select in owners)) if ordered else []
-    found = {}
-    for key, result in zip(ordered, results):
+    if not ordered:
+        return {}
+    row_selects = []
+    parent_selects = []
+    children = []  # for each of `parent_selects`
+    for table, uuid in ordered:
+        row_selects.append(of_uuid(Select(table, (), ("_uuid", *schema.columns(table))), uuid))
+        for parent_table, column in _OWNERS.get(table, ()):
+            parent_selects.append(Select(parent_table, ((column, "includes", ["uuid", uuid]),), ("_uuid", "name")))
+            children.append((table, uuid))
+    results = native_rows(northbound, *row_selects, *parent_selects)
+
+    rows: dict[tuple[str, str], Row] = {}
+    for (table, uuid), result in zip(ordered, results):
         if result:
             columns = {name: value for name, value in result[0].items() if name != "_uuid"}
-            found[key] = {
-                "table": key[0],
-                "uuid": key[1],
-                "name": label_of(key[0], columns),
-                "of": None,
-                "row": columns,
-            }
-    for (key, select), result in zip(owners, results[len(ordered) :]):
-        for row in result:
-            if key in found:
-                found[key]["of"] = {"table": select.table, "name": row["name"]}
-    return found
+            name = label_of(table, columns)
+            rows[table, uuid] = {"table": table, "uuid": uuid, "name": name, "of": None, "row": columns}
+    for child, select, parents in zip(children, parent_selects, results[len(ordered) :]):
+        if parents and child in rows:
+            rows[child]["of"] = {"table": select.table, "name": parents[-1]["name"]}
+    return rows

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Trace packets: with ovn-trace as it is, and again with a corrected view of the Southbound where its result can be
-wrong.
-"""
+"""Trace packets with ovn-trace, and again with a corrected view of the Southbound where its result can be wrong."""
 
 from __future__ import annotations
 
@@ -12,7 +10,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.graph.ports import Network
@@ -67,6 +65,20 @@ class Traced:
     backend: Optional[str] = None
 
 
+class _Fork(NamedTuple):
+    """A step that chooses a backend or an ECMP member, and the number of its options."""
+
+    step: Step
+    options: int
+
+
+class _Choice(NamedTuple):
+    """The index of the option that a packet takes at a fork, and the number of options there."""
+
+    option: int
+    options: int
+
+
 class Tracer:
     """Traces packets that all have the same connection tracking states.
 
@@ -85,15 +97,17 @@ class Tracer:
         quick: Callable[[str], str],
     ) -> None:
         self.places = PortLocations(southbound, network)
-        self._southbound, self._network, self._member = southbound, network, member
-        self._quick, self._states, self._hosts = quick, states, Neighbors(southbound, network)
+        self._southbound = southbound
+        self._network = network
+        self._member = member
+        self._quick = quick
+        self._states = states
+        self._hosts = Neighbors(southbound, network)
         self._neighbors: dict[tuple[str, str], Optional[NeighborReply]] = {}
         self._exact = CorrectedTracers(program, southbound, self.places, states, member)
 
     def neighbor(self, request: Packet) -> Optional[NeighborReply]:
-        """Return the answer of OVN, or else of hosts, to an ARP request or neighbor solicitation; `None` if there is no
-        answer.
-        """
+        """Return the answer of OVN, or else of hosts, to an ARP request or neighbor solicitation, if there is one."""
         key = (request.inport, request.destination)
         if key not in self._neighbors:
             verdict = self.trace(request).verdict
@@ -105,104 +119,99 @@ class Tracer:
         """Trace a packet. `backend` is the backend that load balancers choose; by default any."""
         chassis = self._start(packet)
         if backend:
-            return next(
-                self._ways(
-                    packet,
-                    chassis,
-                    lambda step, count: [[*balanced(step)].index(backend) if backend in balanced(step) else 0],
-                )
-            )
-        is_template = self.places.has_variable(chassis, packet.destination) or self.places.has_variable_backends(
-            packet.destination
-        )
-        if not (packet.protocol == "rs" or is_template or self._omits):
-            try:
-                found = self._read(self._quick(packet.microflow()), packet, chassis)
-            except Crashed:
-                pass
-            else:
-                if not self._is_wrong(found, packet.inport):
-                    return found
-        return self._corrected(packet, chassis)
+            return self._trace_to_backend(packet, chassis, backend)
+        if self._needs_corrections(packet, chassis):
+            return self._corrected(packet, chassis)
+        try:
+            traced = self._read(self._quick(packet.microflow()), packet, chassis)
+        except Crashed:
+            return self._corrected(packet, chassis)
+        if self._is_wrong(traced, packet.inport):
+            return self._corrected(packet, chassis)
+        return traced
 
-    def ways(self, packet: Packet) -> list[Traced]:
+    def _trace_to_backend(self, packet: Packet, chassis: Optional[str], backend: str) -> Traced:
+        def pick(step: Step, _count: int) -> list[int]:
+            backends = list(balanced(step))
+            return [backends.index(backend)] if backend in backends else [0]
+
+        return next(self._paths(packet, chassis, pick))
+
+    def _needs_corrections(self, packet: Packet, chassis: Optional[str]) -> bool:
+        """Return whether it is known in advance that ovn-trace alone can be wrong."""
+        places = self.places
+        if places.has_variable(chassis, packet.destination) or places.has_variable_backends(packet.destination):
+            return True
+        return packet.protocol == "rs" or self._omits
+
+    def paths(self, packet: Packet) -> list[Traced]:
         """Return a trace for each combination of backends and ECMP members that a packet can meet.
 
         If they are too many, some have the verdict `unknown`.
         """
         if packet.other_macs:
-            return [
-                way
-                for mac in (packet.destination_mac, *packet.other_macs)
-                for way in self.ways(replace(packet, destination_mac=mac, other_macs=()))
-            ]
+            traces = []
+            for mac in (packet.destination_mac, *packet.other_macs):
+                traces += self.paths(replace(packet, destination_mac=mac, other_macs=()))
+            return traces
         traced = self.trace(packet)
         if not self._forks(traced):
             return [traced]
         chassis = self._start(packet)
 
         def possible(step: Step, count: int) -> list[int]:
+            backends = balanced(step)
+            if len(backends) <= 1:
+                return list(range(count))
             usable = self._usable(step, chassis)
-            return (
-                [index for index, backend in enumerate(balanced(step)) if backend in usable]
-                if len(balanced(step)) > 1
-                else list(range(count))
-            )
+            return [index for index, backend in enumerate(backends) if backend in usable]
 
-        return list(self._ways(packet, chassis, possible))
+        return list(self._paths(packet, chassis, possible))
 
-    def _ways(
+    def _paths(
         self,
         packet: Packet,
         chassis: Optional[str],
-        wanted: Pick,
-        made: tuple[tuple[int, int], ...] = (),
+        pick: Pick,
+        made: tuple[_Choice, ...] = (),
         traced: Optional[Traced] = None,
     ) -> Iterator[Traced]:
         """Yield the traces that begin with the same choices.
 
-        :param made: the index of the option, and the number of options, of each choice so far.
+        :param made: the choices so far.
         :param traced: the trace with these choices, if it is known.
         """
-        chosen = used = 0
-        for index, count in made:
-            chosen, used = chosen | index << used, used + choices.width(count)
+        chosen = used_bits = 0
+        for choice in made:
+            chosen |= choice.option << used_bits
+            used_bits += choices.width(choice.options)
         traced = traced or self._corrected(packet, chassis, chosen)
         forks = self._forks(traced)
         if len(forks) <= len(made):
-            first = next((step for step in traced.path if not step.generated and balanced(step)), None)
-            index = next((index for (step, dummy), (index, dummy) in zip(forks, made) if step is first), 0)
-            yield replace(traced, any_backend=False, backend=[*balanced(first)][index] if first else None)
+            yield replace(traced, any_backend=False, backend=_chosen_backend(traced.path, forks, made))
             return
-        step, count = forks[len(made)]
-        if used + choices.width(count) > choices.BITS:
-            yield Traced(
-                traced.path[: traced.path.index(step) + 1],
-                traced.text,
-                Verdict(UNKNOWN, [], step, _TOO_MANY),
-                traced.backends,
-            )
-            return
-        indexes = wanted(step, count)
-        if len(indexes) > _MOST_OPTIONS:
-            yield Traced(
-                traced.path[: traced.path.index(step) + 1],
-                traced.text,
-                Verdict(UNKNOWN, [], step, _TOO_LARGE),
-                traced.backends,
-            )
-            return
-        for index in indexes:
-            yield from self._ways(packet, chassis, wanted, (*made, (index, count)), None if index else traced)
 
-    def _forks(self, traced: Traced) -> list[tuple[Step, int]]:
-        """Return the steps that choose a backend or member, with the number of their options."""
-        counts = (
-            (step, len(choices.options(" ".join(step.actions), self._member)))
-            for step in traced.path
-            if step.changes and not step.generated
-        )
-        return [(step, count) for step, count in counts if count > 1]
+        fork = forks[len(made)]
+        if used_bits + choices.width(fork.options) > choices.BITS:
+            yield _unknown_after(traced, fork.step, _TOO_MANY)
+            return
+        options = pick(fork.step, fork.options)
+        if len(options) > _MOST_OPTIONS:
+            yield _unknown_after(traced, fork.step, _TOO_LARGE)
+            return
+        for option in options:
+            known = traced if option == 0 else None  # without a choice, the packet has taken the first option
+            yield from self._paths(packet, chassis, pick, (*made, _Choice(option, fork.options)), known)
+
+    def _forks(self, traced: Traced) -> list[_Fork]:
+        """Return the steps that choose among several backends or members."""
+        forks = []
+        for step in traced.path:
+            if step.changes and not step.generated:
+                count = len(choices.options(" ".join(step.actions), self._member))
+                if count > 1:
+                    forks.append(_Fork(step, count))
+        return forks
 
     def _start(self, packet: Packet) -> Optional[str]:
         """Return the chassis where a packet starts."""
@@ -214,9 +223,10 @@ class Tracer:
     def _usable(self, step: Step, chassis: Optional[str]) -> list[str]:
         """Return the backends of a step that a chassis uses."""
         backends = balanced(step)
-        return [
-            backend for backend, port in backends.items() if not port or not chassis or self.places.of(port) == chassis
-        ] or list(backends)
+        if not chassis:
+            return list(backends)
+        local = [backend for backend, port in backends.items() if not port or self.places.of(port) == chassis]
+        return local or list(backends)
 
     @cached_property
     def _omits(self) -> bool:
@@ -239,28 +249,45 @@ class Tracer:
             ) from e
         if is_corrected:
             self._exact.restore(path, chassis)
+        verdict = self._verdict(path, packet, chassis)
+        balancer = _first_balancer(path)
+        if not balancer:
+            return Traced(path, text, verdict)
+        backends = self._usable(balancer, chassis)
+        if len(balanced(balancer)) > 1:
+            return Traced(path, text, verdict, backends, any_backend=True)
+        return Traced(path, text, verdict, backends, backend=backends[0])
+
+    def _verdict(self, path: list[Step], packet: Packet, chassis: Optional[str]) -> Verdict:
+        """Judge a path, and correct the verdict by what only the databases tell."""
         verdict = doubted(judge(path, packet.inport), path, self._states)
         if self._meets_translated_acl(path, verdict):
-            verdict = Verdict(UNKNOWN, [], verdict.step, REASON)
-        copies = [output for step in path for output in step.outputs if output.type == "mirror"]
-        sinks = [self._network.mirrors.get(output.port, "") for output in copies]
-        addressed = [
-            sink
-            for sink in sinks
-            if (row := self._network.find(sink))
-            and any(own.ip == packet.destination for own in self._network.addresses(row))
-        ]
-        # the host at the sink takes the copy for the packet itself
-        if addressed and verdict.verdict in (DROPPED, REJECTED):
-            verdict = Verdict(DELIVERED, [Output(addressed[0], "", (), False)])
-        if verdict.verdict == DROPPED and verdict.step and "ip_routing" in verdict.step.stage:
+            return Verdict(UNKNOWN, [], verdict.step, REASON)
+        if verdict.verdict in (DROPPED, REJECTED):
+            sink = self._addressed_sink(path, packet)
+            if sink:  # its host takes the copy for the packet itself
+                return Verdict(DELIVERED, [Output(sink, "", (), False)])
+        if verdict.verdict != DROPPED:
+            return verdict
+
+        if verdict.step and "ip_routing" in verdict.step.stage:
             add_routes_down(verdict, self._network.northbound, packet)
-        first = next((step for step in path if not step.generated and balanced(step)), None)
-        is_lost = verdict.verdict == DROPPED and not first and not re.search("acl|port_sec", path[-1].stage)
+        is_lost = not _first_balancer(path) and not re.search("acl|port_sec", path[-1].stage)
         if is_lost and self.places.is_virtual_elsewhere(chassis, packet.destination):
-            verdict = Verdict(UNKNOWN, [], verdict.step, _ELSEWHERE)
-        backends, several = (self._usable(first, chassis), len(balanced(first)) > 1) if first else ([], False)
-        return Traced(path, text, verdict, backends, several, None if several else next(iter(backends), None))
+            return Verdict(UNKNOWN, [], verdict.step, _ELSEWHERE)
+        return verdict
+
+    def _addressed_sink(self, path: list[Step], packet: Packet) -> Optional[str]:
+        """Return the first port that gets a copy of the packet from a mirror, and has its destination address."""
+        for step in path:
+            for output in step.outputs:
+                if output.type != "mirror":
+                    continue
+                sink = self._network.mirrors.get(output.port, "")
+                row = self._network.find(sink)
+                if row and any(address.ip == packet.destination for address in self._network.addresses(row)):
+                    return sink
+        return None
 
     @cached_property
     def _translated_acls(self) -> list[dict[str, Any]]:
@@ -268,18 +295,20 @@ class Tracer:
         return [*filter(is_uncertain, native_rows(self._southbound, _TRANSLATED)[0])]
 
     def _meets_translated_acl(self, path: list[Step], verdict: Verdict) -> bool:
-        """Return whether such a flow can follow a load balancer of a switch, or has stopped a packet that is not
-        tracked.
-        """
+        """Return whether such a flow can follow a switch's load balancer, or has stopped an untracked packet."""
         is_balanced = any(balanced(step) for step in path if step.stage.startswith("ls_"))
         if is_balanced and any("after_lb" in flow["external_ids"]["stage-name"] for flow in self._translated_acls):
             return True
-        last = verdict.step
-        if not last or "_acl" not in last.stage or not self._translated_acls:
+        return verdict.step is not None and self._is_stopped_untracked(verdict.step)
+
+    def _is_stopped_untracked(self, last: Step) -> bool:
+        if "_acl" not in last.stage or not self._translated_acls:
             return False
-        here = [step for step in last.history() if (step.datapath, step.pipeline) == (last.datapath, last.pipeline)]
-        is_tracked = any(change.startswith("ct_") for step in here for change in step.changes)
-        return not is_tracked and any(step.match == flow["match"] for step in here for flow in self._translated_acls)
+        pipeline = [step for step in last.history() if (step.datapath, step.pipeline) == (last.datapath, last.pipeline)]
+        if any(_tracks(step) for step in pipeline):
+            return False
+        matches = {flow["match"] for flow in self._translated_acls}
+        return any(step.match in matches for step in pipeline)
 
     def complaints(self, quick: list[str]) -> list[str]:
         """Return the warnings of all ovn-trace processes, each once."""
@@ -287,42 +316,74 @@ class Tracer:
 
     def _is_wrong(self, traced: Traced, inport: str) -> bool:
         """Return whether the packet meets something that ovn-trace does not simulate."""
-        actions = " ".join(action for step in traced.path for action in step.actions)
-        if (
-            self.places.contradict(traced.path, inport)
-            or "_snat_for_" in actions
-            or PORT_RANGE.search(actions)
-            or any(map(_has_stale_state, traced.path))
-        ):
+        if self.places.contradict(traced.path, inport):
             return True
-        gateways = {
-            step.outport for step in traced.path if step.pipeline == "egress" and step.outport.startswith("cr-")
-        }
-        if any(self.places.port_type(port) == "chassisredirect" for port in gateways):
-            return True  # a multicast group has sent the packet there
-        verdict = traced.verdict
+        for step in traced.path:
+            actions = " ".join(step.actions)
+            if "_snat_for_" in actions or PORT_RANGE.search(actions):
+                return True
+            if _has_stale_state(step) or self._is_flooded_to_gateway(step):
+                return True
+        return self._ends_too_early(traced.verdict)
+
+    def _is_flooded_to_gateway(self, step: Step) -> bool:
+        """Return whether a multicast group has sent the packet to a chassisredirect port."""
+        if step.pipeline != "egress" or not step.outport.startswith("cr-"):
+            return False
+        return self.places.port_type(step.outport) == "chassisredirect"
+
+    def _ends_too_early(self, verdict: Verdict) -> bool:
+        """Return whether ovn-trace can have ended a path that ovn-controller continues."""
         if verdict.verdict == UNRESOLVED:
-            return bool(self._southbound.select(STATIC_MACS)[0]) or any(
-                self._hosts.has_unlisted(output.port) for output in verdict.outputs[:1]
-            )
-        if verdict.verdict == DROPPED and verdict.step and "apply_port_sec" in verdict.step.stage:
+            (static_macs,) = self._southbound.select(STATIC_MACS)
+            if static_macs:
+                return True
+            return bool(verdict.outputs) and self._hosts.has_unlisted(verdict.outputs[0].port)
+        if verdict.step is None or verdict.verdict not in (DROPPED, UNKNOWN):
+            return False
+        if verdict.verdict == DROPPED and "apply_port_sec" in verdict.step.stage:
             return True
-        return (
-            verdict.verdict in (DROPPED, UNKNOWN)
-            and verdict.step is not None
-            and any(UNFINISHED.fullmatch(action) for action in verdict.step.actions)
-        )
+        return any(UNFINISHED.fullmatch(action) for action in verdict.step.actions)
 
     def close(self) -> None:
         """Stop all processes."""
         self._exact.close()
 
 
+def _first_balancer(path: list[Step]) -> Optional[Step]:
+    """Return the first step at which the packet itself meets a load balancer."""
+    for step in path:
+        if not step.generated and balanced(step):
+            return step
+    return None
+
+
+def _chosen_backend(path: list[Step], forks: list[_Fork], made: tuple[_Choice, ...]) -> Optional[str]:
+    """Return the backend that the first load balancer of a path has chosen."""
+    balancer = _first_balancer(path)
+    if not balancer:
+        return None
+    backends = list(balanced(balancer))
+    for fork, choice in zip(forks, made):
+        if fork.step is balancer:
+            return backends[choice.option]
+    return backends[0]
+
+
+def _unknown_after(traced: Traced, step: Step, reason: str) -> Traced:
+    """Return a trace that ends at a step with the verdict `unknown`."""
+    path = traced.path[: traced.path.index(step) + 1]
+    return Traced(path, traced.text, Verdict(UNKNOWN, [], step, reason), traced.backends)
+
+
+def _tracks(step: Step) -> bool:
+    """Return whether a step sends the packet through connection tracking."""
+    return any(change.startswith("ct_") for change in step.changes)
+
+
 def _has_stale_state(step: Step) -> bool:
-    """Return whether a flow matches only because ovn-trace has kept the connection tracking state of the previous
-    switch or router.
-    """
+    """Return whether a flow matches only since ovn-trace keeps the connection state of the previous datapath."""
     if step.stage.endswith(("_hint", "_ct_extract")) or not _STATE.search(step.match):  # these tables decide nothing
         return False
     before = takewhile(lambda earlier: earlier.datapath == step.datapath, step.history())
-    return not any(change.startswith("ct_") for earlier in before if earlier is not step for change in earlier.changes)
+    return not any(_tracks(earlier) for earlier in before if earlier is not step)

@@ -76,16 +76,21 @@ class CorrectingProxy:
             raise
         except OvsdbError as e:
             return {"id": message["id"], "result": None, "error": e.message}
-        reply = (
-            (result[-1] if isinstance(result, list) else result) if message["method"].startswith("monitor_cond") else {}
-        )
-        if reply and message["params"][0] == "_Server":
-            for row in reply["Database"].values():
-                row["initial"].update(connected=True, leader=True)
-        elif reply and self._correct:
-            tables = {name: {uuid: row["initial"] for uuid, row in rows.items()} for name, rows in reply.items()}
-            self._correct(tables)
-            reply.update(
-                {name: {uuid: {"initial": row} for uuid, row in rows.items()} for name, rows in tables.items()}
-            )
+        if message["method"].startswith("monitor_cond"):
+            updates = result[-1] if isinstance(result, list) else result
+            if updates:
+                self._change(message["params"][0], updates)
         return {"id": message["id"], "result": result, "error": None}
+
+    def _change(self, database: str, updates: dict[str, Any]) -> None:
+        """Correct the initial rows in the reply to a monitor request."""
+        if database == "_Server":
+            for row in updates["Database"].values():
+                row["initial"].update(connected=True, leader=True)
+        elif self._correct:
+            tables: Tables = {}
+            for name, rows in updates.items():
+                tables[name] = {uuid: row["initial"] for uuid, row in rows.items()}
+            self._correct(tables)
+            for name, rows in tables.items():
+                updates[name] = {uuid: {"initial": row} for uuid, row in rows.items()}

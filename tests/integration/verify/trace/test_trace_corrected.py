@@ -150,7 +150,7 @@ def test_virtual_address(site: Site) -> None:
         site.sb.ctl("clear", "Port_Binding", "vip", "virtual_parent")
 
 
-def test_next_hop_without_a_way(site: Site) -> None:
+def test_next_hop_without_a_receiver(site: Site) -> None:
     """The switch has no port but that of the router, so the router's request is never answered."""
     allowed = {"expect": "allow", "from": {"ports": ["c"]}, "to": {"addresses": ["8.8.8.8"]}}
     result = run_module("reachability", {**simulation(site), "expectations": [allowed]}, fails=True)

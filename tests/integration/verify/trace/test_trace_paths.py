@@ -108,10 +108,14 @@ def _run(command: list[str], **options: Any) -> tuple[int, str, str]:
     return done.returncode, done.stdout, done.stderr
 
 
-def _ends(ways: list[Traced]) -> list[tuple[Any, ...]]:
+def _ends(paths: list[Traced]) -> list[tuple[Any, ...]]:
     return sorted(
-        (way.backend, *(one["member"] for one in members(way.path)), *(output.port for output in way.verdict.outputs))
-        for way in ways
+        (
+            traced.backend,
+            *(one["member"] for one in members(traced.path)),
+            *(output.port for output in traced.verdict.outputs),
+        )
+        for traced in paths
     )
 
 
@@ -129,20 +133,20 @@ def test_each_combination_is_traced_with_two_processes(site: Site, monkeypatch: 
             daemon = stack.enter_context(closing(program.daemon(["new"], member)))
             return stack.enter_context(closing(Tracer(southbound, network, program, ["new"], member, daemon.trace)))
 
-        def ways(to: str, port: int = 80) -> list[Traced]:
-            return own.ways(resolve(network, Request("vm", to, "tcp", destination_port=port), own.neighbor))
+        def paths(to: str, port: int = 80) -> list[Traced]:
+            return own.paths(resolve(network, Request("vm", to, "tcp", destination_port=port), own.neighbor))
 
         own = tracer(1)
-        assert _ends(ways("neighbor")) == [(None, "neighbor")]
-        assert _ends(ways("10.1.0.50")) == [(None, "neighbor"), (None, "standby")]
+        assert _ends(paths("neighbor")) == [(None, "neighbor")]
+        assert _ends(paths("10.1.0.50")) == [(None, "neighbor"), (None, "standby")]
         assert started.call_count == 1
-        found = _ends(ways("10.96.0.1"))
-        assert [way[:3] for way in found] == list(product(BACKENDS, (1, 2), (1, 2)))
-        assert sorted(way[3] for way in found) == sorted(FIREWALLS * 6)
-        assert sorted(way[-1] for way in _ends(ways("10.8.0.9", 22))) == ["fw-2"] * 4 + ["fw-3"] * 4
-        assert [(way.verdict.verdict, "at most 4096" in way.verdict.reason) for way in ways("10.96.0.2")] == [
+        found = _ends(paths("10.96.0.1"))
+        assert [traced[:3] for traced in found] == list(product(BACKENDS, (1, 2), (1, 2)))
+        assert sorted(traced[3] for traced in found) == sorted(FIREWALLS * 6)
+        assert sorted(traced[-1] for traced in _ends(paths("10.8.0.9", 22))) == ["fw-2"] * 4 + ["fw-3"] * 4
+        assert [(traced.verdict.verdict, "at most 4096" in traced.verdict.reason) for traced in paths("10.96.0.2")] == [
             ("unknown", True)
         ]
         assert started.call_count == 2
         own = tracer(2)
-        assert [way[:3] for way in _ends(ways("10.96.0.1"))] == [(backend, 2, 2) for backend in BACKENDS]
+        assert [traced[:3] for traced in _ends(paths("10.96.0.1"))] == [(backend, 2, 2) for backend in BACKENDS]
