@@ -19,16 +19,17 @@ FEW = 5
 _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
 
 
-def few(names: Iterable[str]) -> str:
+def few(names: Iterable[str], limit: int = FEW) -> str:
     """Join the first names of a long list."""
     listed = list(names)
-    return ", ".join(listed[:FEW]) + (f" and {len(listed) - FEW} more" if len(listed) > FEW else "")
+    shown = ", ".join(listed[:limit])
+    if len(listed) > limit:
+        return f"{shown} and {len(listed) - limit} more"
+    return shown
 
 
 def printable(text: str) -> str:
-    """Replace the characters with which a text of a database or host could hide or imitate other lines of a
-    terminal.
-    """
+    """Replace the characters with which a text of a database or host could hide or imitate lines of a terminal."""
     return _CONTROL.sub("\N{REPLACEMENT CHARACTER}", text)
 
 

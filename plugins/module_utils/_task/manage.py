@@ -73,15 +73,16 @@ def run_one_of(entities: dict[str, Entity]) -> None:
 
 def _row_spec(entity: Entity) -> dict[str, Any]:
     """Return the options that describe and identify a row."""
-    match = MATCH_SPEC if has_matches(entity) else {}
-    refuse = REFUSE_SPEC if entity.table == "ACL" else {}
-    return {
-        **entity.argument_spec(),
-        **match,
-        **refuse,
-        **({} if entity.permanent else STATE_SPEC),
-        **({} if entity.singleton else UUID_SPEC),
-    }
+    spec = entity.argument_spec()
+    if has_matches(entity):
+        spec.update(MATCH_SPEC)
+    if entity.table == "ACL":
+        spec.update(REFUSE_SPEC)
+    if not entity.permanent:
+        spec.update(STATE_SPEC)
+    if not entity.singleton:
+        spec.update(UUID_SPEC)
+    return spec
 
 
 def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> dict[str, Any]:
@@ -105,13 +106,14 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
     try:
         return attempt(module.params)
     except REFUSALS as refusal:
-        if refusal.written:
+        if refusal.written or module.params.get("state") == "absent":
             raise
         with closing(client):
-            found = None if module.params.get("state") == "absent" else changing(client, entity, module.params)
-        if found is None:
+            remainder = changing(client, entity, module.params)
+        if remainder is None:
             raise
-        result = attempt(*found)
+        options, label = remainder
+        result = attempt(options, label)
         warn(module, [f"{refusal.message}; {KNOWN}"])
         return result
 
@@ -129,20 +131,16 @@ def manage(
     If it returns `None`, change nothing.
     """
     params = module.params
-    expected = ExpectedRows() if module.check_mode and params.get("state") != "absent" else None
+    present = params.get("state") != "absent"
+    expected = ExpectedRows() if module.check_mode and present else None
     with closing(client):
         wanted = describe(client, expected)
         if wanted is None:
-            return {
-                "changed": False,
-                "row": {},
-                "uuid": None,
-                **({"diff": {"before": {}, "after": {}}} if module._diff else {}),
-            }
+            return _nothing_to_do(module)
         outcome = apply(
             client,
             wanted,
-            present=params.get("state") != "absent",
+            present=present,
             check=module.check_mode,
             expected=expected,
             wait=params.get("wait", "none"),
@@ -150,9 +148,14 @@ def manage(
             comment=f"ansible {module._name}: {wanted}",
             refuse=params.get("refuse", ()),
         )
-        ignored = summary([(wanted, wanted, outcome.row)], client.schema) if outcome.row else []
-        ignored += spaces(wanted) if outcome.row and not outcome.before else []
-    warn(module, [*(expected.warnings if expected else ()), *outcome.warnings, *ignored])
+        warnings = list(outcome.warnings)
+        if outcome.row:
+            warnings += summary([(wanted, wanted, outcome.row)], client.schema)
+            if not outcome.before:
+                warnings += spaces(wanted)
+    if expected:
+        warn(module, expected.warnings)
+    warn(module, warnings)
     result = {"changed": outcome.changed, "row": outcome.row or {}, "uuid": outcome.uuid}
     if module._diff:
         result["diff"] = {
@@ -161,4 +164,11 @@ def manage(
             "before": outcome.before,
             "after": outcome.after,
         }
+    return result
+
+
+def _nothing_to_do(module: AnsibleModule) -> dict[str, Any]:
+    result = {"changed": False, "row": {}, "uuid": None}
+    if module._diff:
+        result["diff"] = {"before": {}, "after": {}}
     return result

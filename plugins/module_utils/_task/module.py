@@ -197,7 +197,7 @@ class _Module(AnsibleModule):
             try:
                 json_load(text)
             except RepeatedKey as e:
-                error = InvalidValue(f"{name}: {e}")
+                error = InvalidValue(str(e), option=name)
                 self.fail_json(msg=error.message, failure=error.failure())
             except (ValueError, RecursionError):
                 pass  # another form that ansible-core accepts, such as key=value
@@ -249,10 +249,9 @@ def _fail_for_wrong_type(argument_spec: dict[str, Any], error: Exception) -> Non
     """End the module with a clear message if an option of the wrong type makes ansible-core crash."""
     # ansible-core reads the suboptions of a dictionary before it checks that the value is one. Without suboptions, it
     # reports the error.
-    plain = {
-        name: {key: value for key, value in option.items() if key != "options"}
-        for name, option in argument_spec.items()
-    }
+    plain = {name: dict(option) for name, option in argument_spec.items()}
+    for option in plain.values():
+        option.pop("options", None)
     with suppress(OverflowError):  # ansible-core reads a list in an integer option as the parts of a decimal
         AnsibleModule(argument_spec=plain, supports_check_mode=True)
     raw = {name: {"type": "raw", "no_log": option.get("no_log", False)} for name, option in argument_spec.items()}

@@ -4,7 +4,7 @@
 """The end of a module: its result, or its failure for people and for programs.
 
 Private to the northbound.ovn collection. Modules for hosts without the Python packages ovs and netaddr use it without
-_module.
+module.py.
 """
 
 from __future__ import annotations

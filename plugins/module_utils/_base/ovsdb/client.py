@@ -295,8 +295,8 @@ class Client:
             if not isinstance(e, (ConnectionLost, Timeout) if plain else Timeout):
                 raise
             problem = "does not respond" if isinstance(e, Timeout) else "closes them"
-            hint = "check the server, or use ssl: if it expects TLS" if plain else "check the server"
-            raise ConnectFailed(f"{remote} accepts connections but {problem}; {hint}", remote=remote) from e
+            remedy = "check the server, or use ssl: if it expects TLS" if plain else "check the server"
+            raise ConnectFailed(f"{remote} accepts connections but {problem}", remedy=remedy, remote=remote) from e
         return connection
 
     def _inspect(self, connection: Connection, deadline: float) -> None:
@@ -348,7 +348,8 @@ def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
     reasons = "; ".join(dict.fromkeys(e.message for e in errors))
     kind = TlsFailed if all(isinstance(e, TlsFailed) for e in errors) else ConnectFailed
     return kind(
-        f"remotes: no suitable server for {database}: {reasons}",
+        f"no suitable server for {database}: {reasons}",
+        option="remotes",
         remote=",".join(str(e.remote) for e in errors),
         details=reasons,
     )
@@ -357,11 +358,12 @@ def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
 def _error(result: dict[str, Any], operation: dict[str, Any], remote: str) -> OvsdbError:
     error, details = result["error"], result.get("details", "")
     kind = _ERRORS.get(error, TransactionFailed)
-    remedy = "; remove the remaining references first" if kind is ReferentialViolation else ""
+    remedy = "remove the remaining references first" if kind is ReferentialViolation else None
     table = operation.get("table")
     where = f"{operation['op']} on {table}" if table else "commit"
     return kind(
-        f"{remote} rejected the transaction at {where}: {error}: {details}{remedy}",
+        f"{remote} rejected the transaction at {where}: {error}: {details}",
+        remedy=remedy,
         table=table,
         remote=remote,
         details=details or error,

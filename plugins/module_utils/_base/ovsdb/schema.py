@@ -278,7 +278,9 @@ class Schema:
 
         This empties the list, so that a large table is not in memory twice.
         """
-        columns = [self.column(table, name) for name in (wires[0] if wires else {}) if name != "_uuid"]
+        if not wires:
+            return
+        columns = [self.column(table, name) for name in wires[0] if name != "_uuid"]
         converted = [(column.name, column.to_native) for column in columns if column.ref_table or not column.is_plain]
         wires.reverse()
         while wires:

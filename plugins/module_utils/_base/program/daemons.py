@@ -34,7 +34,8 @@ for way in "$drop --bounding-set=-all" "$drop" env; do
 done
 exec env OVN_NOT_ISOLATED=1 "$@"
 """
-_LATE = "does not respond in time; raise timeout"
+_LATE = "does not respond in time"
+_RAISE_TIMEOUT = "raise timeout"
 _NICE = 5  # the real daemons of the host get the CPU first, and the OOM killer takes those of the copy first
 _PATH = 80  # characters: a socket can have 107
 _LOG = 1000  # characters of a log in an error
@@ -76,10 +77,12 @@ class Daemons:
             )
         if len(self.folder) > _PATH:
             self.close()
-            raise DaemonFailed(
-                f"{_COPY}: the path {self.folder} is too long for sockets",
+            error = DaemonFailed(
+                f"the path {self.folder} is too long for sockets",
                 remedy="set the environment variable TMPDIR to a shorter one",
             )
+            _mark(error)
+            raise error
 
     def __enter__(self) -> Daemons:
         return self
@@ -93,9 +96,7 @@ class Daemons:
 
     @contextmanager
     def explained(self) -> Iterator[None]:
-        """Replace an error by its cause, if the directory is full or a daemon has ended, and mark the errors of the
-        copy as such.
-        """
+        """Mark the errors of the copy as such. If the directory is full or a daemon has ended, raise that instead."""
         try:
             yield
         except (OSError, OvsdbError) as e:
@@ -114,8 +115,10 @@ class Daemons:
         elif self.folder in (error.remote or "") or (isinstance(error, Timeout) and not error.remote):
             self._check_daemons()
             if isinstance(error, ConnectFailed) and self.left <= 0:
-                error.contexts, error.option, error.remedy = [], None, None
+                error.contexts = []
+                error.option = None
                 error.problem = f"a daemon {_LATE}"
+                error.remedy = _RAISE_TIMEOUT
             _mark(error)
 
     @contextmanager
@@ -161,12 +164,8 @@ class Daemons:
         log = f"{folder}/{os.path.basename(commands[-1][0])}.log"
         directories = " ".join(f"{name}_RUNDIR={shlex.quote(folder)}" for name in ("OVS", "OVN"))
         steps = " && ".join([f"export {directories}", *before, f"exec nice -n {_NICE} {program}"])
-        pid = int(
-            self._shell.ask(
-                f'(echo 1000 >/proc/self/oom_score_adj; {steps}) >{shlex.quote(log)} 2>&1 & daemons="$daemons $!"; '
-                "echo $!\n"
-            )
-        )
+        in_background = f"(echo 1000 >/proc/self/oom_score_adj; {steps}) >{shlex.quote(log)} 2>&1 &"
+        pid = int(self._shell.ask(f'{in_background} daemons="$daemons $!"; echo $!\n'))
         self._logs[pid] = log
         return pid
 
@@ -188,8 +187,17 @@ class Daemons:
     def failed(self, pid: int) -> DaemonFailed:
         """Return the error for a program that has ended or does not respond."""
         log = self._logs[pid]
-        what = _LATE if is_running(pid) else "has ended"
-        return DaemonFailed(f"{_COPY}: {os.path.basename(log)[:-4]} {what}: {_end(log)}".removesuffix(": "), object=log)
+        program = os.path.basename(log).removesuffix(".log")
+        if is_running(pid):
+            problem = f"{program} {_LATE}; {_RAISE_TIMEOUT}"
+        else:
+            problem = f"{program} has ended"
+        last_lines = _end(log)
+        if last_lines:
+            problem += f": {last_lines}"
+        error = DaemonFailed(problem, object=log)
+        _mark(error)
+        return error
 
     def are_busy(self) -> bool:
         """Return whether a program has work: one of its threads runs, or waits for a CPU or a disk.

@@ -9,8 +9,7 @@ from collections.abc import Collection, Container, Mapping
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue
-from ..._base.ovsdb import schema as _schema
-from ..._base.ovsdb.schema import Schema
+from ..._base.ovsdb.schema import Schema, SchemaColumn
 from ..._ovn.tables.columns import EXTERNAL_IDS
 from ..._ovn.tables.daemon_columns import SHARED
 from ..._ovn.tables.declare import Child, Children, Column, Entity, InvalidRow, Parent, Prepare
@@ -42,15 +41,12 @@ def entity_of(
     """
     shared = None if overrule else SHARED.get((schema.name, table))
     without = {*(child.column for child in children), *without}
+    columns = [schema.column(table, name) for name in schema.columns(table) if name not in without]
     return Entity(
         database=schema.name,
         table=table,
         identity=identity,
-        columns=tuple(
-            _column(schema, schema.column(table, name), managed, overrule)
-            for name in schema.columns(table)
-            if name not in without
-        ),
+        columns=tuple(_column(schema, column, managed, overrule) for column in columns),
         children=children,
         parents=parents,
         placed=placed,
@@ -59,33 +55,51 @@ def entity_of(
     )
 
 
-def values_of(schema: Schema, table: str, given: Mapping[str, Any], where: str) -> dict[str, Any]:
+def values_of(schema: Schema, table: str, given: Mapping[str, Any], option: str) -> dict[str, Any]:
     """Return the native values of the options.
 
-    :param where: start of an error message.
+    :param option: the option that contains the columns, for errors.
     """
     values = {}
     for name, value in given.items():
         column = schema.column(table, name)
-        values[name] = native(column, value, where, keep_null=True)
+        values[name] = native(column, value, option, keep_null=True)
         if column.ref_table:
-            ref_of(schema, column, values[name], where)
+            ref_of(schema, column, values[name], option)
     return values
 
 
-def _column(schema: Schema, column: _schema.SchemaColumn, managed: Container[str], overrule: bool) -> Column:
-    declared = None if overrule else shared_column(schema, column.table, column.name)
-    kept = (
-        EXTERNAL_IDS.kept_keys if column.is_map and column.name == EXTERNAL_IDS.name and not overrule else frozenset()
-    )
+def cleared_maps(values: Mapping[str, Any]) -> frozenset[str]:
+    """Return the columns that a task sets to an empty map."""
+    return frozenset(name for name, value in values.items() if value == {})
+
+
+def _column(schema: Schema, column: SchemaColumn, managed: Container[str], overrule: bool) -> Column:
+    daemon_keys: frozenset[str] = frozenset()
+    kept_keys: frozenset[str] = frozenset()
+    if not overrule:
+        if column.is_map and column.name == EXTERNAL_IDS.name:
+            kept_keys = EXTERNAL_IDS.kept_keys
+        declared = shared_column(schema, column.table, column.name)
+        if declared:
+            daemon_keys = declared.daemon_keys
+            kept_keys |= declared.kept_keys
     return Column(
         column.name,
-        "dict" if column.is_map else "list" if column.is_set else _TYPES[column.atomic_type],
+        _option_type(column),
         ref=ref_of(schema, column, None, "") if column.ref_table and column.name in managed else None,
         required=not column.has_default,
-        daemon_keys=declared.daemon_keys if declared else frozenset(),
-        kept_keys=kept | (declared.kept_keys if declared else frozenset()),
+        daemon_keys=daemon_keys,
+        kept_keys=kept_keys,
     )
+
+
+def _option_type(column: SchemaColumn) -> str:
+    if column.is_map:
+        return "dict"
+    if column.is_set:
+        return "list"
+    return _TYPES[column.atomic_type]
 
 
 def _prepare(schema: Schema, table: str, shared: Optional[Entity]) -> Prepare:
@@ -124,66 +138,80 @@ def _refuse_changes(table: str, immutable: list[str], desired: dict[str, Any], c
 # -- inline rows -----------------------------------------------------------------------
 
 
-def is_inline(column: _schema.SchemaColumn, value: Any) -> bool:
+def is_inline(column: SchemaColumn, value: Any) -> bool:
     """Whether the value contains rows, as dictionaries, instead of references."""
     if column.is_map or not column.ref_table:
         return False
     return isinstance(value, dict) or (isinstance(value, list) and any(isinstance(item, dict) for item in value))
 
 
-def inline_rows(
-    schema: Schema, column: _schema.SchemaColumn, value: Any, overrule: bool
-) -> tuple[Child, list[Desired]]:
+def inline_rows(schema: Schema, column: SchemaColumn, value: Any, overrule: bool) -> tuple[Child, list[Desired]]:
     """Return the declaration and the desired rows for a column whose value contains rows.
 
     :raises InvalidValue: the column does not hold inline rows, or the value mixes rows and references.
     """
-    where, about = f"columns: {column.name}: ", {"table": column.table, "column": column.name}
+    option = f"columns: {column.name}"
     table = str(column.ref_table)
-    items = value if isinstance(value, list) else [value]
-    if not column.is_strong or schema.is_root(table):
-        raise InvalidValue(
-            f"{where}rows of {table} are independent of the column",
-            remedy="create them first, and set their names or uuids here",
-            **about,
-        )
-    if not all(isinstance(item, dict) for item in items):
-        raise InvalidValue(f"{where}must contain either rows as dictionaries, or names and uuids", **about)
-    if isinstance(value, list) is not column.is_set:
-        raise InvalidValue(
-            f"{where}must be {'a list of rows' if column.is_set else 'a single row, not a list'}", **about
-        )
+    items = _inline_items(schema, column, value)
     for item in items:
-        refuse_system(table, item, where)
+        refuse_system(table, item, option)
         if not overrule:
-            refuse_owned(schema, table, item, where)
-    rows = [values_of(schema, table, item, where) for item in items]
+            refuse_owned(schema, table, item, option)
+    rows = [values_of(schema, table, item, option) for item in items]
     index = _index(schema, table, rows)
-    keys = [tuple(row[name] for name in index) for row in rows]
-    duplicate = next((key for key in keys if key and keys.count(key) > 1), None)
-    if duplicate:
-        raise InvalidValue(f"{where}{' '.join(map(str, duplicate))} is listed twice", **about)
-    managed = {name for row in rows for name in row}
+    if index:
+        _refuse_duplicates(column, index, rows)
+
+    managed: set[str] = set()
+    for row in rows:
+        managed.update(row)
     reports = [name for name in schema.columns(table) if is_owned(schema, table, name) and name not in managed]
     entity = entity_of(schema, table, managed, overrule=overrule, identity=index, without=reports)
-    desired = [
-        Desired(
-            entity=entity,
-            identity=dict(zip(index, key)),
-            columns=row,
-            cleared=frozenset(name for name, content in row.items() if content == {}),
-        )
-        for row, key in zip(rows, keys)
-    ]
+    desired = []
+    for row in rows:
+        identity = {name: row[name] for name in index}
+        desired.append(Desired(entity=entity, identity=identity, columns=row, cleared=cleared_maps(row)))
     return Child(column.name, entity, single=not column.is_set), desired
+
+
+def _inline_items(schema: Schema, column: SchemaColumn, value: Any) -> list[dict[str, Any]]:
+    """Return the dictionaries in a value, if the column can hold rows in this form."""
+    table = str(column.ref_table)
+    if not column.is_strong or schema.is_root(table):
+        raise _invalid(
+            column,
+            f"rows of {table} are independent of the column",
+            remedy="create them first, and set their names or uuids here",
+        )
+    items = value if isinstance(value, list) else [value]
+    if not all(isinstance(item, dict) for item in items):
+        raise _invalid(column, "must contain either rows as dictionaries, or names and uuids")
+    if column.is_set and not isinstance(value, list):
+        raise _invalid(column, "must be a list of rows")
+    if not column.is_set and isinstance(value, list):
+        raise _invalid(column, "must be a single row, not a list")
+    return items
+
+
+def _refuse_duplicates(column: SchemaColumn, index: tuple[str, ...], rows: list[dict[str, Any]]) -> None:
+    keys = []
+    for row in rows:
+        keys.append([row[name] for name in index])
+    for key in keys:
+        if keys.count(key) > 1:
+            raise _invalid(column, f"{' '.join(map(str, key))} is listed twice")
+
+
+def _invalid(column: SchemaColumn, problem: str, remedy: Optional[str] = None) -> InvalidValue:
+    option = f"columns: {column.name}"
+    return InvalidValue(problem, option=option, remedy=remedy, table=column.table, column=column.name)
 
 
 def _index(schema: Schema, table: str, rows: list[dict[str, Any]]) -> tuple[str, ...]:
     """Return the columns of an index that all given rows have, which identify them."""
     for index in schema.indexes(table):
         columns = [schema.column(table, name) for name in index]
-        if all(column.is_plain and not column.ref_table for column in columns) and all(
-            set(index) <= set(row) for row in rows
-        ):
+        is_plain = all(column.is_plain and not column.ref_table for column in columns)
+        if is_plain and all(set(index) <= set(row) for row in rows):
             return tuple(index)
     return ()

@@ -26,34 +26,40 @@ def refuse_database(database: str) -> None:
         )
 
 
-def refuse_system(table: str, columns: Mapping[str, Any], where: str) -> None:
+def refuse_system(table: str, columns: Mapping[str, Any], option: str) -> None:
     """Refuse the columns that only the server writes."""
     for name in ("_uuid", "_version"):
         if name in columns:
             raise InvalidValue(
-                f"{where}{name} is written by the server and cannot be set",
+                f"{name} is written by the server and cannot be set",
+                option=option,
                 remedy="remove it from the task",
                 table=table,
                 column=name,
             )
 
 
-def refuse_owned(schema: Schema, table: str, columns: Mapping[str, Any], where: str) -> None:
+def refuse_owned(schema: Schema, table: str, columns: Mapping[str, Any], option: str) -> None:
     """Refuse columns and map keys that belong to daemons.
 
-    :param where: start of the error message.
+    :param option: the option that contains the columns, for errors.
     """
     for name, value in columns.items():
         if is_owned(schema, table, name):
             raise InvalidValue(
-                f"{where}{name} of {table} is written by daemons and cannot be set; {HINT}", table=table, column=name
+                f"{name} of {table} is written by daemons and cannot be set",
+                option=option,
+                remedy=HINT,
+                table=table,
+                column=name,
             )
         declared = shared_column(schema, table, name)
         owned = sorted(set(value) & declared.daemon_keys) if declared and isinstance(value, dict) else []
         if owned:
             raise InvalidValue(
-                f"{', '.join(owned)} is written by daemons and cannot be set; {HINT}",
-                option=f"{where}{name}",
+                f"{', '.join(owned)} is written by daemons and cannot be set",
+                option=f"{option}: {name}",
+                remedy=HINT,
                 table=table,
                 column=name,
             )
@@ -67,6 +73,9 @@ def is_owned(schema: Schema, table: str, name: str) -> bool:
 def shared_column(schema: Schema, table: str, name: str) -> Optional[Column]:
     """Return the declaration of a map of which some keys belong to daemons."""
     entity = SHARED.get((schema.name, table))
-    return (
-        next((column for column in entity.columns if column.name == name and not column.key), None) if entity else None
-    )
+    if entity is None:
+        return None
+    for column in entity.columns:
+        if column.name == name and not column.key:
+            return column
+    return None

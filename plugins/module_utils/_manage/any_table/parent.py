@@ -35,8 +35,8 @@ def locations(schema: Schema, table: str, location: Optional[Location]) -> tuple
     """Return all columns that can hold rows of a table, with the given one in place of its general declaration."""
     places = [_place(schema, *holder) for holder in schema.holders(table)]
     if location:
-        own = location.parent[0]
-        places = [own if (place.table, place.column) == (own.table, own.column) else place for place in places]
+        given = location.parent[0]
+        places = [given if (place.table, place.column) == (given.table, given.column) else place for place in places]
     return tuple(places)
 
 
@@ -51,8 +51,7 @@ def location_of(
     schema = client.schema
     holders = schema.holders(table)
     if given is None:
-        only = [holder for holder in holders if schema.has_one_row(holder[0]) and not schema.column(*holder).is_map]
-        return _location(schema, _place(schema, *only[0]), "", None) if len(holders) == 1 and only else None
+        return _only_location(schema, holders)
     if not holders:
         raise InvalidValue(
             f"not supported for {table}, since no column can hold its rows",
@@ -64,9 +63,22 @@ def location_of(
     return _location(schema, place, _name(client, place, given, expected), given.get("key"))
 
 
+def _only_location(schema: Schema, holders: list[tuple[str, str]]) -> Optional[Location]:
+    """Return the location that needs no description: the only column that holds such rows, in a table with one row."""
+    if len(holders) != 1:
+        return None
+    table, column = holders[0]
+    if not schema.has_one_row(table) or schema.column(table, column).is_map:
+        return None
+    return _location(schema, _place(schema, table, column), "", None)
+
+
 def _holder(table: str, given: dict[str, Any], holders: list[tuple[str, str]]) -> tuple[str, str]:
     """Return the column that the task means, of those that can hold rows of the table."""
-    fitting = [holder for holder in holders if holder[0] == given["table"] and given.get("column") in (None, holder[1])]
+    fitting = []
+    for parent_table, column in holders:
+        if parent_table == given["table"] and given.get("column") in (None, column):
+            fitting.append((parent_table, column))
     if len(fitting) != 1:
         requested = given["table"] + (f".{given['column']}" if given.get("column") else "")
         known = ", ".join(".".join(holder) for holder in holders)
@@ -86,7 +98,8 @@ def _place(schema: Schema, table: str, column: str) -> Parent:
 
 def _name(client: Client, place: Parent, given: dict[str, Any], expected: Optional[ExpectedRows]) -> str:
     """Return the parent's name, if the task gives it, or its uuid."""
-    where, uuid = given.get("where"), given.get("uuid")
+    where = given.get("where")
+    uuid = given.get("uuid")
     if where and uuid:
         raise InvalidValue(
             "where: cannot be combined with uuid", option="parent", remedy="set one of them", table=place.table
@@ -107,7 +120,7 @@ def _name(client: Client, place: Parent, given: dict[str, Any], expected: Option
             table=place.table,
         )
     if list(where) == [place.key]:
-        name = native(client.schema.column(place.table, place.key), where[place.key], "parent: where: ")
+        name = native(client.schema.column(place.table, place.key), where[place.key], "parent: where")
         if name and not is_uuid(name):
             return str(name)
     return single_uuid(client, place.table, where, "parent: where", expected)
@@ -124,7 +137,7 @@ def _location(schema: Schema, place: Parent, name: str, key: Any) -> Location:
                 table=place.table,
                 column=place.column,
             )
-        at = next(iter(native(column, {key: None}, "parent: key: ", keep_null=True)))
+        at = next(iter(native(column, {key: None}, "parent: key", keep_null=True)))
         column.to_wire({at: NO_UUID})  # checks the key
         place = Parent(place.option, place.table, place.column, place.key, at=at)
         where += f":{at}"

@@ -33,19 +33,22 @@ def query(
     selects = [_select(schema, table, wanted or {}) for table, wanted in tables.items()]
     results = client.select(*selects)
     names = _names(client, selects, results) if resolve_references else {}
-    found = {}
+    by_table = {}
     for select, rows in zip(selects, results):
         columns = [schema.column(select.table, name) for name in select.columns]
-        found[select.table] = [_native(columns, row, names) for row in rows]
-    return found
+        by_table[select.table] = [_native(columns, row, names) for row in rows]
+    return by_table
+
+
+def _is_query(wanted: Any) -> bool:
+    """Whether a value is a dictionary with only the lists `conditions` and `columns`."""
+    if not isinstance(wanted, dict) or not set(wanted) <= {"conditions", "columns"}:
+        return False
+    return all(value is None or isinstance(value, list) for value in wanted.values())
 
 
 def _select(schema: Schema, table: str, wanted: dict[str, Any]) -> Select:
-    if (
-        not isinstance(wanted, dict)
-        or not set(wanted) <= {"conditions", "columns"}
-        or not all(isinstance(v, (list, type(None))) for v in wanted.values())
-    ):
+    if not _is_query(wanted):
         raise InvalidValue(
             f"{table}: {wanted!r} is not valid",
             option="tables",
@@ -72,29 +75,39 @@ def _condition(schema: Schema, table: str, condition: Any) -> tuple[str, str, An
             table=table,
             column=name,
         )
-    value = native(column, value, f"conditions of {table}: ")
-    for uuid in uuids_in(value) if column.ref_table else ():
-        if not is_uuid(uuid):
-            raise InvalidValue(
-                f"conditions of {table}: {name}: {uuid!r} is not a valid uuid; references are only compared by uuid",
-                table=table,
-                column=name,
-            )
+    value = native(column, value, f"conditions of {table}")
+    if column.ref_table:
+        for uuid in uuids_in(value):
+            if not is_uuid(uuid):
+                raise InvalidValue(
+                    f"conditions of {table}: {name}: {uuid!r} is not a valid uuid; "
+                    "references are only compared by uuid",
+                    table=table,
+                    column=name,
+                )
     return name, function, column.to_wire(value)
 
 
 def _names(client: Client, selects: list[Select], results: list[list[WireRow]]) -> dict[str, str]:
     """Return the names, by uuid, of all rows in the tables that the results refer to."""
     schema = client.schema
-    targets = {
-        schema.column(select.table, name).ref_table
-        for select, rows in zip(selects, results)
-        if rows
-        for name in select.columns
-    } - {None}
-    refs = [ref for table in sorted(str(t) for t in targets) if (ref := naming(schema, table))]
-    scans = client.select(*(scan(ref) for ref in refs))
-    return {row["_uuid"][1]: name for ref, rows in zip(refs, scans) for row in rows if (name := name_of(ref, row))}
+    targets = set()
+    for select, rows in zip(selects, results):
+        if not rows:
+            continue
+        for column in select.columns:
+            target = schema.column(select.table, column).ref_table
+            if target is not None:
+                targets.add(target)
+
+    refs = [ref for table in sorted(targets) if (ref := naming(schema, table))]
+    names = {}
+    for ref, rows in zip(refs, client.select(*map(scan, refs))):
+        for row in rows:
+            name = name_of(ref, row)
+            if name:
+                names[row["_uuid"][1]] = name
+    return names
 
 
 def _native(columns: list[SchemaColumn], row: WireRow, names: dict[str, str]) -> Row:

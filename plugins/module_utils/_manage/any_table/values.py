@@ -17,18 +17,18 @@ _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False,
 _INT64 = range(-(2**63), 2**63)
 
 
-def native(column: SchemaColumn, value: Any, where: str, keep_null: bool = False) -> Any:
+def native(column: SchemaColumn, value: Any, option: str, keep_null: bool = False) -> Any:
     """Return the native value for `column`; a reference remains a name or uuid.
 
     `None` stands for an empty set or map, and `None` or an empty text for an optional column without a value.
 
-    :param where: start of an error message: the option that contains the column.
+    :param option: the option that contains the column, for errors.
     :param keep_null: allow `None` as the value of map keys.
     :raises InvalidValue: the message names the column, the value and the expected type.
     """
     error = InvalidValue(
         f"{value!r} is not {expected(column)}",
-        option=f"{where}{column.name}",
+        option=f"{option}: {column.name}",
         table=column.table,
         column=column.name,
         details=repr(value),

@@ -30,21 +30,23 @@ class RowConditions:
     columns: dict[str, Any] = field(default_factory=dict)
 
 
-def ref_of(schema: Schema, column: SchemaColumn, value: Any, where: str) -> Ref:
+def ref_of(schema: Schema, column: SchemaColumn, value: Any, option: str) -> Ref:
     """Return how the rows are named that a column refers to.
 
     :raises InvalidValue: they have no names, and the value is not a uuid.
     """
     ref = naming(schema, str(column.ref_table))
-    for reference in uuids_in(value) if ref is None else ():
+    if ref is not None:
+        return ref
+    for reference in uuids_in(value):
         if reference is not None and not is_uuid(reference):
             raise InvalidValue(
                 f"{reference!r} is not a valid uuid, and rows of {column.ref_table} have no names",
-                option=f"{where}{column.name}",
+                option=f"{option}: {column.name}",
                 table=column.table,
                 column=column.name,
             )
-    return ref or Ref(str(column.ref_table), "")
+    return Ref(str(column.ref_table), "")
 
 
 def search(
@@ -63,7 +65,7 @@ def search(
                 "_uuid is not supported", option=option, remedy="use the option uuid instead", table=table
             )
         column = schema.column(table, name)
-        value = columns[name] = native(column, given, f"{option}: ")
+        value = columns[name] = native(column, given, option)
         if column.is_map and not value:
             raise InvalidValue(
                 f"{name}: must contain at least one key that identifies the row",
@@ -72,11 +74,10 @@ def search(
                 column=name,
             )
         if column.ref_table:
-            ref = ref_of(schema, column, value, f"{option}: ")
-            uuids = lookup(
-                client, dict.fromkeys((ref, reference, f"{option}: {name}") for reference in uuids_in(value)), expected
-            )
-            value = with_names(value, {reference: uuid for (dummy, reference), uuid in uuids.items()})
+            ref = ref_of(schema, column, value, option)
+            references = dict.fromkeys((ref, reference, f"{option}: {name}") for reference in uuids_in(value))
+            uuids = lookup(client, references, expected)
+            value = with_names(value, {reference: uuid for (_ref, reference), uuid in uuids.items()})
         conditions.append((name, "includes" if column.is_map else "==", column.to_wire(value)))
     return RowConditions(tuple(conditions), columns)
 
@@ -92,10 +93,12 @@ def single_uuid(
     rows = client.select(Select(table, search(client, table, where, option, expected).conditions, ("_uuid",)))[0]
     words = " ".join(f"{name}={value}" for name, value in where.items())
     if not rows:
-        missing = f"{option}: no {table} with {words}"
+        missing = f"no {table} with {words}"
         if expected:
-            return expected.uuid(table, words, missing)
-        raise NotFound(missing, remedy="create it first, or check the spelling", table=table, object=words)
+            return expected.uuid(table, words, f"{option}: {missing}")
+        raise NotFound(
+            missing, option=option, remedy="create it first, or check the spelling", table=table, object=words
+        )
     if len(rows) > 1:
         uuids = ", ".join(row["_uuid"][1] for row in rows)
         raise Ambiguous(

@@ -23,9 +23,16 @@ Routes = dict[str, str]  # the next hop by network, the longest prefix first
 
 def dhcp_routes(northbound: Optional[Client]) -> dict[str, Routes]:
     """Return the routes of each port that gets some by DHCP."""
-    ports, rows = native_rows(northbound, _PORTS, _OPTIONS) if northbound else ([], [])
-    routes = {row["_uuid"]: _routes(row["cidr"], row["options"]) for row in rows}
-    return {port["name"]: found for port in ports if (found := routes[port["dhcpv4_options"]])}
+    if northbound is None:
+        return {}
+    ports, rows = native_rows(northbound, _PORTS, _OPTIONS)
+    by_options = {row["_uuid"]: _routes(row["cidr"], row["options"]) for row in rows}
+    by_port = {}
+    for port in ports:
+        routes = by_options[port["dhcpv4_options"]]
+        if routes:
+            by_port[port["name"]] = routes
+    return by_port
 
 
 def _routes(cidr: str, options: dict[str, str]) -> Routes:
@@ -33,21 +40,26 @@ def _routes(cidr: str, options: dict[str, str]) -> Routes:
 
     Without a route, return nothing.
     """
+    given = []
+    routers = _WORD.findall(options.get("router", ""))
+    if routers:
+        given.append(("0.0.0.0/0", routers[0]))
     words = _WORD.findall(options.get("classless_static_route", ""))
-    given = [
-        *(("0.0.0.0/0", router) for router in _WORD.findall(options.get("router", ""))[:1]),
-        *zip(words[::2], words[1::2]),
-    ]
-    found = {}
-    for network, hop in [*given, (cidr, ON_LINK)] if given else ():
+    given += zip(words[::2], words[1::2])  # each network is followed by its router
+    if not given:
+        return {}
+    given.append((cidr, ON_LINK))
+
+    hops = {}
+    for network, hop in given:
         with suppress(ValueError):  # OVN does not send such an option
-            found[ip_network(network, strict=False)] = str(ip_address(hop))
-    return {str(network): found[network] for network in sorted(found, key=lambda network: -network.prefixlen)}
+            hops[ip_network(network, strict=False)] = str(ip_address(hop))
+    return {str(network): hops[network] for network in sorted(hops, key=lambda network: -network.prefixlen)}
 
 
 def next_hop(routes: Routes, destination: str) -> Optional[str]:
-    """Return the address whose MAC address a host uses for a destination outside its own network; `None` if it has no
-    route.
-    """
-    hop = next((hop for network, hop in routes.items() if ip_address(destination) in ip_network(network)), None)
-    return destination if hop == ON_LINK else hop
+    """Return the next hop of a host for a destination outside its own network; `None` if it has no route."""
+    for network, hop in routes.items():
+        if ip_address(destination) in ip_network(network):
+            return destination if hop == ON_LINK else hop
+    return None

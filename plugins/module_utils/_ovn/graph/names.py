@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The names that the module `network` records in the Northbound: of workloads, security groups, subnets and load
-balancers.
-"""
+"""The names of workloads, security groups, subnets and load balancers, which the module `network` records."""
 
 from __future__ import annotations
 
@@ -17,7 +15,7 @@ from ..._base.ovsdb.client import Client, Select
 from .. import marks
 from ..southbound.read import native_rows
 from ..tables.columns import OWNER_KEY
-from ..tables.nearest import hint
+from ..tables.nearest import suggestion
 from .ports import Row
 
 
@@ -44,7 +42,8 @@ class Names:
     """
 
     def __init__(self, northbound: Optional[Client], preferred: Optional[str] = None) -> None:
-        self._northbound, self._preferred = northbound, preferred
+        self._northbound = northbound
+        self._preferred = preferred
         self._rows: dict[NameKind, list[Row]] = {}
         self._named: dict[NameKind, dict[str, list[Row]]] = {}
 
@@ -58,53 +57,73 @@ class Names:
                 f"the names of {kind.noun}s are in the Northbound", option=where, remedy="set nb_remotes"
             )
         named = self.named(kind)
-        network, dummy, own = name.rpartition("/")
-        rows = self._meant(named.get(name, ())) or [row for row in named.get(own, ()) if network_of(row) == network]
+        network, _slash, short_name = name.rpartition("/")
+        rows = self._meant(named.get(name, ()))
         if not rows:
-            known = [f"{network_of(row)}/{one}" for one, some in named.items() for row in some] if network else named
-            remedy = hint(name, known) if known else "; the module network creates them"
-            raise NotFound(f'no {kind.noun} named "{name}"{remedy}', option=where, table=kind.table, object=name)
-        networks = sorted({*map(network_of, rows)})
-        if networks[1:]:
-            text = (
-                f'several networks have a {kind.noun} named "{name}"; write NETWORK/NAME: '
-                f"{few(f'{one}/{name}' for one in networks)}"
+            rows = [row for row in named.get(short_name, ()) if network_of(row) == network]
+        if not rows:
+            known = self._qualified(kind) if network else list(named)
+            raise NotFound(
+                f'no {kind.noun} named "{name}"',
+                option=where,
+                remedy=suggestion(name, known) if known else "the module network creates them",
+                table=kind.table,
+                object=name,
             )
-            raise Ambiguous(text, option=where, table=kind.table, object=name)
+        networks = sorted({network_of(row) for row in rows})
+        if len(networks) > 1:
+            choices = few(f"{network}/{name}" for network in networks)
+            raise Ambiguous(
+                f'several networks have a {kind.noun} named "{name}"',
+                option=where,
+                remedy=f"write NETWORK/NAME: {choices}",
+                table=kind.table,
+                object=name,
+            )
         return rows
+
+    def _qualified(self, kind: NameKind) -> list[str]:
+        """Return all names in the form `NETWORK/NAME`."""
+        names = []
+        for name, rows in self.named(kind).items():
+            names += [f"{network_of(row)}/{name}" for row in rows]
+        return names
 
     def label(self, kind: NameKind, row: Row) -> str:
         """Return the shortest name that means a row. One without a mark has its own name."""
         name = row["external_ids"].get(kind.mark)
         if name is None:
             return str(row["name"])
-        return (
-            str(name)
-            if {*map(network_of, self._meant(self.named(kind)[name]))} == {network_of(row)}
-            else f"{network_of(row)}/{name}"
-        )
+        meant_networks = {network_of(other) for other in self._meant(self.named(kind)[name])}
+        if meant_networks == {network_of(row)}:
+            return str(name)
+        return f"{network_of(row)}/{name}"
 
     def members(self, rows: Iterable[Row]) -> list[Row]:
         """Return the switch ports of groups or subnets."""
-        return sorted(
-            (self._ports[uuid] for row in rows for uuid in row["ports"] if uuid in self._ports),
-            key=lambda port: str(port["name"]),
-        )
+        ports = []
+        for row in rows:
+            ports += [self._ports[uuid] for uuid in row["ports"] if uuid in self._ports]
+        return sorted(ports, key=lambda port: str(port["name"]))
 
     def named(self, kind: NameKind) -> dict[str, list[Row]]:
         """Return the rows that have each name."""
         if kind not in self._named:
-            found = defaultdict[str, list[Row]](list)
+            by_name = defaultdict[str, list[Row]](list)
             for row in self.rows(kind):
                 if kind.mark in row["external_ids"]:
-                    found[row["external_ids"][kind.mark]].append(row)
-            self._named[kind] = dict(found)
+                    by_name[row["external_ids"][kind.mark]].append(row)
+            self._named[kind] = dict(by_name)
         return self._named[kind]
 
     @cached_property
     def of_ports(self) -> dict[str, str]:
         """The name of each workload, by its port."""
-        return {row["name"]: self.label(WORKLOAD, row) for rows in self.named(WORKLOAD).values() for row in rows}
+        labels = {}
+        for rows in self.named(WORKLOAD).values():
+            for row in rows:
+                labels[row["name"]] = self.label(WORKLOAD, row)
+        return labels
 
     @cached_property
     def _ports(self) -> dict[str, Row]:
@@ -118,7 +137,9 @@ class Names:
         return self._rows[kind]
 
     def _meant(self, rows: Iterable[Row]) -> list[Row]:
-        return [row for row in rows if self._preferred and network_of(row) == self._preferred] or [*rows]
+        """Return the rows of the preferred network, or all if it has none of them."""
+        preferred = [row for row in rows if self._preferred and network_of(row) == self._preferred]
+        return preferred or list(rows)
 
 
 def network_of(row: Row) -> str:

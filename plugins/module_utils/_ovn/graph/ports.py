@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The ports of a network, as the Southbound has them: their addresses, and the routers that their switches are
-connected to.
-"""
+"""The ports of a network in the Southbound: their addresses, and the routers that their switches are connected to."""
 
 from __future__ import annotations
 
@@ -20,7 +18,7 @@ with contextlib.suppress(ImportError):
 from ..._base.addresses import is_address, link_local, parse_entry
 from ..._base.errors import NotFound
 from ..._base.ovsdb.client import Client, Select
-from ..southbound.ports import DATAPATHS, datapath_of, datapath_uuid
+from ..southbound.ports import DATAPATHS, UNKNOWN_DATAPATH, DatapathInfo, datapath_of, datapath_uuid
 from ..southbound.read import native_rows, where
 from .dhcp import Routes, dhcp_routes
 from .walk import walk
@@ -72,7 +70,9 @@ class Address:
     @property
     def version(self) -> Optional[int]:
         """The IP version."""
-        return None if self.ip is None else 6 if ":" in self.ip else 4
+        if self.ip is None:
+            return None
+        return 6 if ":" in self.ip else 4
 
     @property
     def is_link_local(self) -> bool:
@@ -91,16 +91,28 @@ def is_mac(text: str) -> bool:
 
 def addresses(port: Row) -> list[Address]:
     """Return the addresses of a port binding in their configured order."""
-    return [
-        Address(
-            entry.mac,
-            ip.address if ip else None,
-            netaddr.IPNetwork(ip.interface) if ip and ip.length is not None else None,
-        )
-        for entry in map(parse_entry, port["mac"])
-        if entry.mac
-        for ip in entry.ips or (None,)
-    ]
+    return _parse_addresses(port["mac"])
+
+
+def _parse_addresses(entries: Iterable[str]) -> list[Address]:
+    """Return the addresses in texts that consist of a MAC address and IP addresses."""
+    parsed = []
+    for entry in map(parse_entry, entries):
+        if not entry.mac:
+            continue
+        if not entry.ips:
+            parsed.append(Address(entry.mac, None))
+        for ip in entry.ips:
+            network = None if ip.length is None else netaddr.IPNetwork(ip.interface)
+            parsed.append(Address(entry.mac, ip.address, network))
+    return parsed
+
+
+def _is_group_named(southbound_name: str, name: str) -> bool:
+    """Whether a port group of the Southbound has a name, or belongs to the Northbound group with this name."""
+    # ovn-northd creates one group for each datapath, and prefixes its name with the tunnel key of the datapath
+    tunnel_key, _underscore, rest = southbound_name.partition("_")
+    return southbound_name == name or (tunnel_key.isdigit() and rest == name)
 
 
 class Network:
@@ -110,7 +122,8 @@ class Network:
     """
 
     def __init__(self, client: Client, northbound: Optional[Client] = None) -> None:
-        self._client, self.northbound = client, northbound
+        self._client = client
+        self.northbound = northbound
         self._ports: dict[str, Optional[Row]] = {}
         self._complete = False  # whether all ports have been read
         self._datapaths: dict[str, Row] = {}
@@ -158,23 +171,29 @@ class Network:
 
         A virtual port has the MAC address of the parent that holds its IP address, or no address.
         """
-        if port["type"] != "virtual":
-            return addresses(
-                {
-                    "mac": [
-                        self._dynamic.get(port["logical_port"], entry) if "dynamic" in entry.split() else entry
-                        for entry in port["mac"]
-                    ]
-                }
-            )
+        if port["type"] == "virtual":
+            return self._virtual_addresses(port)
+        entries = []
+        for entry in port["mac"]:
+            if "dynamic" in entry.split():
+                entries.append(self._dynamic.get(port["logical_port"], entry))
+            else:
+                entries.append(entry)
+        return _parse_addresses(entries)
+
+    def _virtual_addresses(self, port: Row) -> list[Address]:
         parent = self.find(port["virtual_parent"] or "")
-        found = self.addresses(parent) if parent else []
-        return [Address(found[0].mac, str(netaddr.IPAddress(port["options"]["virtual-ip"])))] if found else []
+        of_parent = self.addresses(parent) if parent else []
+        if not of_parent:
+            return []
+        return [Address(of_parent[0].mac, str(netaddr.IPAddress(port["options"]["virtual-ip"])))]
 
     @cached_property
     def _dynamic(self) -> dict[str, str]:
         """The addresses that OVN has chosen, by port. The Southbound only has the word `dynamic`."""
-        (rows,) = native_rows(self.northbound, DYNAMIC) if self.northbound else [[]]
+        if not self.northbound:
+            return {}
+        (rows,) = native_rows(self.northbound, DYNAMIC)
         return {row["name"]: row["dynamic_addresses"] for row in rows}
 
     @cached_property
@@ -182,13 +201,13 @@ class Network:
         """The routes that DHCP gives to hosts, by port."""
         return dhcp_routes(self.northbound)
 
-    def datapath(self, uuid: str) -> tuple[str, str, Optional[str]]:
+    def datapath(self, uuid: str) -> DatapathInfo:
         """Return the name, the type (`switch` or `router`) and the Northbound uuid of a datapath."""
         if uuid not in self._datapaths:
             (rows,) = native_rows(self._client, DATAPATHS)
             self._datapaths = {row["_uuid"]: row for row in rows}
         row = self._datapaths.get(uuid)
-        return datapath_of(row) if row else ("", "", None)
+        return datapath_of(row) if row else UNKNOWN_DATAPATH
 
     def datapath_names(self) -> dict[str, tuple[str, str]]:
         """Return the name and type of every datapath by its Northbound uuid."""
@@ -221,30 +240,30 @@ class Network:
         :raises NotFound: the port group does not exist or is empty.
         """
         (rows,) = native_rows(self._client, GROUPS)
-        # ovn-northd creates one group for each datapath, and prefixes its name with the tunnel key of the datapath
-        mine = [
-            row
-            for row in rows
-            if row["name"] == name
-            or (row["name"].partition("_")[0].isdigit() and row["name"].partition("_")[2] == name)
-        ]
-        if not mine:
+        groups = [row for row in rows if _is_group_named(row["name"], name)]
+        if not groups:
             raise NotFound(
                 f"the Southbound has no port group {name!r} that contains ports",
                 option="port_groups",
                 table="Port_Group",
                 object=name,
             )
-        return sorted({port for row in mine for port in row["ports"]})
+        ports = set()
+        for group in groups:
+            ports.update(group["ports"])
+        return sorted(ports)
 
     def with_address(self, ip: str) -> list[Row]:
         """Return the ports of all switches that have the IP address, without router ports."""
-        return [
-            row
-            for row in self.load()
-            if self.datapath(row["datapath"])[1] == "switch"
-            and any(address.ip == ip for address in self.addresses(row))
-        ]
+        ports = []
+        for port in self.load():
+            if self._is_in(port, "switch") and any(address.ip == ip for address in self.addresses(port)):
+                ports.append(port)
+        return ports
+
+    def _is_in(self, port: Row, kind: str) -> bool:
+        """Whether a port belongs to a `switch` or `router`."""
+        return self.datapath(port["datapath"]).kind == kind
 
     @cached_property
     def mirrors(self) -> dict[str, str]:
@@ -259,26 +278,24 @@ class Network:
         }
 
     def mac(self, datapath: str, ip: str) -> Optional[str]:
-        """Return the MAC address of the port that has the IP address, in this switch or one that is connected to it, or
-        `None`.
-        """
+        """Return the MAC address of the first port with an IP address, in a switch or those connected to it."""
         if datapath not in self._macs:
-            found = [
-                address
-                for switch in self._connected(datapath)
-                for port in self.members(switch)
-                for address in self.addresses(port)
-            ]
-            self._macs[datapath] = {address.ip: address.mac for address in reversed(found) if address.ip}
+            macs: dict[str, str] = {}
+            for switch in self._connected(datapath):
+                for port in self.members(switch):
+                    for address in self.addresses(port):
+                        if address.ip:
+                            macs.setdefault(address.ip, address.mac)
+            self._macs[datapath] = macs
         return self._macs[datapath].get(ip)
 
     def routers(self, datapath: str) -> list[tuple[Row, list[Address]]]:
         """Return the router ports that a switch is connected to, with their addresses."""
         if datapath not in self._routers:
-            peers = [row for switch in self._connected(datapath) for row in self.peers(switch)]
-            self._routers[datapath] = [
-                (row, addresses(row)) for row in peers if self.datapath(row["datapath"])[1] == "router"
-            ]
+            peers = []
+            for switch in self._connected(datapath):
+                peers += self.peers(switch)
+            self._routers[datapath] = [(peer, addresses(peer)) for peer in peers if self._is_in(peer, "router")]
         return self._routers[datapath]
 
     def disabled_routers(self, datapath: str) -> dict[str, list[Address]]:
@@ -286,48 +303,60 @@ class Network:
 
         The Southbound lacks them, but hosts still use them.
         """
-        found = (self._disabled.get(row["logical_port"]) for row in self.members(datapath)) if self._disabled else ()
-        return dict(filter(None, found))
+        if not self._disabled:
+            return {}
+        by_router = {}
+        for port in self.members(datapath):
+            if port["logical_port"] in self._disabled:
+                router, router_addresses = self._disabled[port["logical_port"]]
+                by_router[router] = router_addresses
+        return by_router
 
     @cached_property
     def _disabled(self) -> dict[str, tuple[str, list[Address]]]:
         """The name and the addresses of the disabled router behind a switch port."""
-        routers = native_rows(self.northbound, _DISABLED)[0] if self.northbound else []
-        if not routers or not self.northbound:
+        if not self.northbound:
             return {}
-        ports, peers = native_rows(self.northbound, *_ROUTER_PORTS)
-        names = {uuid: row["name"] for row in routers for uuid in row["ports"]}
-        own = {
-            row["name"]: (names[row["_uuid"]], addresses({"mac": [" ".join([row["mac"], *row["networks"]])]}))
-            for row in ports
-            if row["_uuid"] in names
-        }
-        return {row["name"]: own[name] for row in peers if (name := row["options"].get("router-port")) in own}
+        (routers,) = native_rows(self.northbound, _DISABLED)
+        if not routers:
+            return {}
+        router_names: dict[str, str] = {}  # by the uuid of a port
+        for router in routers:
+            router_names.update((uuid, router["name"]) for uuid in router["ports"])
+
+        router_ports, switch_ports = native_rows(self.northbound, *_ROUTER_PORTS)
+        by_router_port = {}
+        for port in router_ports:
+            if port["_uuid"] in router_names:
+                entry = " ".join([port["mac"], *port["networks"]])
+                by_router_port[port["name"]] = router_names[port["_uuid"]], _parse_addresses([entry])
+
+        by_switch_port = {}
+        for port in switch_ports:
+            peer = port["options"].get("router-port")
+            if peer in by_router_port:
+                by_switch_port[port["name"]] = by_router_port[peer]
+        return by_switch_port
 
     def _connected(self, datapath: str) -> list[str]:
         """Return the switch and those that are connected to it without a router."""
-        return [
-            *walk(
-                [datapath],
-                lambda switch: [
-                    row["datapath"] for row in self.peers(switch) if self.datapath(row["datapath"])[1] == "switch"
-                ],
-            )
-        ]
+
+        def neighbors(switch: str) -> list[str]:
+            return [peer["datapath"] for peer in self.peers(switch) if self._is_in(peer, "switch")]
+
+        return list(walk([datapath], neighbors))
 
     def peers(self, datapath: str) -> list[Row]:
         """Return the ports of other datapaths to which the ports of this one are connected."""
-        names = sorted(
-            {row["options"].get("peer") for row in self.members(datapath) if row["type"] in ("patch", "l3gateway")}
-            - {None}
-        )
+        links = [port for port in self.members(datapath) if port["type"] in ("patch", "l3gateway")]
+        names = sorted({port["options"]["peer"] for port in links if "peer" in port["options"]})
         self._load(names)
         return [row for name in names if (row := self._ports[name])]
 
     def _load(self, names: Iterable[str]) -> None:
         missing = [name for name in names if name not in self._ports]
-        for name, rows in zip(
-            missing,
-            native_rows(self._client, *(where(PORTS, "logical_port", name) for name in missing)) if missing else (),
-        ):
+        if not missing:
+            return
+        selects = [where(PORTS, "logical_port", name) for name in missing]
+        for name, rows in zip(missing, native_rows(self._client, *selects)):
             self._ports[name] = rows[0] if rows else None

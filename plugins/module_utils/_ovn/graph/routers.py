@@ -8,15 +8,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import host, ips_of
 from ..._base.ovsdb.client import Select
-from ..southbound.read import native_rows
+from ..southbound.read import by_uuid, native_rows
 from .ports import Address, Network, Row
 from .walk import walk
-
-RouterPort = tuple[Row, list[Address]]  # as `Network.routers` returns them
 
 _ROWS = (
     Select(
@@ -59,14 +57,17 @@ def reachable(
     :param through_physical: a switch in a physical network also leads to all other such switches, since routers outside
         OVN can connect them.
     """
-    physical = dict.fromkeys(physical_switches(network) if through_physical else ())
+    physical = dict.fromkeys(physical_switches(network)) if through_physical else {}
 
     def neighbors(datapath: str) -> list[str]:
         if datapath in stop_at:
             return []
-        return [*(peer["datapath"] for peer in network.peers(datapath)), *(physical if datapath in physical else ())]
+        connected = [peer["datapath"] for peer in network.peers(datapath)]
+        if datapath in physical:
+            connected += physical
+        return connected
 
-    return [*walk(datapaths, neighbors)]
+    return list(walk(datapaths, neighbors))
 
 
 def physical_switches(network: Network) -> list[str]:
@@ -76,22 +77,17 @@ def physical_switches(network: Network) -> list[str]:
 
 def localnet(network: Network, switch: str) -> Optional[Row]:
     """Return the first port of type localnet of a switch, or `None`."""
-    return min(
-        (row for row in network.members(switch) if row["type"] == "localnet"),
-        key=lambda row: str(row["logical_port"]),
-        default=None,
-    )
+    ports = [row for row in network.members(switch) if row["type"] == "localnet"]
+    return min(ports, key=lambda row: str(row["logical_port"]), default=None)
 
 
 def is_gateway(gateway: Optional[str], port: Row, addresses: Iterable[Address]) -> bool:
-    """Return whether the option `gateway` means a router port: by its name, the name of its peer, or one of its
-    addresses.
-    """
+    """Return whether the option `gateway` has the name of a router port, that of its peer, or one of its addresses."""
     if not gateway:
         return False
-    return gateway in (port["logical_port"], port["options"].get("peer")) or any(
-        address.ip in ips_of([gateway]) for address in addresses
-    )
+    if gateway in (port["logical_port"], port["options"].get("peer")):
+        return True
+    return any(address.ip in ips_of([gateway]) for address in addresses)
 
 
 def balancers_of(router: Row, groups: Mapping[str, Iterable[str]]) -> list[str]:
@@ -99,14 +95,10 @@ def balancers_of(router: Row, groups: Mapping[str, Iterable[str]]) -> list[str]:
 
     :param groups: the load balancers of each group, by uuid.
     """
-    return [
-        *dict.fromkeys(
-            [
-                *router["load_balancer"],
-                *(uuid for group in router["load_balancer_group"] for uuid in groups.get(group, ())),
-            ]
-        )
-    ]
+    uuids = list(router["load_balancer"])
+    for group in router["load_balancer_group"]:
+        uuids += groups.get(group, ())
+    return list(dict.fromkeys(uuids))
 
 
 def is_distributed(nat: Row) -> bool:
@@ -139,6 +131,17 @@ class UplinkPort:
         return any(address.is_neighbor(ip) for address in self.addresses)
 
 
+class _Evidence(NamedTuple):
+    """The signs that a router port leads to the outside, the stronger one first.
+
+    :param is_used: a default route or a NAT rule uses the port.
+    :param has_gateway: the port only works on one chassis.
+    """
+
+    is_used: bool
+    has_gateway: bool
+
+
 class Router:
     """A router. Its rows are those of the Northbound, and are missing without it.
 
@@ -149,14 +152,20 @@ class Router:
     def __init__(
         self, network: Network, datapath: str, physical: Sequence[UplinkPort], row: Row, rows: Mapping[str, Row]
     ) -> None:
-        self._network, self.datapath, self.physical = network, datapath, physical
-        self.name = network.datapath(datapath)[0]
+        def referenced(column: str) -> list[Row]:
+            # An older ovsdb-server can keep a weak reference to a load balancer that was deleted.
+            return [rows[uuid] for uuid in row.get(column, ()) if uuid in rows]
+
+        self._network = network
+        self.datapath = datapath
+        self.physical = physical
+        self.name = network.datapath(datapath).name
         self.external_ids: dict[str, str] = row.get("external_ids", {})
-        # An older ovsdb-server can keep a weak reference to a load balancer that was deleted.
-        self.nat, self.routes, self.policies, self.balancers, ports = (
-            [rows[uuid] for uuid in row.get(column, ()) if uuid in rows]
-            for column in ("nat", "static_routes", "policies", "load_balancer", "ports")
-        )
+        self.nat = referenced("nat")
+        self.routes = referenced("static_routes")
+        self.policies = referenced("policies")
+        self.balancers = referenced("load_balancer")
+        ports = referenced("ports")
         self._port_names = {port["_uuid"]: port["name"] for port in ports}
         self.route_tables: dict[str, str] = {port["name"]: port["options"].get("route_table", "") for port in ports}
 
@@ -173,10 +182,11 @@ class Router:
     def gateways(self) -> dict[str, str]:
         """The ports that only work on one chassis, each with the name of the port binding that this chassis claims."""
         rows = self._network.members(self.datapath)
-        found = {row["logical_port"]: row["logical_port"] for row in rows if row["type"] == "l3gateway"}
-        return found | {
-            row["options"]["distributed-port"]: row["logical_port"] for row in rows if row["type"] == "chassisredirect"
-        }
+        bindings = {row["logical_port"]: row["logical_port"] for row in rows if row["type"] == "l3gateway"}
+        for row in rows:
+            if row["type"] == "chassisredirect":
+                bindings[row["options"]["distributed-port"]] = row["logical_port"]
+        return bindings
 
     @cached_property
     def uplinks(self) -> list[UplinkPort]:
@@ -184,31 +194,35 @@ class Router:
 
         The others lead to VLANs with workloads behind the router.
         """
-        by_default = {
-            self.port_to(route["nexthop"], route["output_port"]) for route in self.routes if is_default(route)
-        }
+        default_routes = [route for route in self.routes if is_default(route)]
+        by_default = {self.port_to(route["nexthop"], route["output_port"]) for route in default_routes}
         translating = {self.port_of_nat(nat) for nat in self.nat}
-        evidence = {port: (port in by_default or port in translating, port in self.gateways) for port in self.ports}
+        used = by_default | translating
+        evidence = {port: _Evidence(port in used, port in self.gateways) for port in self.ports}
         best = max(evidence.values(), default=None)
-        found = [
-            uplink
-            for uplink in self.physical
-            if evidence[uplink.port] == best or self._is_further_uplink(uplink, *evidence[uplink.port])
-        ]
-        return sorted(
-            found, key=lambda uplink: (uplink.port not in by_default, uplink.port not in translating, uplink.port)
-        )
 
-    def _is_further_uplink(self, uplink: UplinkPort, is_used: bool, has_gateway: bool) -> bool:
-        return is_used or (
-            has_gateway and not any(row["type"] in _WORKLOADS for row in self._network.members(uplink.switch))
-        )
+        uplinks = []
+        for uplink in self.physical:
+            if evidence[uplink.port] == best or self._is_further_uplink(uplink, evidence[uplink.port]):
+                uplinks.append(uplink)
+        uplinks.sort(key=lambda uplink: (uplink.port not in by_default, uplink.port not in translating, uplink.port))
+        return uplinks
+
+    def _is_further_uplink(self, uplink: UplinkPort, evidence: _Evidence) -> bool:
+        if evidence.is_used:
+            return True
+        if not evidence.has_gateway:
+            return False
+        return not any(row["type"] in _WORKLOADS for row in self._network.members(uplink.switch))
 
     def port_to(self, hop: str, output_port: Optional[str] = None) -> Optional[str]:
         """Return the port through which the router reaches a next hop, or `None`."""
-        return output_port or next(
-            (port for port, own in self.ports.items() if any(address.is_neighbor(hop) for address in own)), None
-        )
+        if output_port:
+            return output_port
+        for port, addresses in self.ports.items():
+            if any(address.is_neighbor(hop) for address in addresses):
+                return port
+        return None
 
     def port_of_nat(self, nat: Row) -> Optional[str]:
         """Return the port at which a NAT rule applies, if the rule or its external address tells it."""
@@ -216,9 +230,9 @@ class Router:
 
     def serves(self, address: str) -> bool:
         """Return whether a NAT rule or a load balancer of the router has an address."""
-        return any(nat["external_ip"] == address for nat in self.nat) or any(
-            address in map(host, row["vips"]) for row in self.balancers
-        )
+        if any(nat["external_ip"] == address for nat in self.nat):
+            return True
+        return any(address in map(host, balancer["vips"]) for balancer in self.balancers)
 
 
 def is_default(route: Row) -> bool:
@@ -238,11 +252,12 @@ class Routers:
         datapaths = {
             row["datapath"]: network.datapath(row["datapath"]) for row in network.load() if row["options"].get("peer")
         }
-        self._routers = {
-            datapath: Router(network, datapath, physical.get(datapath, []), rows.get(uuid or "", {}), rows)
-            for datapath, (_name, kind, uuid) in sorted(datapaths.items(), key=lambda entry: entry[1][0])
-            if kind == "router"
-        }
+        self._routers: dict[str, Router] = {}
+        for uuid in sorted(datapaths, key=lambda uuid: datapaths[uuid].name):
+            datapath = datapaths[uuid]
+            if datapath.kind == "router":
+                row = rows.get(datapath.nb_uuid or "", {})
+                self._routers[uuid] = Router(network, uuid, physical.get(uuid, []), row, rows)
 
     def __iter__(self) -> Iterator[Router]:
         return iter(self._routers.values())
@@ -253,38 +268,34 @@ class Routers:
     @cached_property
     def subnets(self) -> set[Any]:
         """The networks of all router ports."""
-        return {
-            address.network.cidr
-            for router in self
-            for own in router.ports.values()
-            for address in own
-            if address.network is not None
-        }
+        networks: set[Any] = set()
+        for router in self:
+            for addresses in router.ports.values():
+                networks.update(address.network.cidr for address in addresses if address.network is not None)
+        return networks
 
     @cached_property
     def outside(self) -> set[str]:
         """The switches in physical networks, except the VLANs that are only behind routers."""
-        uplinked = {uplink.switch for router in self for uplink in router.uplinks}
-        inside = {port.switch for router in self for port in router.physical} - uplinked
+        attached: set[str] = set()
+        uplinked: set[str] = set()
+        for router in self:
+            attached.update(port.switch for port in router.physical)
+            uplinked.update(uplink.switch for uplink in router.uplinks)
+        inside = attached - uplinked
         return set(physical_switches(self._network)) - inside
 
     def behind(self, router: Router) -> list[str]:
         """Return the datapaths whose packets reach a router without passing the outside, the nearest ones first."""
         inside = {port.switch for port in router.physical} - {uplink.switch for uplink in router.uplinks}
         outside = self.outside - inside
-        return [
-            datapath
-            for datapath in reachable(self._network, [router.datapath], stop_at=outside)
-            if datapath not in outside
-        ]
+        datapaths = reachable(self._network, [router.datapath], stop_at=outside)
+        return [datapath for datapath in datapaths if datapath not in outside]
 
     def in_front_of(self, switch: str) -> list[Router]:
         """Return the routers between a switch and the outside, the nearest ones first."""
-        return [
-            self[datapath]
-            for datapath in reachable(self._network, [switch], stop_at=self.outside)
-            if datapath in self._routers
-        ]
+        datapaths = reachable(self._network, [switch], stop_at=self.outside)
+        return [self[datapath] for datapath in datapaths if datapath in self._routers]
 
 
 def read_router(network: Network, datapath: str) -> Router:
@@ -293,27 +304,33 @@ def read_router(network: Network, datapath: str) -> Router:
     Unlike `Routers`, this does not read the ports of all switches.
     """
     rows = _read(network)
-    return Router(network, datapath, [], rows.get(network.datapath(datapath)[2] or "", {}), rows)
+    return Router(network, datapath, [], rows.get(network.datapath(datapath).nb_uuid or "", {}), rows)
 
 
 def _read(network: Network) -> dict[str, Row]:
     """Return the routers of the Northbound, and the rows that they can refer to, by uuid."""
-    routers, groups, *others = native_rows(network.northbound, *_ROWS) if network.northbound else ([], [])
+    if not network.northbound:
+        return {}
+    routers, groups, *other_tables = native_rows(network.northbound, *_ROWS)
+    rows = {}
+    for table in other_tables:
+        rows.update(by_uuid(table))
     members = {group["_uuid"]: group["load_balancer"] for group in groups}
-    rows = {row["_uuid"]: row for some in others for row in some}
-    return rows | {row["_uuid"]: {**row, "load_balancer": balancers_of(row, members)} for row in routers}
+    for router in routers:
+        rows[router["_uuid"]] = {**router, "load_balancer": balancers_of(router, members)}
+    return rows
 
 
 def _in_physical_networks(network: Network) -> Iterator[UplinkPort]:
     for switch in physical_switches(network):
         outside = localnet(network, switch)
-        for port, own in network.routers(switch):
-            if outside and own:
+        for port, addresses in network.routers(switch):
+            if outside and addresses:
                 yield UplinkPort(
-                    port["datapath"],
-                    port["logical_port"],
-                    switch,
-                    outside["logical_port"],
-                    outside["options"].get("network_name", ""),
-                    tuple(own),
+                    router=port["datapath"],
+                    port=port["logical_port"],
+                    switch=switch,
+                    localnet=outside["logical_port"],
+                    physical=outside["options"].get("network_name", ""),
+                    addresses=tuple(addresses),
                 )

@@ -12,7 +12,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import Any, Optional
+from itertools import chain
+from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import MANY, Client, Select
 from .gateway_networks import gateway_networks
@@ -24,6 +25,8 @@ from .read import (
     PRIVATE,
     Progress,
     Row,
+    all_rows,
+    by_uuid,
     candidates,
     items,
     native_rows,
@@ -73,6 +76,21 @@ SETTINGS = {
 }
 
 
+class _Rows(NamedTuple):
+    """The rows of one transaction. `bindings` has the ports to count."""
+
+    sb_global: list[Row]
+    private: list[Row]
+    encaps: list[Row]
+    groups: list[Row]
+    members: list[Row]
+    redirects: list[Row]
+    l3_gateways: list[Row]
+    permissions: list[Row]
+    chassis: list[Row]
+    bindings: list[Row]
+
+
 def chassis_info(client: Client, names: Optional[list[str]] = None, count_ports: bool = False) -> dict[str, Any]:
     """Return the chassis, sorted by name, and the sync state of ovn-northd.
 
@@ -80,83 +98,114 @@ def chassis_info(client: Client, names: Optional[list[str]] = None, count_ports:
     :param count_ports: count the ports that are bound to each chassis.
     """
     wanted = None if names is None else set(names)
-    chosen = [CHASSIS]
-    counts = [BOUND, ADDITIONAL]
-    if wanted is not None and len(wanted) <= MANY:
-        chosen = [where(CHASSIS, "name", name) for name in sorted(wanted)]
-        if count_ports:
-            found = native_rows(
-                client, *(where(Select("Chassis", (), ("_uuid",)), "name", name) for name in sorted(wanted))
-            )
-            uuids = [row["_uuid"] for rows in found for row in rows]
-            chosen = [of_uuid(CHASSIS, uuid) for uuid in uuids]
-            counts = [where(BOUND, "chassis", ["uuid", uuid]) for uuid in uuids] + [ADDITIONAL]
-    shared = [GLOBAL, PRIVATE, ENCAPS, HA_GROUPS, HA_CHASSIS, REDIRECTS, L3_GATEWAYS, PERMISSIONS]
-    results = native_rows(client, *shared, *chosen, *(counts if count_ports else []))
-    global_rows, private_rows, encaps, groups, members, redirects, l3_gateways, permissions = results[: len(shared)]
-    rows = [
-        row
-        for result in results[len(shared) : len(shared) + len(chosen)]
-        for row in result
-        if wanted is None or row["name"] in wanted
-    ]
-    ports = _count(row for result in results[len(shared) + len(chosen) :] for row in result)
-    progress = Progress.of(global_rows, private_rows)
-    tunnels = {row["_uuid"]: row for row in encaps}
-    gateways = _gateways(
-        redirects, l3_gateways, {row["_uuid"]: row for row in groups}, {row["_uuid"]: row for row in members}
-    )
-    rows.sort(key=lambda row: str(row["name"]))
+    rows = _read(client, wanted, count_ports)
+    progress = Progress.of(rows.sb_global, rows.private)
+    tunnels = by_uuid(rows.encaps)
+    gateways = _gateways(rows)
+    port_counts = _count(rows.bindings)
+
+    results = []
+    for row in sorted(rows.chassis, key=lambda row: str(row["name"])):
+        result = _shown(row, tunnels, progress, gateways)
+        result["ports"] = port_counts[row["_uuid"]] if count_ports else None
+        results.append(result)
+
+    missing: set[str] = set()
+    stale = {row["name"] for row in rows.private if not row["chassis"]}
+    if wanted is not None:
+        missing = wanted - {row["name"] for row in rows.chassis}
+        stale &= wanted
     return {
-        "chassis": [
-            {**_shown(row, tunnels, progress, gateways), "ports": ports[row["_uuid"]] if count_ports else None}
-            for row in rows
-        ],
-        "missing": sorted(wanted - {row["name"] for row in rows}) if wanted is not None else [],
-        "stale": sorted(
-            row["name"] for row in private_rows if not row["chassis"] and (wanted is None or row["name"] in wanted)
-        ),
-        "gateway_networks": gateway_networks(client, redirects + l3_gateways),
+        "chassis": results,
+        "missing": sorted(missing),
+        "stale": sorted(stale),
+        "gateway_networks": gateway_networks(client, rows.redirects + rows.l3_gateways),
         "nb_cfg": progress.nb_cfg,
         "northd_version": progress.northd_version,
-        "learned_routes": permitted(client.schema, permissions),
+        "learned_routes": permitted(client.schema, rows.permissions),
     }
+
+
+def _read(client: Client, wanted: Optional[set[str]], count_ports: bool) -> _Rows:
+    """Read the wanted chassis, or all, and everything about them in one transaction."""
+    of_chassis, of_ports = _selects(client, wanted, count_ports)
+    shared = [GLOBAL, PRIVATE, ENCAPS, HA_GROUPS, HA_CHASSIS, REDIRECTS, L3_GATEWAYS, PERMISSIONS]
+    results = iter(native_rows(client, *shared, *of_chassis, *of_ports))
+    rows = _Rows(
+        sb_global=next(results),
+        private=next(results),
+        encaps=next(results),
+        groups=next(results),
+        members=next(results),
+        redirects=next(results),
+        l3_gateways=next(results),
+        permissions=next(results),
+        chassis=[],
+        bindings=[],
+    )
+    for _select in of_chassis:
+        rows.chassis.extend(row for row in next(results) if wanted is None or row["name"] in wanted)
+    rows.bindings.extend(chain.from_iterable(results))
+    return rows
+
+
+def _selects(client: Client, wanted: Optional[set[str]], count_ports: bool) -> tuple[list[Select], list[Select]]:
+    """Return the selects for the chassis, and those for the ports to count."""
+    if wanted is None or len(wanted) > MANY:
+        of_ports = [BOUND, ADDITIONAL] if count_ports else []
+        return [CHASSIS], of_ports
+    if not count_ports:
+        return [where(CHASSIS, "name", name) for name in sorted(wanted)], []
+
+    # Ports refer to their chassis by uuid.
+    lookups = [where(Select("Chassis", (), ("_uuid",)), "name", name) for name in sorted(wanted)]
+    uuids = [row["_uuid"] for row in all_rows(client, *lookups)]
+    of_ports = [where(BOUND, "chassis", ["uuid", uuid]) for uuid in uuids]
+    return [of_uuid(CHASSIS, uuid) for uuid in uuids], [*of_ports, ADDITIONAL]
 
 
 def _count(bindings: Iterable[Row]) -> Counter[str]:
     """Count the ports of each chassis, which is their main or an additional chassis."""
-    return Counter(
-        uuid for row in bindings for uuid in ([row["chassis"]] if "chassis" in row else row["additional_chassis"])
-    )
+    uuids = []
+    for row in bindings:
+        if "chassis" in row:
+            uuids.append(row["chassis"])
+        else:
+            uuids += row["additional_chassis"]
+    return Counter(uuids)
 
 
-def _gateways(
-    redirects: list[Row], l3_gateways: list[Row], groups: dict[str, Row], members: dict[str, Row]
-) -> dict[str, list[Row]]:
-    """Return the gateway ports that each chassis carries or can take over, by the uuid of the chassis, or by its name
-    if the port only names it.
+def _gateways(rows: _Rows) -> dict[str, list[Row]]:
+    """Return the gateway ports that each chassis carries or can take over.
+
+    The key is the uuid of the chassis, or its name if the port only names it.
     """
-    found: dict[str, list[Row]] = {}
-    for port in redirects:
+    groups = by_uuid(rows.groups)
+    members = by_uuid(rows.members)
+    gateways: dict[str, list[Row]] = {}
+    for port in rows.redirects:
         group = groups.get(port["ha_chassis_group"] or "")
-        priorities = (
-            {entry["chassis"]: entry["priority"] for entry in candidates(group, members, {}) if entry["chassis"]}
-            if group
-            else {}
-        )
-        # A chassis that was removed from the group is shown as long as it carries the port.
-        for uuid in {*priorities, *([port["chassis"]] if port["chassis"] else [])}:
-            found.setdefault(uuid, []).append(
-                _gateway(port, uuid == port["chassis"], priorities.get(uuid), group["name"] if group else None)
-            )
-    for port in l3_gateways:
-        found.setdefault(port["options"].get("l3gateway-chassis", ""), []).append(_gateway(port, False, None, None))
+        group_name = None
+        priorities: dict[str, Optional[int]] = {}
+        if group:
+            group_name = group["name"]
+            for candidate in candidates(group, members, {}):
+                if candidate["chassis"]:
+                    priorities[candidate["chassis"]] = candidate["priority"]
+        if port["chassis"]:  # a chassis that was removed from the group is shown as long as it carries the port
+            priorities.setdefault(port["chassis"], None)
+        for uuid, priority in priorities.items():
+            gateways.setdefault(uuid, []).append(_gateway(port, uuid == port["chassis"], priority, group_name))
+
+    for port in rows.l3_gateways:
+        requested = port["options"].get("l3gateway-chassis", "")
+        gateways.setdefault(requested, []).append(_gateway(port, active=False))
         if port["chassis"]:
-            found.setdefault(port["chassis"], []).append(_gateway(port, True, None, None))
-    return found
+            gateways.setdefault(port["chassis"], []).append(_gateway(port, active=True))
+    return gateways
 
 
-def _gateway(port: Row, active: bool, priority: Optional[int], group: Optional[str]) -> Row:
+def _gateway(port: Row, active: bool, priority: Optional[int] = None, group: Optional[str] = None) -> Row:
     return {
         "port": port["logical_port"],
         "type": port["type"],
@@ -173,7 +222,7 @@ def _shown(row: Row, tunnels: dict[str, Row], progress: Progress, gateways: dict
     reported = progress.reported.get(row["_uuid"], {})
     lag = progress.lag(row["_uuid"])
     encaps = [tunnels[uuid] for uuid in row["encaps"] if uuid in tunnels]
-    own = {port["port"]: port for port in gateways.get(row["name"], []) + gateways.get(row["_uuid"], [])}
+    gateway_ports = {port["port"]: port for port in gateways.get(row["name"], []) + gateways.get(row["_uuid"], [])}
     return {
         "name": row["name"],
         "uuid": row["_uuid"],
@@ -197,7 +246,7 @@ def _shown(row: Row, tunnels: dict[str, Row], progress: Progress, gateways: dict
         "nb_cfg_timestamp": reported.get("nb_cfg_timestamp"),
         "lag": lag,
         "late": bool(lag),
-        "gateway_ports": [own[name] for name in sorted(own)],
+        "gateway_ports": [gateway_ports[name] for name in sorted(gateway_ports)],
     }
 
 

@@ -1,8 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Drain gateway chassis and restore them: one transaction changes the priorities for all router ports and HA chassis
-groups.
+"""Drain gateway chassis, and restore them.
+
+One transaction changes the priorities for all router ports and HA chassis groups.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ from __future__ import annotations
 import time
 from collections.abc import Collection
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import Conflict, NotFound, Timeout
 from ..._base.ovsdb.client import Client, Select, guard, logged, map_mutations
@@ -20,17 +21,11 @@ from ..._base.ovsdb.schema import Schema
 from ..tables.columns import DRAIN_KEY
 from ..tables.priorities import GatewayMember, arrange
 from .gateway_networks import gateway_networks
-from .read import GLOBAL, HA_CHASSIS, HA_GROUPS, Row, candidates, native_rows, pairs
+from .read import GLOBAL, HA_CHASSIS, HA_GROUPS, Row, by_uuid, candidates, native_rows, pairs
 from .running_chassis import running_chassis
 from .wait import increment, incremented
 
 _MEMBER = ("chassis_name", "priority", "external_ids")
-# The tables with gateways, the column that holds the chassis of a gateway, and the table of that column's rows.
-_GATEWAYS = (
-    ("Logical_Router_Port", "gateway_chassis", "Gateway_Chassis"),
-    ("HA_Chassis_Group", "ha_chassis", "HA_Chassis"),
-)
-
 # The port bindings that gateway chassis carry: gateways of router ports, and external ports of switches.
 _KINDS = ("chassisredirect", "external")
 _CARRIED = [
@@ -40,6 +35,33 @@ _CARRIED = [
 _CHASSIS = Select("Chassis", (), ("_uuid", "name"))
 _MAPPINGS = Select("Chassis", (), ("_uuid", "name", "other_config"))
 _RELEASE = 0.2  # seconds after which the earlier chassis of a port has released it
+
+
+class _GatewayTable(NamedTuple):
+    """A table with gateways, the column that holds the chassis of a gateway, and the table of that column's rows."""
+
+    table: str
+    column: str
+    member_table: str
+
+
+_GATEWAYS = (
+    _GatewayTable("Logical_Router_Port", "gateway_chassis", "Gateway_Chassis"),
+    _GatewayTable("HA_Chassis_Group", "ha_chassis", "HA_Chassis"),
+)
+
+
+class _Placement(NamedTuple):
+    """Where the gateway ports are.
+
+    :param carriers: the chassis that carries each port.
+    :param misplaced: a text for each port that is not on the chassis that should carry it.
+    :param nb_cfg: the number of the configuration in the Southbound; `None` if it has none.
+    """
+
+    carriers: dict[str, Optional[str]]
+    misplaced: list[str]
+    nb_cfg: Optional[int]
 
 
 @dataclass(frozen=True)
@@ -53,9 +75,8 @@ class Gateway:
 
     def ranking(self, priorities: dict[str, int]) -> dict[str, int]:
         """Return the chassis with their priorities, the highest first."""
-        return dict(
-            sorted(((m.chassis, priorities[m.uuid]) for m in self.members), key=lambda pair: (-pair[1], pair[0]))
-        )
+        ordered = sorted(self.members, key=lambda member: (-priorities[member.uuid], member.chassis))
+        return {member.chassis: priorities[member.uuid] for member in ordered}
 
 
 @dataclass
@@ -72,8 +93,7 @@ class DrainPlan:
 def move_gateways(
     northbound: Client, southbound: Client, names: Collection[str], drain: bool, check: bool
 ) -> tuple[bool, DrainPlan, dict[str, Optional[str]]]:
-    """Give chassis the lowest priority for all gateways, or restore their priorities, and wait until the gateways have
-    moved.
+    """Give chassis the lowest priority for all gateways, or restore their priorities; wait until the gateways move.
 
     :param drain: drain the chassis; otherwise restore them.
     :param check: only plan the changes.
@@ -90,11 +110,8 @@ def move_gateways(
         if drain:
             _refuse_pinned(northbound, names)
         plan = _plan(northbound.schema, gateways, names, drain)
-        running.update(
-            running_chassis(
-                northbound, southbound, _chassis(gateways), contact=not check and (drain or bool(plan.changing))
-            )
-        )
+        contact = not check and (drain or bool(plan.changing))
+        running.update(running_chassis(northbound, southbound, _chassis(gateways), contact=contact))
         if drain:
             _require_running(gateways, names, running)
         else:
@@ -118,7 +135,10 @@ def move_gateways(
 
 
 def _chassis(gateways: list[Gateway]) -> set[str]:
-    return {member.chassis for gateway in gateways for member in gateway.members}
+    names: set[str] = set()
+    for gateway in gateways:
+        names.update(member.chassis for member in gateway.members)
+    return names
 
 
 def _read(client: Client, names: Collection[str]) -> list[Gateway]:
@@ -126,29 +146,30 @@ def _read(client: Client, names: Collection[str]) -> list[Gateway]:
 
     Sites have few gateways, so their tables are read completely.
     """
-    holders = [
-        Select(table, ((column, "!=", ["set", []]),), ("_uuid", "name", column))
-        for table, column, _members in _GATEWAYS
+    of_holders = [
+        Select(kind.table, ((kind.column, "!=", ["set", []]),), ("_uuid", "name", kind.column)) for kind in _GATEWAYS
     ]
-    rows = native_rows(
-        client, *holders, *(Select(members, (), ("_uuid", *_MEMBER)) for _table, _column, members in _GATEWAYS)
-    )
+    of_members = [Select(kind.member_table, (), ("_uuid", *_MEMBER)) for kind in _GATEWAYS]
+    selects = of_holders + of_members
+    rows = {select.table: result for select, result in zip(selects, native_rows(client, *selects))}
+
     gateways = []
-    for (table, column, kind), holding, found in zip(_GATEWAYS, rows, rows[len(holders) :]):
-        by_uuid = {row["_uuid"]: row for row in found}
-        for holder in holding:
-            members = [by_uuid[uuid] for uuid in holder[column]]
-            if any(row["chassis_name"] in names for row in members):
-                guards = [
-                    _unchanged(client.schema, table, holder, column),
-                    *(_unchanged(client.schema, kind, row, *_MEMBER) for row in members),
-                ]
-                own = [
-                    GatewayMember(row["_uuid"], row["chassis_name"], row["priority"], row["external_ids"])
-                    for row in members
-                ]
-                gateways.append(Gateway(holder["name"], own, kind, guards))
+    for kind in _GATEWAYS:
+        all_members = by_uuid(rows[kind.member_table])
+        for holder in rows[kind.table]:
+            members = [all_members[uuid] for uuid in holder[kind.column]]
+            if any(member["chassis_name"] in names for member in members):
+                gateways.append(_gateway(client.schema, kind, holder, members))
     return sorted(gateways, key=lambda gateway: gateway.name)
+
+
+def _gateway(schema: Schema, kind: _GatewayTable, holder: Row, member_rows: list[Row]) -> Gateway:
+    guards = [_unchanged(schema, kind.table, holder, kind.column)]
+    members = []
+    for row in member_rows:
+        guards.append(_unchanged(schema, kind.member_table, row, *_MEMBER))
+        members.append(GatewayMember(row["_uuid"], row["chassis_name"], row["priority"], row["external_ids"]))
+    return Gateway(holder["name"], members, kind.member_table, guards)
 
 
 def _unchanged(schema: Schema, table: str, row: Row, *columns: str) -> dict[str, Any]:
@@ -182,7 +203,7 @@ def _plan(schema: Schema, gateways: list[Gateway], names: Collection[str], drain
 def _refuse_unknown(southbound: Client, names: Collection[str], gateways: list[Gateway]) -> None:
     """Refuse names that no chassis has, since a misspelt name must not be reported as drained."""
     rows = native_rows(southbound, _CHASSIS)[0]
-    known = {row["name"] for row in rows} | {member.chassis for gateway in gateways for member in gateway.members}
+    known = {row["name"] for row in rows} | _chassis(gateways)
     for name in names:
         if name not in known:
             existing = ", ".join(sorted(known)) or "none"
@@ -196,17 +217,16 @@ def _refuse_unknown(southbound: Client, names: Collection[str], gateways: list[G
 
 
 def _refuse_pinned(client: Client, names: Collection[str]) -> None:
-    """Refuse gateways that no priority can move: gateway routers, and router ports that name one chassis in their
-    options.
-    """
-    kinds = (("Logical_Router", "chassis"), ("Logical_Router_Port", "redirect-chassis"))
-    options = [(table, key, name) for table, key in kinds for name in names]
-    found = client.select(
-        *(Select(table, (("options", "includes", ["map", [[key, name]]]),), ("name",)) for table, key, name in options)
-    )
-    pinned = [
-        f"{row['name']} (options:{key}={name})" for (_table, key, name), rows in zip(options, found) for row in rows
-    ]
+    """Refuse gateways that no priority can move: gateway routers, and router ports with a chassis in their options."""
+    selects = []
+    settings = []
+    for table, key in (("Logical_Router", "chassis"), ("Logical_Router_Port", "redirect-chassis")):
+        for name in names:
+            selects.append(Select(table, (("options", "includes", ["map", [[key, name]]]),), ("name",)))
+            settings.append(f"options:{key}={name}")
+    pinned = []
+    for setting, rows in zip(settings, client.select(*selects)):
+        pinned += [f"{row['name']} ({setting})" for row in rows]
     if pinned:
         raise Conflict(
             f"{', '.join(sorted(pinned))} cannot move to another chassis",
@@ -221,14 +241,13 @@ def _require_running(gateways: list[Gateway], names: Collection[str], running: s
     """Refuse to drain the last running chassis of a gateway."""
     alone = []
     for gateway in gateways:
-        others = {
-            m.chassis: "is drained" if m.drained else "does not respond"
-            for m in gateway.members
-            if m.chassis not in names
-        }
-        if not any(state != "is drained" and name in running for name, state in others.items()):
-            states = ", ".join(f"{name} {state}" for name, state in sorted(others.items()))
-            alone.append(f"{gateway.name} ({states or 'it has no other chassis'})")
+        is_drained = {member.chassis: member.drained for member in gateway.members if member.chassis not in names}
+        if any(name in running and not drained for name, drained in is_drained.items()):
+            continue
+        states = []
+        for name, drained in sorted(is_drained.items()):
+            states.append(f"{name} is drained" if drained else f"{name} does not respond")
+        alone.append(f"{gateway.name} ({', '.join(states) or 'it has no other chassis'})")
     if alone:
         raise Conflict(
             f"without {', '.join(names)}, no running chassis would remain for {', '.join(alone)}",
@@ -243,7 +262,9 @@ def _refuse_stopped(southbound: Client, silent: Collection[str]) -> None:
 
     While its Open vSwitch answers BFD, the other chassis would leave the gateways to it.
     """
-    for row in native_rows(southbound, _CHASSIS)[0] if silent else ():
+    if not silent:
+        return
+    for row in native_rows(southbound, _CHASSIS)[0]:
         if row["name"] in silent:
             raise Conflict(
                 f"{row['name']} does not respond, so it cannot carry gateways",
@@ -264,8 +285,10 @@ def _require_networks(southbound: Client, plan: DrainPlan, running: Collection[s
         if port["chassis"] and names.get(port["ha_chassis_group"]) in plan.after
     }
     for name, networks in gateway_networks(southbound, ports.values()).items():
-        old, ranking = names[ports[name]["chassis"]], plan.after[names[ports[name]["ha_chassis_group"]]]
-        new = next((one for one in ranking if one in running and one in mapped), old)
+        old = names[ports[name]["chassis"]]
+        ranking = plan.after[names[ports[name]["ha_chassis_group"]]]
+        usable = [candidate for candidate in ranking if candidate in running and candidate in mapped]
+        new = usable[0] if usable else old
         if mapped[old].intersection(networks) and not mapped[new].intersection(networks):
             raise Conflict(
                 f"{name} would move from {old} to {new}, which lacks the physical network {' or '.join(networks)}",
@@ -286,29 +309,12 @@ def _carriers(
     :param target: also wait until ovn-northd has written the configuration with this number to the Southbound.
     :raises Timeout: lists the ports that have not moved.
     """
-    found: dict[str, Optional[str]] = {}
-    elsewhere: list[str] = []
+    placement = _Placement({}, [], None)
 
     def moved() -> bool:
-        global_rows, chassis, groups, members, *ports = native_rows(
-            southbound, GLOBAL, _CHASSIS, HA_GROUPS, HA_CHASSIS, *_CARRIED
-        )
-        found.clear()
-        elsewhere.clear()
-        names_by_uuid = {row["_uuid"]: row["name"] for row in chassis}
-        groups_by_uuid = {row["_uuid"]: row for row in groups}
-        members_by_uuid = {row["_uuid"]: row for row in members}
-        for port in (row for rows in ports for row in rows if row["ha_chassis_group"] in groups_by_uuid):
-            choices = candidates(groups_by_uuid[port["ha_chassis_group"]], members_by_uuid, names_by_uuid)
-            if any(choice["name"] in names for choice in choices):
-                carrier = found[port["logical_port"]] = names_by_uuid.get(port["chassis"] or "")
-                priorities = {
-                    choice["name"]: choice["priority"] for choice in choices if choice["name"] in (running or ())
-                }
-                if priorities and priorities.get(carrier or "") != max(priorities.values()):
-                    best = max(priorities, key=lambda name: priorities[name])
-                    elsewhere.append(f"{port['logical_port']} is still on {carrier or 'no chassis'}, not on {best}")
-        return not elsewhere and bool(global_rows) and global_rows[0]["nb_cfg"] >= target
+        nonlocal placement
+        placement = _placement(southbound, names, running or ())
+        return not placement.misplaced and placement.nb_cfg is not None and placement.nb_cfg >= target
 
     def stayed() -> bool:
         if not moved():
@@ -319,16 +325,48 @@ def _carriers(
         time.sleep(_RELEASE)
         return moved()
 
-    def timed_out() -> Timeout:
-        ports = "; ".join(sorted(elsewhere))
-        if ports:
-            message = f"{ports}; check the tunnels between these chassis"
-        else:
-            message = (
-                "ovn-northd did not update the Southbound in time; "
-                "check that one is active (ovn-appctl -t ovn-northd status)"
-            )
-        return Timeout(f"the priorities are set, but {message}", table="Port_Binding", details=ports or message)
+    wait_until(southbound, stayed, lambda: _not_moved(placement))
+    return dict(sorted(placement.carriers.items()))
 
-    wait_until(southbound, stayed, timed_out)
-    return dict(sorted(found.items()))
+
+def _placement(southbound: Client, names: Collection[str], running: Collection[str]) -> _Placement:
+    """Read where the ports are that one of `names` can carry. Each belongs on its best running chassis."""
+    global_rows, chassis, group_rows, member_rows, redirects, external = native_rows(
+        southbound, GLOBAL, _CHASSIS, HA_GROUPS, HA_CHASSIS, *_CARRIED
+    )
+    chassis_names = {row["_uuid"]: row["name"] for row in chassis}
+    groups = by_uuid(group_rows)
+    members = by_uuid(member_rows)
+    placement = _Placement({}, [], global_rows[0]["nb_cfg"] if global_rows else None)
+    for port in redirects + external:
+        if port["ha_chassis_group"] not in groups:
+            continue
+        choices = candidates(groups[port["ha_chassis_group"]], members, chassis_names)
+        if not any(choice["name"] in names for choice in choices):
+            continue
+        carrier = chassis_names.get(port["chassis"] or "")
+        placement.carriers[port["logical_port"]] = carrier
+        better = _better_chassis(carrier, [choice for choice in choices if choice["name"] in running])
+        if better is not None:
+            placement.misplaced.append(f"{port['logical_port']} is still on {carrier or 'no chassis'}, not on {better}")
+    return placement
+
+
+def _better_chassis(carrier: Optional[str], choices: list[Row]) -> Optional[str]:
+    """Return the chassis with the highest priority; `None` if there is none, or if the carrier has this priority."""
+    priorities: dict[str, int] = {choice["name"]: choice["priority"] for choice in choices}
+    if not priorities or priorities.get(carrier or "") == max(priorities.values()):
+        return None
+    return max(priorities, key=lambda name: priorities[name])
+
+
+def _not_moved(placement: _Placement) -> Timeout:
+    if placement.misplaced:
+        problem = "; ".join(sorted(placement.misplaced))
+        remedy = "check the tunnels between these chassis"
+        details = problem
+    else:
+        problem = "ovn-northd did not update the Southbound in time"
+        remedy = "check that one is active (ovn-appctl -t ovn-northd status)"
+        details = f"{problem}; {remedy}"
+    return Timeout(f"the priorities are set, but {problem}", remedy=remedy, table="Port_Binding", details=details)

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Optional
 
+from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
 from ..match.check import check
 from .chassis import chassis_info
@@ -33,59 +34,67 @@ def encap_info(
     :param names: the chassis to change; by default all. The other chassis must still be able to reach them.
     """
     chassis = {row["name"]: row for row in chassis_info(southbound)["chassis"]}
-    names = [name for name, row in chassis.items() if not row["is_vtep"]] if names is None else names
-    problems = [
-        f"{name} is not registered in the Southbound; deploy it, or omit it" for name in names if name not in chassis
-    ]
+    if names is None:
+        names = [name for name, row in chassis.items() if not row["is_vtep"]]
+
+    problems = []
+    for name in names:
+        if name not in chassis:
+            problems.append(f"{name} is not registered in the Southbound; deploy it, or omit it")
     for name, row in chassis.items():
-        own = sorted({encap["type"] for encap in row["encaps"]})
-        if row["is_vtep"]:
-            problems += (
-                [f"{name} is a hardware VTEP, which only supports vxlan; keep vxlan as a second type"]
-                if "vxlan" not in types
-                else []
-            )
-            continue
-        if name not in names and not set(own) & set(types):
-            problems.append(
-                f"{name} only has {', '.join(own)} and is not one of the chassis to change, "
-                "so the others could not reach it; change it too, or remove it first"
-            )
-        lacking = [kind for kind in types if name in names and row["iface_types"] and kind not in row["iface_types"]]
-        if lacking:
-            problems.append(f"Open vSwitch on {name} does not support {', '.join(lacking)}")
+        problem = _problem_of_chassis(row, types, is_changed=name in names)
+        if problem:
+            problems.append(problem)
     if min(types, key=PREFERENCE.index) == "vxlan":
         problems += _against_vxlan(northbound, southbound)
-    return {
-        "chassis": {
-            name: [{"type": encap["type"], "ip": encap["ip"]} for encap in row["encaps"]]
-            for name, row in chassis.items()
-        },
-        "gateways": [name for name, row in chassis.items() if row["gateway_ports"]],
-        "problems": problems,
-    }
+
+    tunnels = {}
+    for name, row in chassis.items():
+        tunnels[name] = [{"type": encap["type"], "ip": encap["ip"]} for encap in row["encaps"]]
+    gateways = [name for name, row in chassis.items() if row["gateway_ports"]]
+    return {"chassis": tunnels, "gateways": gateways, "problems": problems}
+
+
+def _problem_of_chassis(chassis: Row, types: list[str], is_changed: bool) -> Optional[str]:
+    """Return why a chassis would have no tunnel of these types, or `None`."""
+    name = chassis["name"]
+    if chassis["is_vtep"]:
+        if "vxlan" not in types:
+            return f"{name} is a hardware VTEP, which only supports vxlan; keep vxlan as a second type"
+    elif is_changed:
+        lacking = [kind for kind in types if kind not in chassis["iface_types"]]
+        if lacking and chassis["iface_types"]:
+            return f"Open vSwitch on {name} does not support {', '.join(lacking)}"
+    else:
+        current = {encap["type"] for encap in chassis["encaps"]}
+        if current.isdisjoint(types):
+            return (
+                f"{name} only has {', '.join(sorted(current))} and is not one of the chassis to change, "
+                "so the others could not reach it; change it too, or remove it first"
+            )
+    return None
 
 
 def _against_vxlan(northbound: Client, southbound: Client) -> Iterator[str]:
     """Find what does not work with VXLAN between chassis."""
     datapaths, ports = native_rows(southbound, _LARGE_DATAPATHS, _LARGE_PORTS)
     if datapaths:
-        names = [" ".join(reversed(datapath_of(row)[:2])) for row in datapaths]
-        greater = f"these have greater ones: {_some(names)}. Set requested-tnl-key, or remove some"
+        names = [f"{datapath.kind} {datapath.name}" for datapath in map(datapath_of, datapaths)]
+        greater = f"these have greater ones: {few(sorted(names), _LISTED)}. Set requested-tnl-key, or remove some"
         yield f"VXLAN supports tunnel keys up to {DATAPATH_KEYS} for switches and routers; {greater}"
     if ports:
         names = [row["logical_port"] for row in ports]
-        greater = f"these have greater ones: {_some(names)}. Set requested-tnl-key, or remove some"
+        greater = f"these have greater ones: {few(sorted(names), _LISTED)}. Set requested-tnl-key, or remove some"
         yield f"VXLAN supports tunnel keys up to {PORT_KEYS} for the ports of a switch or router; {greater}"
     rules = [Select(table, (("direction", "==", "to-lport"),), ("_uuid", "match")) for table in ("ACL", "QoS")]
-    options, *found = native_rows(northbound, Select("NB_Global", (), ("_uuid", "options")), *rules)
+    options, acls, qos_rules = native_rows(northbound, Select("NB_Global", (), ("_uuid", "options")), *rules)
     if options and options[0]["options"].get("vxlan_mode") == "false":
         yield "NB_Global has options:vxlan_mode=false, which disables VXLAN between chassis; remove this option"
-    without_inport = [row["match"] for rows in found for row in rows if _needs_inport(row)]
+    without_inport = [row["match"] for row in acls + qos_rules if _needs_inport(row)]
     if without_inport:
         yield (
             "VXLAN does not carry the ingress port, so to-lport rules with inport would no longer match: "
-            f"{_some(without_inport)}; change these rules first"
+            f"{few(sorted(without_inport), _LISTED)}; change these rules first"
         )
 
 
@@ -97,8 +106,3 @@ def _needs_inport(rule: Row) -> bool:
     except ValueError:
         return False  # OVN ignores the rule
     return expression is None or any(comparison.field.name == "inport" for comparison in expression.comparisons)
-
-
-def _some(names: list[str]) -> str:
-    shown = sorted(names)[:_LISTED]
-    return ", ".join(shown) + (f" and {len(names) - _LISTED} more" if len(names) > _LISTED else "")

@@ -22,17 +22,21 @@ def gateway_networks(client: Client, ports: Iterable[Row]) -> dict[str, list[str
     A chassis needs one of them.
     """
     names = {port["logical_port"] for port in ports}
+    if not names:
+        return {}
     networks: dict[str, list[str]] = {}
-    for row in native_rows(client, where(_PORTS, "type", "localnet"))[0] if names else ():
+    for row in native_rows(client, where(_PORTS, "type", "localnet"))[0]:
         networks.setdefault(row["datapath"], []).append(row["options"].get("network_name", ""))
     if not networks:
         return {}
     patches, pinned, external = native_rows(
-        client, *(where(_PORTS, "type", kind) for kind in ("patch", "l3gateway", "external"))
+        client, where(_PORTS, "type", "patch"), where(_PORTS, "type", "l3gateway"), where(_PORTS, "type", "external")
     )
-    switches = {
-        **{f"cr-{row['options'].get('peer')}": row["datapath"] for row in patches},
-        **{row["options"].get("peer"): row["datapath"] for row in pinned},
-        **{row["logical_port"]: row["datapath"] for row in external},
-    }
+    switches = {}
+    for row in patches:
+        switches[f"cr-{row['options'].get('peer')}"] = row["datapath"]
+    for row in pinned:
+        switches[row["options"].get("peer")] = row["datapath"]
+    for row in external:
+        switches[row["logical_port"]] = row["datapath"]
     return {name: sorted(networks[switches[name]]) for name in sorted(names) if switches.get(name) in networks}

@@ -1,8 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find routers that cannot learn routes: some releases of ovn-northd do not let chassis write them if the Southbound
-controls their access.
+"""Find routers that cannot learn routes.
+
+Some releases of ovn-northd do not let chassis write routes if the Southbound controls their access.
 """
 
 from __future__ import annotations

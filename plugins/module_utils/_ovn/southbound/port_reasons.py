@@ -9,9 +9,9 @@ The rules are those of ovn-controller; see `chassis` and `requested-chassis` of 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Callable, Optional
+from typing import Callable, Optional
 
-from .ports import NEVER_BOUND, BindingRows, datapath_of, is_down, is_reserved, kind, parent_names
+from .ports import NEVER_BOUND, BindingRows, is_down, is_reserved, kind, parent_names
 from .read import Row, items
 
 MISSING = (
@@ -25,20 +25,19 @@ def port_results(view: BindingRows, missing: list[str], unconnected: Mapping[str
 
     :param unconnected: the reasons why ports connect nothing.
     """
-    return [_result(port, view, unconnected.get(port["logical_port"], "")) for port in view.ports] + [
-        _missing(name) for name in missing
-    ]
+    results = [_result(port, view, unconnected.get(port["logical_port"], "")) for port in view.ports]
+    return results + [_missing(name) for name in missing]
 
 
 def _result(port: Row, view: BindingRows, unconnected: str) -> Row:
-    datapath, datapath_type, _uuid = datapath_of(view.datapaths.get(port["datapath"], {"external_ids": {}}))
+    datapath = view.datapath(port)
     group = view.groups.get(port["ha_chassis_group"] or "")
     return {
         "logical_port": port["logical_port"],
         "exists": True,
         "type": port["type"],
-        "datapath": datapath,
-        "datapath_type": datapath_type,
+        "datapath": datapath.name,
+        "datapath_type": datapath.kind,
         "bindable": port["type"] not in NEVER_BOUND,
         "chassis": view.name(port["chassis"]),
         "additional_chassis": sorted(name for uuid in port.get("additional_chassis", ()) if (name := view.name(uuid))),
@@ -70,25 +69,24 @@ def _candidate(entry: Row, port: Row) -> Row:
 
 
 def _missing(name: str) -> Row:
-    lists: dict[str, Any] = {
-        key: [] for key in ("additional_chassis", "requested_chassis", "mac", "nat_addresses", "ha_chassis")
-    }
-    plain = (
-        "type",
-        "datapath",
-        "datapath_type",
-        "bindable",
-        "chassis",
-        "up",
-        "tunnel_key",
-        "ha_chassis_group",
-        "parent_port",
-        "mirror_port",
-    )
-    empty: dict[str, Any] = dict.fromkeys((*plain, "virtual_parent", "tag"))
     return {
-        **empty,
-        **lists,
+        "type": None,
+        "datapath": None,
+        "datapath_type": None,
+        "bindable": None,
+        "chassis": None,
+        "up": None,
+        "tunnel_key": None,
+        "ha_chassis_group": None,
+        "parent_port": None,
+        "mirror_port": None,
+        "virtual_parent": None,
+        "tag": None,
+        "additional_chassis": [],
+        "requested_chassis": [],
+        "mac": [],
+        "nat_addresses": [],
+        "ha_chassis": [],
         "options": {},
         "external_ids": {},
         "logical_port": name,
@@ -101,14 +99,14 @@ def reasons(port: Row, view: BindingRows) -> list[str]:
     """Return the reasons why the port is not bound or not up; empty if it is both."""
     if port["type"] in NEVER_BOUND:
         return [_never(port)]
-    found = []
+    texts = []
     if not port["chassis"]:
-        found.append(UNBOUND.get(kind(port), _unknown)(port, view))
+        texts.append(UNBOUND.get(kind(port), _unknown)(port, view))
     else:
         if is_down(port):
-            found.append(_down(port, view))
-        found += _wrong_chassis(port, view)
-    return found + _additional(port, view)
+            texts.append(_down(port, view))
+        texts += _wrong_chassis(port, view)
+    return texts + _additional(port, view)
 
 
 def _never(port: Row) -> str:
@@ -149,15 +147,12 @@ def _vif(port: Row, view: BindingRows) -> str:
             "The Southbound has no chassis: set ovn-remote, "
             "ovn-encap-type and ovn-encap-ip on the hypervisors (northbound.ovn.chassis)."
         )
-    late = view.late
-    late_note = (
-        (
-            f" {late} of {len(view.chassis)} chassis are not up to date and may not know the port yet "
+    late_note = ""
+    if view.late:
+        late_note = (
+            f" {view.late} of {len(view.chassis)} chassis are not up to date and may not know the port yet "
             "(northbound.ovn.chassis_info)."
         )
-        if late
-        else ""
-    )
     return (
         f"No chassis has claimed it: no OVS interface on an integration bridge has {_interface(port)}. "
         f"Connect the workload (northbound.ovn.vif), and check that its interface has an ofport.{late_note}"
@@ -180,7 +175,8 @@ def _requested(port: Row, wanted: str, view: BindingRows) -> str:
 
 def _child(port: Row, view: BindingRows) -> str:
     """Explain a container's port or the receiver port of a mirror, which is bound through its parent."""
-    (name,) = parent_names(port)[:1] or [""]
+    names = parent_names(port)
+    name = names[0] if names else ""
     parent = view.parents.get(name)
     if parent is None:
         return (
@@ -216,16 +212,19 @@ def _virtual(port: Row, view: BindingRows) -> str:
             "No virtual parent can announce its address: options:virtual-parents is empty. "
             "List the ports that may hold the address."
         )
-    where = []
-    for name in names:
-        parent = view.parents.get(name)
-        at = view.name(parent["chassis"]) if parent else None
-        state = "does not exist in the Southbound" if parent is None else f"is bound to {at}" if at else "is not bound"
-        where.append(f"{name} {state}")
+    states = [f"{name} {_state_of_parent(name, view)}" for name in names]
     return (
-        f"No virtual parent has announced {ip} yet: {', '.join(where)}. The workload that holds the"
+        f"No virtual parent has announced {ip} yet: {', '.join(states)}. The workload that holds the"
         " address must send a gratuitous ARP, as keepalived does when it takes over an address."
     )
+
+
+def _state_of_parent(name: str, view: BindingRows) -> str:
+    parent = view.parents.get(name)
+    if parent is None:
+        return "does not exist in the Southbound"
+    chassis = view.name(parent["chassis"])
+    return f"is bound to {chassis}" if chassis else "is not bound"
 
 
 def _pinned(option: str, remedy: str) -> Callable[[Row, BindingRows], str]:
@@ -251,7 +250,8 @@ def _pinned(option: str, remedy: str) -> Callable[[Row, BindingRows], str]:
 
 
 def _vtep(port: Row, view: BindingRows) -> str:
-    device, switch = (port["options"].get(f"vtep-{what}-switch", "") for what in ("physical", "logical"))
+    device = port["options"].get("vtep-physical-switch", "")
+    switch = port["options"].get("vtep-logical-switch", "")
     chassis = view.by_name.get(device)
     if chassis is None:
         return (
@@ -267,18 +267,12 @@ def _vtep(port: Row, view: BindingRows) -> str:
 
 
 def _ha(port: Row, view: BindingRows) -> str:
-    """Explain the gateway of a router port or an external port, which the running chassis with the highest priority in
-    a group claims.
-    """
+    """Explain a gateway or an external port, which the running chassis with the highest priority in a group claims."""
     group = view.groups.get(port["ha_chassis_group"] or "")
     if group is None:
-        router = port["type"] == "chassisredirect"
-        what = (
-            "gateway_chassis or ha_chassis_group of the logical router port"
-            if router
-            else "ha_chassis_group of the logical switch port"
-        )
-        return f"It has no HA chassis group: set {what}."
+        if port["type"] == "chassisredirect":
+            return "It has no HA chassis group: set gateway_chassis or ha_chassis_group of the logical router port."
+        return "It has no HA chassis group: set ha_chassis_group of the logical switch port."
     entries = view.candidates(port)
     if not entries:
         return f"Its HA chassis group {group['name']} is empty: add chassis to it."
@@ -349,17 +343,19 @@ def _wrong_chassis(port: Row, view: BindingRows) -> list[str]:
 
 def _additional(port: Row, view: BindingRows) -> list[str]:
     """Explain missing additional chassis, which a port has during a live migration."""
-    found = []
-    for name in items(port["options"].get("requested-chassis"))[1:] if kind(port) == "vif" else []:
+    if kind(port) != "vif":
+        return []
+    texts = []
+    for name in items(port["options"].get("requested-chassis"))[1:]:  # the first is the main chassis
         chassis = view.requested(name)
         if chassis is None:
-            found.append(
+            texts.append(
                 f"options:requested-chassis also names {name}, "
                 "but the Southbound has no chassis with this name or hostname."
             )
         elif chassis["_uuid"] not in port.get("additional_chassis", ()):
-            found.append(
+            texts.append(
                 f"options:requested-chassis also assigns it to {name}, which has not claimed "
                 f"it{_sync_state(chassis['_uuid'], view)}: an OVS interface there must have {_interface(port)}."
             )
-    return found
+    return texts

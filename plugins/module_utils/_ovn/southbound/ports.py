@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any, Callable, Optional
+from typing import Any, Callable, NamedTuple, Optional
 
 from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._base.ovsdb.client import MANY, Client, Select
@@ -27,6 +27,7 @@ from .read import (
     PRIVATE,
     Progress,
     Row,
+    by_uuid,
     candidates,
     items,
     native_rows,
@@ -69,6 +70,21 @@ NEVER_BOUND = ("patch", "localnet", "localport")
 KINDS = {"switch": "logical-switch", "router": "logical-router"}
 
 Key = tuple[str, str]  # a table, and the uuid of a row or the name of a port
+
+
+class DatapathInfo(NamedTuple):
+    """What a datapath is.
+
+    :param kind: `switch` or `router`; empty if unknown.
+    :param nb_uuid: the uuid of its row in the Northbound.
+    """
+
+    name: str
+    kind: str
+    nb_uuid: Optional[str]
+
+
+UNKNOWN_DATAPATH = DatapathInfo("", "", None)
 
 
 def kind(port: Row) -> str:
@@ -129,6 +145,11 @@ class BindingRows:
         """Return the chassis that `requested-chassis` selects by name or hostname."""
         return self.by_name.get(text) or self.by_hostname.get(text)
 
+    def datapath(self, port: Row) -> DatapathInfo:
+        """Return the switch or router of a port."""
+        row = self.datapaths.get(port["datapath"])
+        return datapath_of(row) if row else UNKNOWN_DATAPATH
+
     def candidates(self, port: Row) -> list[Row]:
         """Return the chassis of the port's HA chassis group, sorted by descending priority."""
         group = self.groups.get(port["ha_chassis_group"] or "")
@@ -136,13 +157,13 @@ class BindingRows:
 
     def references(self) -> Iterable[Key]:
         """Return the references of the rows, except to tables that are read completely."""
-        own = {port["logical_port"] for port in self.ports}
+        known = {port["logical_port"] for port in self.ports}
         for port in self.ports:
             yield DATAPATHS.table, port["datapath"]
             if port["ha_chassis_group"]:
                 yield HA_GROUPS.table, port["ha_chassis_group"]
             for name in parent_names(port):
-                if name not in own:
+                if name not in known:
                     yield PARENTS.table, name
         for group in self.groups.values():
             for uuid in group["ha_chassis"]:
@@ -174,29 +195,36 @@ def find_ports(
     :raises Ambiguous: several switches or routers have this name.
     :raises InvalidValue: no filter is given, or these filters cannot be combined.
     """
-    broken = "unbound" if unbound else "down" if down else ""
-    if ports is None and not (switch or router or chassis or broken):
-        raise InvalidValue(
-            (
-                "set at least one of ports, switch, router, chassis, unbound or down; "
-                "all port bindings of a large site are too many"
-            ),
-            option="ports",
-        )
+    broken = ""
+    if unbound:
+        broken = "unbound"
+    elif down:
+        broken = "down"
     if broken and (chassis or ports is not None):
-        raise InvalidValue(f"{broken}: cannot be combined with ports or chassis, only with switch or router")
+        raise InvalidValue("cannot be combined with ports or chassis, only with switch or router", option=broken)
+
     if ports is not None:
         selects = _by_names(client, list(dict.fromkeys(ports)))
-    else:
+    elif switch or router or chassis or broken:
         selects = _by_filters(client, switch, router, chassis, broken)
-
-    def wanted(port: Row) -> bool:
-        return not broken or (
-            port["type"] not in NEVER_BOUND and (not port["chassis"] or (broken == "down" and is_down(port)))
+    else:
+        raise InvalidValue(
+            "set at least one of ports, switch, router, chassis, unbound or down; "
+            "all port bindings of a large site are too many",
+            option="ports",
         )
+    view = _read_with_references(client, selects, lambda port: _has_state(port, broken))
+    existing = {port["logical_port"] for port in view.ports}
+    return view, sorted(set(ports or []) - existing)
 
-    view = _read_with_references(client, selects, wanted)
-    return view, sorted(set(ports or []) - {port["logical_port"] for port in view.ports})
+
+def _has_state(port: Row, broken: str) -> bool:
+    """Whether a port is `unbound`, or `down`, which includes unbound ports. If `broken` is empty, every port is."""
+    if not broken:
+        return True
+    if port["type"] in NEVER_BOUND:
+        return False
+    return not port["chassis"] or (broken == "down" and is_down(port))
 
 
 def _by_names(client: Client, names: list[str]) -> list[Select]:
@@ -221,8 +249,10 @@ def _by_filters(
         conditions.append(("datapath", "==", ["uuid", datapath_uuid(client, "router", router)]))
     if broken:
         conditions += [("type", "!=", kind) for kind in NEVER_BOUND]
-        states = [("chassis", "==", ["set", []]), ("up", "==", False)]
-        return [PORTS._replace(where=(*conditions, state)) for state in states[: 1 if broken == "unbound" else 2]]
+        states: list[tuple[str, str, Any]] = [("chassis", "==", ["set", []])]
+        if broken == "down":
+            states.append(("up", "==", False))
+        return [PORTS._replace(where=(*conditions, state)) for state in states]
     if not chassis:
         return [PORTS._replace(where=tuple(conditions))]
     (rows,) = native_rows(client, where(CHASSIS, "name", chassis))
@@ -239,41 +269,44 @@ def _by_filters(
     return [PORTS._replace(where=(*conditions, column)) for column in columns]
 
 
-def datapath_of(row: Row) -> tuple[str, str, Optional[str]]:
+def datapath_of(row: Row) -> DatapathInfo:
     """Return a datapath's name, `switch` or `router`, and its uuid in the Northbound.
 
     Newer releases have columns for values that older releases store in external_ids.
     """
     ids = row["external_ids"]
+    name = ids.get("name", "")
     for word, key in KINDS.items():
         if row.get("type") == key or key in ids:
-            return ids.get("name", ""), word, row.get("nb_uuid") or ids.get(key)
-    return ids.get("name", ""), "", None
+            return DatapathInfo(name, word, row.get("nb_uuid") or ids.get(key))
+    return DatapathInfo(name, "", None)
 
 
 def datapath_uuid(client: Client, word: str, name: str) -> str:
-    """Return the uuid of the datapath of a switch or router, which is given by name or by its uuid in the
-    Northbound.
+    """Return the uuid of the datapath of a switch or router.
+
+    :param word: `switch` or `router`, which is also the option that has the name.
+    :param name: its name, or its uuid in the Northbound.
     """
     if is_uuid(name):
         (rows,) = native_rows(client, DATAPATHS)
-        rows = [row for row in rows if datapath_of(row)[1:] == (word, name)]
+        rows = [row for row in rows if datapath_of(row).nb_uuid == name]
     else:
         (rows,) = native_rows(client, with_external_id(DATAPATHS, "name", name))
-        rows = [row for row in rows if datapath_of(row)[1] == word]
+    rows = [row for row in rows if datapath_of(row).kind == word]
     if not rows:
         raise NotFound(
-            (
-                f'{word}: the Southbound has no {KINDS[word].replace("-", " ")} "{name}"; create it first, '
-                "or wait until ovn-northd has processed it"
-            ),
+            f'the Southbound has no {KINDS[word].replace("-", " ")} "{name}"',
+            option=word,
+            remedy="create it first, or wait until ovn-northd has processed it",
             table="Datapath_Binding",
             object=name,
         )
     if len(rows) > 1:
-        uuids = ", ".join(sorted(str(datapath_of(row)[2]) for row in rows))
+        uuids = ", ".join(sorted(str(datapath_of(row).nb_uuid) for row in rows))
         raise Ambiguous(
-            f'{word}: {len(rows)} rows are named "{name}" ({uuids})',
+            f'{len(rows)} rows are named "{name}" ({uuids})',
+            option=word,
             remedy="use the uuid instead",
             table="Datapath_Binding",
             object=name,
@@ -287,30 +320,41 @@ def _read_with_references(client: Client, selects: list[Select], keep: Callable[
     keys: set[Key] = set()
     first = selects
     while True:
-        related = _selects(keys)
-        asked = [*SHARED, *related, *selects]
-        results = native_rows(client, *asked)
-        tables: dict[str, dict[str, Row]] = {}
-        for select, rows in zip(asked[: len(asked) - len(selects)], results):
-            tables.setdefault(select.table, {}).update((row["_uuid"], row) for row in rows)
-        found = {row["_uuid"]: row for rows in results[len(asked) - len(selects) :] for row in rows if keep(row)}
-        view = BindingRows(
-            Progress.of(list(tables[GLOBAL.table].values()), tables[PRIVATE.table].values()),
-            sorted(found.values(), key=lambda port: str(port["logical_port"])),
-            {row["logical_port"]: row for row in [*tables.get(PARENTS.table, {}).values(), *found.values()]},
-            tables[CHASSIS.table],
-            tables.get(DATAPATHS.table, {}),
-            tables.get(HA_GROUPS.table, {}),
-            tables.get(HA_CHASSIS.table, {}),
-        )
+        view, ports = _read_once(client, selects, keep, keys)
         missing = set(view.references()) - keys
         keys |= missing
-        if selects is not first and len(found) < len(selects):  # a port was deleted or recreated in the meantime
+        if selects is not first and len(ports) < len(selects):  # a port was deleted or recreated in the meantime
             selects = first
         elif not missing:
             return view
-        elif len(found) <= MANY:
-            selects = [of_uuid(PORTS, uuid) for uuid in found]
+        elif len(ports) <= MANY:
+            selects = [of_uuid(PORTS, uuid) for uuid in ports]
+
+
+def _read_once(
+    client: Client, selects: list[Select], keep: Callable[[Row], bool], references: set[Key]
+) -> tuple[BindingRows, dict[str, Row]]:
+    """Read the ports and the known references in one transaction. Return all rows, and the ports by uuid."""
+    related = [*SHARED, *_selects(references)]
+    results = native_rows(client, *related, *selects)
+    tables: dict[str, dict[str, Row]] = {}
+    for select, rows in zip(related, results):
+        tables.setdefault(select.table, {}).update(by_uuid(rows))
+    ports: dict[str, Row] = {}
+    for rows in results[len(related) :]:
+        ports.update(by_uuid(filter(keep, rows)))
+
+    parents = [*tables.get(PARENTS.table, {}).values(), *ports.values()]
+    view = BindingRows(
+        progress=Progress.of(list(tables[GLOBAL.table].values()), tables[PRIVATE.table].values()),
+        ports=sorted(ports.values(), key=lambda port: str(port["logical_port"])),
+        parents={row["logical_port"]: row for row in parents},
+        chassis=tables[CHASSIS.table],
+        datapaths=tables.get(DATAPATHS.table, {}),
+        groups=tables.get(HA_GROUPS.table, {}),
+        members=tables.get(HA_CHASSIS.table, {}),
+    )
+    return view, ports
 
 
 def _selects(keys: set[Key]) -> list[Select]:

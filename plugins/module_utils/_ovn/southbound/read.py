@@ -41,25 +41,38 @@ def native_rows(client: Client, *selects: Select) -> list[list[Row]]:
     Columns that the server's release lacks are omitted.
     """
     schema = client.schema
-    existing = [
-        select._replace(
-            columns=tuple(name for name in select.columns if name == "_uuid" or schema.has(select.table, name))
-        )
-        for select in selects
-    ]
+    existing = []
+    for select in selects:
+        columns = tuple(name for name in select.columns if name == "_uuid" or schema.has(select.table, name))
+        existing.append(select._replace(columns=columns))
     return [native_of(schema, select, rows) for select, rows in zip(existing, client.select(*existing))]
+
+
+def all_rows(client: Client, *selects: Select) -> list[Row]:
+    """Like `native_rows`, but return the rows of all selects in one list."""
+    rows = []
+    for result in native_rows(client, *selects):
+        rows += result
+    return rows
+
+
+def by_uuid(rows: Iterable[Row]) -> dict[str, Row]:
+    """Return rows by their uuid."""
+    return {row["_uuid"]: row for row in rows}
 
 
 def rows_of(client: Client, select: Select, uuids: Collection[str]) -> list[Row]:
     """Return the existing rows with these uuids, by one select for each, or for the whole table if there are many."""
     select = select._replace(columns=("_uuid", *select.columns))
     selects = [of_uuid(select, uuid) for uuid in uuids] if len(uuids) <= MANY_UUIDS else [select]
-    return [row for some in native_rows(client, *selects) for row in some if row["_uuid"] in uuids]
+    return [row for row in all_rows(client, *selects) if row["_uuid"] in uuids]
 
 
 def native_of(schema: Schema, select: Select, rows: list[Row]) -> list[Row]:
     """Return the results of a select with native values."""
-    natives = [(name, schema.column(select.table, name).to_native) for name in select.columns] if rows else []
+    if not rows:
+        return []
+    natives = [(name, schema.column(select.table, name).to_native) for name in select.columns]
     return [{name: to_native(row[name]) for name, to_native in natives} for row in rows]
 
 
@@ -73,7 +86,12 @@ def pairs(text: Optional[str]) -> dict[str, str]:
 
     Like ovn-controller, this ignores items without a colon.
     """
-    return {key: value for key, sep, value in (part.partition(":") for part in items(text)) if sep}
+    parsed = {}
+    for item in items(text):
+        key, colon, value = item.partition(":")
+        if colon:
+            parsed[key] = value
+    return parsed
 
 
 def candidates(group: Row, members: dict[str, Row], names: dict[str, str]) -> list[Row]:
@@ -84,16 +102,19 @@ def candidates(group: Row, members: dict[str, Row], names: dict[str, str]) -> li
     :param members: the rows of HA_Chassis by uuid.
     :param names: the names of chassis by uuid.
     """
-    found = [members[uuid] for uuid in group["ha_chassis"] if uuid in members]
-    entries = [
-        {
-            "name": names.get(row["chassis"] or "") or row["external_ids"].get("chassis-name", ""),
-            "chassis": row["chassis"],
-            "priority": row["priority"],
-        }
-        for row in found
-    ]
+    entries = []
+    for uuid in group["ha_chassis"]:
+        if uuid not in members:
+            continue
+        member = members[uuid]
+        name = names.get(member["chassis"] or "") or member["external_ids"].get("chassis-name", "")
+        entries.append({"name": name, "chassis": member["chassis"], "priority": member["priority"]})
     return sorted(entries, key=lambda entry: (-entry["priority"], entry["name"]))
+
+
+def chassis_report(global_rows: list[Row]) -> bool:
+    """Whether SB_Global lets the chassis report the configuration that they have installed."""
+    return not global_rows or global_rows[0]["options"].get("enable_chassis_nb_cfg_update") != "false"
 
 
 @dataclass(frozen=True)
@@ -111,17 +132,13 @@ class Progress:
     @classmethod
     def of(cls, global_rows: list[Row], private_rows: Iterable[Row]) -> Progress:
         """Return the sync state from the rows of SB_Global and Chassis_Private."""
-        options: dict[str, str] = global_rows[0]["options"] if global_rows else {}
-        silent = options.get("enable_chassis_nb_cfg_update") == "false"
-        return cls(
-            global_rows[0]["nb_cfg"] if global_rows else 0,
-            options.get("northd_internal_version"),
-            {} if silent else {row["chassis"]: row for row in private_rows if row["chassis"]},
-        )
+        sb_global: Row = global_rows[0] if global_rows else {"nb_cfg": 0, "options": {}}
+        reported = {}
+        if chassis_report(global_rows):
+            reported = {row["chassis"]: row for row in private_rows if row["chassis"]}
+        return cls(sb_global["nb_cfg"], sb_global["options"].get("northd_internal_version"), reported)
 
     def lag(self, chassis: Optional[str]) -> Optional[int]:
-        """Return the number of configurations that a chassis (its uuid) has yet to install; `None` if it does not
-        report.
-        """
+        """Return how many configurations a chassis (its uuid) has yet to install; `None` if it does not report."""
         row = self.reported.get(chassis or "")
         return None if row is None else max(0, self.nb_cfg - row["nb_cfg"])

@@ -9,10 +9,10 @@ import time
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
-from ..._base.errors import Conflict
+from ..._base.errors import Conflict, few
 from ..._base.ovsdb.client import Client, Select, guard_existence
 from ..._base.ovsdb.commit import commit
-from .read import PRIVATE, Row, native_rows, where
+from .read import PRIVATE, Row, all_rows, native_rows, where
 from .running_chassis import running_chassis
 
 _LISTED = 20
@@ -62,16 +62,15 @@ def remove(
         return remains
 
     def request(remains: Remains) -> list[dict[str, Any]]:
-        rows = [(table, row["_uuid"]) for table, found in remains.rows.items() for row in found]
-        guards = [guard_existence(table, uuid) for table, uuid in rows]
-        return (
-            []
-            if check
-            else [
-                *guards,
-                *({"op": "delete", "table": table, "where": [["_uuid", "==", ["uuid", uuid]]]} for table, uuid in rows),
-            ]
-        )
+        if check:
+            return []
+        guards = []
+        deletions = []
+        for table, rows in remains.rows.items():
+            for row in rows:
+                guards.append(guard_existence(table, row["_uuid"]))
+                deletions.append({"op": "delete", "table": table, "where": [["_uuid", "==", ["uuid", row["_uuid"]]]]})
+        return guards + deletions
 
     done = commit(southbound, attempt, request, f"chassis {name}", "Chassis")
     removed = done.lost or done.last
@@ -80,13 +79,15 @@ def remove(
 
 def _read(client: Client, name: str) -> Remains:
     chassis, private = native_rows(client, where(_CHASSIS, "name", name), where(PRIVATE, "name", name))
-    remains = Remains({table: rows for table, rows in (("Chassis", chassis), ("Chassis_Private", private)) if rows})
+    remains = Remains()
     if chassis:
-        own = ["uuid", chassis[0]["_uuid"]]
-        bound = native_rows(
-            client, where(_PORTS, "chassis", own), _PORTS._replace(where=(("additional_chassis", "includes", own),))
-        )
-        remains.ports = sorted({row["logical_port"] for rows in bound for row in rows})
+        remains.rows["Chassis"] = chassis
+        uuid = ["uuid", chassis[0]["_uuid"]]
+        as_additional = _PORTS._replace(where=(("additional_chassis", "includes", uuid),))
+        bound = all_rows(client, where(_PORTS, "chassis", uuid), as_additional)
+        remains.ports = sorted({row["logical_port"] for row in bound})
+    if private:
+        remains.rows["Chassis_Private"] = private
     if private and private[0]["nb_cfg_timestamp"]:
         remains.last_report = private[0]["nb_cfg_timestamp"] / 1000
     return remains
@@ -107,11 +108,10 @@ def _refuse(remains: Remains, name: str, age: int, release_ports: bool) -> None:
             ),
         )
     if remains.ports and not release_ports:
-        more = f" and {len(remains.ports) - _LISTED} more" if len(remains.ports) > _LISTED else ""
         remedy = "Start these workloads on another chassis first, or set release_ports if they no longer exist"
         raise _conflict(
             name,
-            f"{name} still has ports: {', '.join(remains.ports[:_LISTED])}{more}. {remedy}",
+            f"{name} still has ports: {few(remains.ports, _LISTED)}. {remedy}",
             ", ".join(remains.ports),
         )
 

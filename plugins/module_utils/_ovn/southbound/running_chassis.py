@@ -13,7 +13,7 @@ from collections.abc import Collection
 
 from ..._base.errors import Timeout
 from ..._base.ovsdb.client import Client, Select
-from .read import GLOBAL, PRIVATE, Progress, native_rows
+from .read import GLOBAL, PRIVATE, Progress, chassis_report, native_rows
 from .wait import increment, incremented
 
 POLL = 0.1  # seconds between two reads
@@ -30,7 +30,9 @@ def running_chassis(northbound: Client, southbound: Client, names: Collection[st
         the last number.
     :raises Timeout: the number did not reach the Southbound, so that no chassis could report it.
     """
-    target = incremented(northbound, northbound.transact(increment(northbound, "hv"))) if contact and names else None
+    target = None
+    if contact and names:
+        target = incremented(northbound, northbound.transact(increment(northbound, "hv")))
     end = time.monotonic() + (southbound.deadline - time.monotonic()) * WAIT_SHARE
     while True:
         global_rows, private, chassis = native_rows(
@@ -38,14 +40,12 @@ def running_chassis(northbound: Client, southbound: Client, names: Collection[st
         )
         progress = Progress.of(global_rows, private)
         registered = {row["name"]: row["_uuid"] for row in chassis if row["name"] in names}
-        if global_rows and global_rows[0]["options"].get("enable_chassis_nb_cfg_update") == "false":
+        if not chassis_report(global_rows):
             return set(registered)
-        target = progress.nb_cfg if target is None else target
-        running = {
-            name
-            for name, uuid in registered.items()
-            if uuid in progress.reported and progress.reported[uuid]["nb_cfg"] >= target
-        }
+        if target is None:
+            target = progress.nb_cfg
+        up_to_date = {uuid for uuid, row in progress.reported.items() if row["nb_cfg"] >= target}
+        running = {name for name, uuid in registered.items() if uuid in up_to_date}
         late = time.monotonic() > end
         if len(running) == len(registered) or (late and progress.nb_cfg >= target):
             return running

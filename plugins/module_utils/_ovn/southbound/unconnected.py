@@ -9,8 +9,8 @@ from collections.abc import Iterator
 
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..tables.nearest import hint
-from .ports import NAMES, BindingRows, datapath_of
-from .read import Row, items, native_rows, where
+from .ports import NAMES, BindingRows
+from .read import Row, all_rows, items, native_rows, where
 
 CHASSIS_NETWORKS = Select("Chassis", (), ("name", "other_config"))
 
@@ -24,25 +24,25 @@ def _without_peer(client: Client, view: BindingRows) -> Iterator[tuple[str, str]
     ports = [port for port in view.ports if port["type"] == "patch"]
     peers = {port["options"].get("peer", "") for port in ports} - {port["logical_port"] for port in ports}
     selects = [where(NAMES, "logical_port", name) for name in peers] if len(peers) <= MANY else [NAMES]
-    missing = peers - {row["logical_port"] for rows in native_rows(client, *selects) for row in rows}
+    missing = peers - {row["logical_port"] for row in all_rows(client, *selects)}
     if not missing:
         return
     patches = [row["logical_port"] for row in native_rows(client, where(NAMES, "type", "patch"))[0]]
     for port in ports:
-        name, peer = port["logical_port"], port["options"].get("peer", "")
-        if peer in missing:
+        name = port["logical_port"]
+        peer = port["options"].get("peer", "")
+        if peer not in missing:
+            continue
+        if peer:
             others = [other for other in patches if other != name]
-            yield (
-                name,
-                f'Its peer "{peer}" does not exist, so it connects nothing{hint(peer, others)}'
-                if peer
-                else _no_peer(port, view),
-            )
+            yield name, f'Its peer "{peer}" does not exist, so it connects nothing{hint(peer, others)}'
+        else:
+            yield name, _no_peer(port, view)
 
 
 def _no_peer(port: Row, view: BindingRows) -> str:
     name = port["logical_port"]
-    if datapath_of(view.datapaths.get(port["datapath"], {"external_ids": {}}))[1] == "router":
+    if view.datapath(port).kind == "router":
         return (
             f"It has no peer, so it connects nothing: no switch port of type router has options:router-port={name}, "
             f"and no router port has peer={name}."
@@ -54,11 +54,10 @@ def _without_network(client: Client, view: BindingRows) -> Iterator[tuple[str, s
     ports = [port for port in view.ports if port["type"] == "localnet"]
     if not ports or not view.chassis:
         return
-    networks = {
-        mapping.partition(":")[0].strip()
-        for row in native_rows(client, CHASSIS_NETWORKS)[0]
-        for mapping in items(row["other_config"].get("ovn-bridge-mappings"))
-    }
+    networks = set()
+    for row in native_rows(client, CHASSIS_NETWORKS)[0]:
+        for mapping in items(row["other_config"].get("ovn-bridge-mappings")):
+            networks.add(mapping.partition(":")[0].strip())
     for port in ports:
         network = port["options"].get("network_name", "")
         if not network:
@@ -68,7 +67,4 @@ def _without_network(client: Client, view: BindingRows) -> Iterator[tuple[str, s
             )
         elif network not in networks:
             text = f'No chassis has the network "{network}" in its ovn-bridge-mappings, so the port connects nothing'
-            yield (
-                port["logical_port"],
-                text + hint(network, networks).replace("create it", "add it with northbound.ovn.chassis"),
-            )
+            yield port["logical_port"], text + hint(network, networks, create="add it with northbound.ovn.chassis")

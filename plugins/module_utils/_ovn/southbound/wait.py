@@ -8,9 +8,10 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping
 from contextlib import closing, suppress
+from functools import partial
 from typing import Any, Callable, NamedTuple
 
-from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, OvsdbError, SchemaMismatch, Timeout
+from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, OvsdbError, SchemaMismatch, Timeout, few
 from ..._base.ovsdb.client import Client, Select
 from ..tables.releases import needs, older
 from .read import GLOBAL, native_rows
@@ -18,8 +19,9 @@ from .rejected import rejected
 
 
 class Counter(NamedTuple):
-    """Columns of a database's global row: clients increment `requested`, and daemons copy the number when they have
-    applied the change.
+    """The columns of a database's global row that count its configurations.
+
+    Clients increment `requested`, and daemons copy the number when they have applied the change.
 
     :param reached: the columns that daemons write, by the level of `wait`.
     :param since: the first release with these columns.
@@ -55,13 +57,11 @@ def refuse_wait(database: str, level: str) -> None:
     :raises InvalidValue: `level` is neither `none` nor one of the database's levels.
     """
     levels = COUNTERS[database].reached if database in COUNTERS else {}
-    if level not in ("none", *levels):
-        supported = (
-            f"must be one of none, {', '.join(levels)} for {database}"
-            if levels
-            else f"is not supported for {database}; omit it"
-        )
-        raise InvalidValue(supported, option="wait")
+    if level == "none" or level in levels:
+        return
+    if not levels:
+        raise InvalidValue(f"is not supported for {database}", option="wait", remedy="omit it")
+    raise InvalidValue(f"must be one of none, {', '.join(levels)} for {database}", option="wait")
 
 
 def increment(client: Client, level: str) -> list[dict[str, Any]]:
@@ -75,7 +75,7 @@ def increment(client: Client, level: str) -> list[dict[str, Any]]:
     counter = COUNTERS[client.database]
     if not client.schema.has(counter.table, counter.requested):
         raise SchemaMismatch(
-            f"{needs(client.database, counter.since, client.schema.version)}",
+            needs(client.database, counter.since, client.schema.version),
             option="wait",
             table=counter.table,
             column=counter.requested,
@@ -91,7 +91,8 @@ def incremented(client: Client, results: list[dict[str, Any]]) -> int:
 
     :raises NotFound: the global row does not exist.
     """
-    counter, rows = COUNTERS[client.database], results[-1]["rows"]
+    counter = COUNTERS[client.database]
+    rows = results[-1]["rows"]
     if not rows:
         module = f"northbound.ovn.{counter.table.lower()}"
         raise NotFound(
@@ -201,46 +202,43 @@ def _unwritten(client: Client, target: int, claimed: bool) -> Timeout:
         claimed = claimed or state["nb_cfg_timestamp"] > state["sb_cfg_timestamp"]
         rows = list(rejected(client)) if claimed else []
     if not claimed:
-        text = (
-            f"wait: {WHAT['sb_cfg']} in time (nb_cfg {target}); "
-            "check that an ovn-northd is active (ovn-appctl -t ovn-northd status)"
+        return Timeout(
+            f"{WHAT['sb_cfg']} in time (nb_cfg {target})",
+            option="wait",
+            remedy="check that an ovn-northd is active (ovn-appctl -t ovn-northd status)",
+            table="NB_Global",
+            column="sb_cfg",
         )
-        return Timeout(text, table="NB_Global", column="sb_cfg")
-    found = (
-        "; ".join(rows[:LISTED]) or 'the log of the active ovn-northd names the row: search it for "transaction error"'
+    reasons = "; ".join(rows[:LISTED])
+    if not reasons:
+        reasons = 'the log of the active ovn-northd names the row: search it for "transaction error"'
+    return Timeout(
+        "the Southbound rejects the changes of ovn-northd, "
+        f"so none takes effect in any network (nb_cfg {target}): {reasons}",
+        option="wait",
+        table="SB_Global",
+        details="\n".join(rows),
     )
-    text = (
-        "wait: the Southbound rejects the changes of ovn-northd, "
-        f"so none takes effect in any network (nb_cfg {target}): {found}"
-    )
-    return Timeout(text, table="SB_Global", details="\n".join(rows))
 
 
 def _late(counter: Counter, column: str, target: int, southbound: Callable[[], Client]) -> Timeout:
-    message = f"wait: {WHAT[column]} in time ({counter.requested} {target})"
+    problem = f"{WHAT[column]} in time ({counter.requested} {target})"
+    timeout = partial(Timeout, option="wait", table=counter.table, column=column)
     if column == "sb_ic_cfg":
         remedy = (
             "check that one is active in each zone (ovn-appctl -t ovn-ic status); "
             "ovn-ic-sbctl --no-leader-only list Availability_Zone shows their state"
         )
-        return Timeout(message, remedy=remedy, table=counter.table, column=column)
+        return timeout(problem, remedy=remedy)
     try:
         with closing(southbound()) as client:
             late = late_chassis(client, target)
     except OvsdbError as e:
-        return Timeout(f"{message}; cannot read which ones: {e.message}", table="NB_Global", column="hv_cfg")
+        return timeout(f"{problem}; cannot read which ones: {e.message}")
     if not late:
-        return Timeout(
-            f"{message}, but all have done so since",
-            remedy="check that an ovn-northd is active",
-            table="NB_Global",
-            column="hv_cfg",
-        )
-    some = ", ".join(late[:LISTED]) + (f" and {len(late) - LISTED} more" if len(late) > LISTED else "")
-    return Timeout(
-        f"{message}: {some}. Check ovn-controller there, or remove chassis that no longer exist",
-        table="NB_Global",
-        column="hv_cfg",
+        return timeout(f"{problem}, but all have done so since", remedy="check that an ovn-northd is active")
+    return timeout(
+        f"{problem}: {few(late, LISTED)}. Check ovn-controller there, or remove chassis that no longer exist",
         details=", ".join(late),
     )
 

@@ -31,7 +31,7 @@ SCHEMA = Schema(
 
 
 def given(name: str, value: Any, **how: Any) -> Any:
-    return native(SCHEMA.column("T", NAMES[name]), value, "columns: ", **how)
+    return native(SCHEMA.column("T", NAMES[name]), value, "columns", **how)
 
 
 @pytest.mark.parametrize(
