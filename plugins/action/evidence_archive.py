@@ -9,12 +9,13 @@ from __future__ import annotations
 import os
 from typing import Any
 
+from ansible import constants
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.limits import ARCHIVE, MIB, limited
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.destination import destination, replacing
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.packing import pack, summary
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import clear
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import SentFiles
 
 SPEC = {
     "dest": {"type": "path", "required": True},
@@ -34,25 +35,20 @@ class ActionModule(ActionBase):
         """Write the archive, and forget what the hosts have sent."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _validation, options = self.validate_argument_spec(SPEC)
+        store = SentFiles(constants.DEFAULT_LOCAL_TMP)
         try:
-            dest, size = destination("dest", options["dest"]), limited("size", options["size"], ARCHIVE)
+            dest = destination("dest", options["dest"])
+            size = limited("size", options["size"], ARCHIVE)
             if self._task.check_mode:
-                return {
-                    **result,
-                    "changed": True,
-                    "dest": dest,
-                    "summary": [f"Would write {dest} with the files of {len(options['hosts'])} hosts."],
-                }
+                line = f"Would write {dest} with the files of {len(options['hosts'])} hosts."
+                return {**result, "changed": True, "dest": dest, "summary": [line]}
             with replacing(dest) as file:
-                contents = pack(file, size * MIB, options["health"], options["hosts"], options["left_out"])
+                contents = pack(file, store, size * MIB, options["health"], options["hosts"], options["left_out"])
         except InvalidValue as e:
             return {**result, "failed": True, "msg": e.message, "failure": e.failure()}
         finally:
-            clear()
-        first = f"{dest} has {len(contents['files'])} files in {os.path.getsize(dest) / MIB:.1f} MiB."
-        health = (
-            [f"The health report has {len(options['health'].get('problems', ()))} problems."]
-            if options["health"]
-            else []
-        )
-        return {**result, "changed": True, "dest": dest, "summary": [first, *health, *summary(contents)]}
+            store.clear()
+        lines = [f"{dest} has {len(contents['files'])} files in {os.path.getsize(dest) / MIB:.1f} MiB."]
+        if options["health"]:
+            lines.append(f"The health report has {len(options['health'].get('problems', ()))} problems.")
+        return {**result, "changed": True, "dest": dest, "summary": lines + summary(contents)}

@@ -12,10 +12,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import DATABASES
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import keep, kept
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import SentFiles
 
 
 def _standing(given: Any) -> dict[str, Any]:
@@ -23,7 +24,9 @@ def _standing(given: Any) -> dict[str, Any]:
     state = given if isinstance(given, Mapping) else {}
     index = state.get("index")
     return {
-        **{key: bool(state.get(key)) for key in ("responds", "connected", "leader")},
+        "responds": bool(state.get("responds")),
+        "connected": bool(state.get("connected")),
+        "leader": bool(state.get("leader")),
         "index": index if isinstance(index, int) else 0,
     }
 
@@ -36,15 +39,16 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         host = str(self._task.delegate_to or (task_vars or {})["inventory_hostname"])
         database = next((name for name in DATABASES if name == self._task.args.get("database")), None)
-        earlier = kept(host, database) if database else None
+        store = SentFiles(constants.DEFAULT_LOCAL_TMP)
+        earlier = store.kept(host, database) if database else None
         if earlier and earlier.files:
             return {**result, "changed": False, "msg": f"{earlier.host} has provided the database."}
         try:
             sent = self._execute_module(task_vars=task_vars)
         except AnsibleError as e:
-            keep(host, database, {"failed": True, "msg": f"the host cannot be used: {e}"})
+            store.keep(host, database, {"failed": True, "msg": f"the host cannot be used: {e}"})
             raise
-        keep(host, database, sent)
+        store.keep(host, database, sent)
         if sent.get("failed"):
             return {**result, "failed": True, "msg": sent.get("msg", "")}
         states = sent["databases"] if isinstance(sent.get("databases"), Mapping) else {}

@@ -42,16 +42,15 @@ class ActionModule(ActionBase):
         _validation, options = self.validate_argument_spec(SPEC)
         variables = task_vars or {}
         hosts = {host: variables["hostvars"][host] for host in variables["ansible_play_hosts"]}
-        reported = {
-            argument: {host: extract(known, path) for host, known in hosts.items()}
-            for argument, path in options["reported"].items()
-        }
-        found = plan(options["name"], **reported, **options["given"])
-        if found.get("notes"):  # at once, since each call passes a queue between processes
-            self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in found["notes"]))
-        for warning in found.pop("warnings", ()):
+        reported = {}
+        for argument, path in options["reported"].items():
+            reported[argument] = {host: extract(host_variables, path) for host, host_variables in hosts.items()}
+        planned = plan(options["name"], **reported, **options["given"])
+        if planned.get("notes"):  # at once, since each call passes a queue between processes
+            self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in planned["notes"]))
+        for warning in planned.pop("warnings", ()):
             self._display.warning(" ".join(warning.splitlines()))
-        result.update(found)
-        if found.get("refusals") and options["refuse"]:
-            result.update(failed=True, msg="\n".join([options["refusal"], *found["refusals"]]))
+        result.update(planned)
+        if planned.get("refusals") and options["refuse"]:
+            result.update(failed=True, msg="\n".join([options["refusal"], *planned["refusals"]]))
         return result

@@ -25,14 +25,14 @@ def senders(path: str) -> dict[str, dict[str, int]]:
 
     A missing file has none.
     """
-    found: defaultdict[str, Counter[str]] = defaultdict(Counter)
+    by_acl: defaultdict[str, Counter[str]] = defaultdict(Counter)
     try:
         with open_file(path) as file:
             file.seek(max(0, os.fstat(file.fileno()).st_size - _READ))
             for line in file:
                 match = _LINE.search(line)
                 if match:
-                    found[json.loads(match[1])][match[2].decode()] += 1
+                    by_acl[json.loads(match[1])][match[2].decode()] += 1
     except FileNotFoundError:
         pass
-    return {name: dict(counts.most_common(_MOST)) for name, counts in found.items() if name != "<unnamed>"}
+    return {name: dict(counts.most_common(_MOST)) for name, counts in by_acl.items() if name != "<unnamed>"}

@@ -20,14 +20,24 @@ from .._base.ovsdb.connection import Tls
 from .._base.program.run import Run
 from .._deploy.ovs.controller_status import southbound_remotes
 from .._deploy.ovs.host import open_vswitch
-from .._ovn.southbound.read import native_rows
+from .._ovn.southbound.read import all_rows, native_rows, with_external_id
 
 # The logical flow tables in which each packet of a connection matches one flow of its rule, or the first packet one of
 # its load balancer.
 _STAGES = (
-    *(f"ls_{stage}{end}" for stage in ("in_acl", "out_acl", "in_acl_after_lb") for end in ("", "_eval")),
-    *("ls_in_lb", "lr_in_dnat", "lr_out_snat", "lr_in_ip_routing", "lr_in_policy"),
+    "ls_in_acl",
+    "ls_in_acl_eval",
+    "ls_out_acl",
+    "ls_out_acl_eval",
+    "ls_in_acl_after_lb",
+    "ls_in_acl_after_lb_eval",
+    "ls_in_lb",
+    "lr_in_dnat",
+    "lr_out_snat",
+    "lr_in_ip_routing",
+    "lr_in_policy",
 )
+_LOGICAL_FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))
 _FLOW = re.compile(
     r"cookie=0x([0-9a-f]+), duration=([\d.]+)s, table=\d+, n_packets=(\d+), n_bytes=(\d+), (?:\w+_timeout=\d+, "
     r")*idle_age=(\d+)"
@@ -56,14 +66,9 @@ def usage(run: Run, params: Mapping[str, Any], tls: Tls | None) -> dict[str, Cou
     remotes = southbound_remotes(keys)
     if not remotes:
         raise NotFound("this host has no ovn-remote", remedy="run the module on a chassis", table="Open_vSwitch")
-    selects = [
-        Select(
-            "Logical_Flow", (("external_ids", "includes", ["map", [["stage-name", stage]]]),), ("_uuid", "external_ids")
-        )
-        for stage in _STAGES
-    ]
+    selects = [with_external_id(_LOGICAL_FLOWS, "stage-name", stage) for stage in _STAGES]
     with closing(Client("OVN_Southbound", remotes, tls, params["timeout"], leader_only=False)) as southbound:
-        rows = [row for some in native_rows(southbound, *selects) for row in some]
+        rows = all_rows(southbound, *selects)
     rules = {row["_uuid"][:8]: row["external_ids"]["stage-hint"] for row in rows if "stage-hint" in row["external_ids"]}
     code, flows, error = run(["ovs-ofctl", "--timeout=60", "dump-flows", keys.get("ovn-bridge", "br-int")])
     if code:
@@ -77,12 +82,20 @@ def counted(flows: str, rules: Mapping[str, str]) -> dict[str, Count]:
     :param flows: the output of `ovs-ofctl dump-flows`.
     :param rules: the rules by the cookies of their flows.
     """
-    found: dict[str, Count] = {}
-    for rule, new in _counts(flows, rules):
-        old = found.get(rule, new._replace(packets=0, size=0))
-        ages = (max(old.oldest, new.oldest), min(old.newest, new.newest), min(old.idle, new.idle))
-        found[rule] = Count(old.packets + new.packets, old.size + new.size, *ages)
-    return found
+    totals: dict[str, Count] = {}
+    for rule, count in _counts(flows, rules):
+        totals[rule] = _sum(totals[rule], count) if rule in totals else count
+    return totals
+
+
+def _sum(total: Count, count: Count) -> Count:
+    return Count(
+        packets=total.packets + count.packets,
+        size=total.size + count.size,
+        oldest=max(total.oldest, count.oldest),
+        newest=min(total.newest, count.newest),
+        idle=min(total.idle, count.idle),
+    )
 
 
 def _counts(flows: str, rules: Mapping[str, str]) -> Iterator[tuple[str, Count]]:

@@ -37,13 +37,15 @@ def read(client: Client) -> SouthboundState:
     """Read the state."""
     chassis = chassis_info(client)["chassis"]
     down, bfd = native_rows(client, DOWN, BFD)
-    return SouthboundState(
-        frozenset(row["name"] for row in chassis),
-        {port["port"]: row["name"] for row in chassis for port in row["gateway_ports"] if port["active"]},
-        [{"type": "chassis_late", "chassis": row["name"]} for row in chassis if row["late"]]
-        + [{"type": "port_down", "port": row["logical_port"]} for row in down]
-        + [{"type": "bfd_down", "port": row["logical_port"], "peer": row["dst_ip"]} for row in bfd],
-    )
+    gateways = {}
+    for row in chassis:
+        for port in row["gateway_ports"]:
+            if port["active"]:
+                gateways[port["port"]] = row["name"]
+    faults = [{"type": "chassis_late", "chassis": row["name"]} for row in chassis if row["late"]]
+    faults += [{"type": "port_down", "port": row["logical_port"]} for row in down]
+    faults += [{"type": "bfd_down", "port": row["logical_port"], "peer": row["dst_ip"]} for row in bfd]
+    return SouthboundState(frozenset(row["name"] for row in chassis), gateways, faults)
 
 
 class Watch:
@@ -59,7 +61,8 @@ class Watch:
 
     def events(self, state: SouthboundState, now: float) -> Iterator[Event]:
         """Return what has happened since the last state. `now` is in seconds."""
-        last, self._last = self._last, state
+        last = self._last
+        self._last = state
         for name in sorted(last.chassis - state.chassis):
             yield {"type": "chassis_gone", "chassis": name}
         for port, chassis in state.gateways.items():

@@ -88,7 +88,7 @@ def test_subsystems_import_downwards(subsystem: str) -> None:
 
 @pytest.mark.parametrize("subsystem", sorted(set(MAY_IMPORT) - {"_task"}))
 def test_only_task_imports_ansible(subsystem: str) -> None:
-    for path in _files(MODULE_UTILS / subsystem):
+    for path in _files_of(subsystem):
         assert [name for name in _imported_names(path) if name.startswith("ansible")] == [], path
 
 

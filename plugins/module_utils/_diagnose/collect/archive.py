@@ -26,7 +26,8 @@ from ..._deploy.cluster.file_format import STANDALONE, read_records
 FORMAT = 1
 CONTENTS = "contents.json"
 DATABASES = {name: f"databases/{name}.db" for name in ("OVN_Northbound", "OVN_Southbound")}
-OUTDATED = "so it may be outdated"  # in the note about a database
+# In the note about a database. It is a part of the format: existing archives have no other sign of this.
+OUTDATED = "so it may be outdated"
 LARGEST = 1 << 30  # bytes of a database
 _SMALL = 32 << 20  # bytes; a larger member must not be more repetitive than a database is
 _RATIO = 100
@@ -59,23 +60,26 @@ def _opened(path: str) -> Iterator[tuple[zipfile.ZipFile, int]]:
     except OSError as e:
         raise InvalidValue(f"cannot unpack {path}: {e.strerror or e}", option="archive", object=path) from e
     except _DAMAGE as e:
-        text = (
-            f"archive: {path} is damaged, or is not an archive of northbound.ovn.collect ({e!s:.200}); copy it again, "
-            "or collect a new one"
-        )
-        raise InvalidValue(text, object=path) from e
+        raise InvalidValue(
+            f"{path} is damaged, or is not an archive of northbound.ovn.collect ({e!s:.200})",
+            option="archive",
+            remedy="copy it again, or collect a new one",
+            object=path,
+        ) from e
 
 
 def _member(archive: zipfile.ZipFile, name: str, size: int, most: int = LARGEST) -> IO[bytes]:
     """Open a member. It ends at the size that the archive states for it."""
-    found = [entry for entry in archive.infolist() if entry.filename == name]
-    if len(found) != 1:
-        raise ValueError(f"it has {len(found) or 'no'} files named {name}")
-    if found[0].compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED) or found[0].flag_bits & 1:
+    entries = [entry for entry in archive.infolist() if entry.filename == name]
+    if len(entries) != 1:
+        raise ValueError(f"it has {len(entries) or 'no'} files named {name}")
+    entry = entries[0]
+    is_encrypted = entry.flag_bits & 1
+    if is_encrypted or entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
         raise ValueError(f"{name} is encrypted, or has an unknown compression")
-    if found[0].file_size > min(most, max(_SMALL, _RATIO * size)):
-        raise ValueError(f"{name} would unpack to {found[0].file_size} bytes")
-    return archive.open(found[0])
+    if entry.file_size > min(most, max(_SMALL, _RATIO * size)):
+        raise ValueError(f"{name} would unpack to {entry.file_size} bytes")
+    return archive.open(entry)
 
 
 def _check_contents(path: str, archive: zipfile.ZipFile, size: int) -> list[str]:

@@ -34,10 +34,8 @@ def _asked(directory: str, program: str, *commands: str) -> dict[str, str]:
 
 
 def _server(stem: str, name: str) -> DaemonQueries:
-    program, commands = (
-        f"ovs-appctl -t {{run}}/{stem}_db.ctl",
-        ("version", f"cluster/status {name}", "memory/show", "ovsdb-server/sync-status"),
-    )
+    program = f"ovs-appctl -t {{run}}/{stem}_db.ctl"
+    commands = ("version", f"cluster/status {name}", "memory/show", "ovsdb-server/sync-status")
     return DaemonQueries(
         CENTRAL,
         _asked(stem, program, *commands),
@@ -85,8 +83,11 @@ _OF_DATAPATH = ("dpctl/ct-stats-show", "dpctl/dump-flows")
 # Not dump-groups: ovs-vswitchd aborts at a group of more than 64 KB, such as that of a load balancer with 1,000
 # backends.
 _OF_BRIDGES = (
-    f"{command} {BRIDGE}"
-    for command in ("dump-ports-desc", "dump-ports", "dump-group-stats", "dump-meters", "dump-flows")
+    f"dump-ports-desc {BRIDGE}",
+    f"dump-ports {BRIDGE}",
+    f"dump-group-stats {BRIDGE}",
+    f"dump-meters {BRIDGE}",
+    f"dump-flows {BRIDGE}",
 )
 _OF_CONTROLLER = (
     "version",
@@ -131,16 +132,27 @@ SOURCES = (
 # The logs by the directory of their package, each with the role of the hosts that must have it.
 LOGS = {
     "ovn": {
-        **dict.fromkeys(("ovn-northd", "ovsdb-server-nb", "ovsdb-server-sb"), CENTRAL),
-        **dict.fromkeys(
-            ("ovsdb-server-sb-relay", "ovsdb-server-ic-nb", "ovsdb-server-ic-sb", "ovn-ic", "ovn-controller-vtep"), ""
-        ),
+        "ovn-northd": CENTRAL,
+        "ovsdb-server-nb": CENTRAL,
+        "ovsdb-server-sb": CENTRAL,
+        "ovsdb-server-sb-relay": "",
+        "ovsdb-server-ic-nb": "",
+        "ovsdb-server-ic-sb": "",
+        "ovn-ic": "",
+        "ovn-controller-vtep": "",
         "ovn-controller": CHASSIS,
     },
     "openvswitch": {"ovs-vswitchd": CHASSIS, "ovsdb-server": CHASSIS, "ovs-monitor-ipsec": ""},
 }
-NAMES = (
-    OPEN_VSWITCH,
-    *(name for source in SOURCES for name in source.commands),
-    *(f"logs/{name}.log" for logs in LOGS.values() for name in logs),
-)
+
+
+def _file_names() -> tuple[str, ...]:
+    names = [OPEN_VSWITCH]
+    for source in SOURCES:
+        names += source.commands
+    for logs in LOGS.values():
+        names += [f"logs/{daemon}.log" for daemon in logs]
+    return tuple(names)
+
+
+NAMES = _file_names()

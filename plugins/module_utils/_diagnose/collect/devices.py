@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InvalidValue, NotFound, OvsdbError
 from ..._deploy.vif.namespaces import namespace_of
+from ..._ovn.graph.walk import walk
 
 Row = Mapping[str, Any]
 _OF_KERNEL = ("", "system", "internal", "tap")  # types of interfaces whose packets pass the kernel
@@ -44,7 +45,8 @@ def devices(interfaces: Sequence[Row], place: Row) -> list[CaptureDevice]:
     :param interfaces: all of Open vSwitch.
     :param place: as the module capture_point_info returns it.
     """
-    vlan, mac = place["vlan"], place["mac"]
+    vlan = place["vlan"]
+    mac = place["mac"]
     if place["port"]:
         return [CaptureDevice(row["name"], _namespace(row), vlan) for row in _of_port(interfaces, place["port"])]
     if not _MAC.fullmatch(mac or ""):
@@ -53,10 +55,11 @@ def devices(interfaces: Sequence[Row], place: Row) -> list[CaptureDevice]:
         )
     rows = _of_bridge(interfaces, place["bridge"])
     has_wire = any(row["type"] != "internal" for row in rows)  # a broadcast passes all interfaces, and is needed once
-    return [
-        CaptureDevice(row["name"], _namespace(row), vlan or 0, mac, row["type"] != "internal" or not has_wire)
-        for row in rows
-    ]
+    gateway_devices = []
+    for row in rows:
+        has_broadcasts = row["type"] != "internal" or not has_wire
+        gateway_devices.append(CaptureDevice(row["name"], _namespace(row), vlan or 0, mac, has_broadcasts))
+    return gateway_devices
 
 
 def _of_port(interfaces: Sequence[Row], port: str) -> list[Row]:
@@ -71,42 +74,43 @@ def _of_port(interfaces: Sequence[Row], port: str) -> list[Row]:
     return [row for row in rows if not row["error"]] or rows
 
 
+def _connected_bridges(interfaces: Sequence[Row], bridge: str) -> Collection[str]:
+    """Return a bridge, and those that patch ports of others than OVN connect to it."""
+    bridge_of = {row["name"]: row["bridge"] for row in interfaces}
+    neighbors: dict[str, list[str]] = {}
+    for row in interfaces:
+        if row["type"] != "patch" or any(key.startswith("ovn-") for key in row["port"]):
+            continue
+        peer = row["options"].get("peer")
+        if peer in bridge_of:
+            neighbors.setdefault(row["bridge"], []).append(bridge_of[peer])
+    return walk([bridge], lambda name: neighbors.get(name, ()))
+
+
 def _of_bridge(interfaces: Sequence[Row], bridge: str) -> list[Row]:
-    """Return the interfaces through which packets leave a bridge, and the bridges that patch ports of others than OVN
-    connect to it.
-    """
-    places = {row["name"]: row["bridge"] for row in interfaces}
-    bridges = [bridge]
-    for known in bridges:
-        patches = [
-            row
-            for row in interfaces
-            if row["bridge"] == known
-            and row["type"] == "patch"
-            and not any(key.startswith("ovn-") for key in row["port"])
-        ]
-        bridges += sorted({places.get(row["options"].get("peer"), known) for row in patches} - set(bridges))
+    """Return the interfaces through which packets leave a bridge, or one that is connected to it."""
+    bridges = _connected_bridges(interfaces, bridge)
     rows = [row for row in interfaces if row["bridge"] in bridges and row["type"] != "patch"]
     wires = [row for row in rows if row["type"] != "internal"]
-    found = [row for row in rows if row["admin_state"] == "up" and not row["error"]]
-    if not wires and not found:
+    working = [row for row in rows if row["admin_state"] == "up" and not row["error"]]
+    if wires and all(row["type"] == "internal" for row in working):
+        return wires  # none of them works, and the error then names the interface
+    if not working:
         raise NotFound(
             f"the bridge {bridge} has no interface that is up, so the gateway reaches no physical network",
             remedy="add one to the bridge",
             object=bridge,
         )
-    # the error then names the interface
-    return wires if wires and all(row["type"] == "internal" for row in found) else found
+    return working
 
 
 def _namespace(row: Row) -> str:
     name = row["name"]
     if row["type"] not in _OF_KERNEL:
-        remedy = (
-            "use ovs-tcpdump on the chassis, which adds a mirror port"
-            if row["type"].startswith(("dpdk", "afxdp"))
-            else "capture at a workload"
-        )
+        if row["type"].startswith(("dpdk", "afxdp")):
+            remedy = "use ovs-tcpdump on the chassis, which adds a mirror port"
+        else:
+            remedy = "capture at a workload"
         raise CaptureFailed(
             f"the interface {name} has the type {row['type']}, whose packets do not pass the kernel",
             remedy=remedy,

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The program with which the kernel selects the packets of a capture, so that a busy device does not keep the host
-busy.
-"""
+"""The BPF program with which the kernel selects the packets of a capture, so that a busy device costs little CPU."""
 
 from __future__ import annotations
 
@@ -31,17 +29,17 @@ def program(run: Run, tcpdump: Optional[str], device: CaptureDevice, wanted: str
 
     :param wanted: the filter of the user, which only tcpdump can translate.
     """
-    return [
-        *_of_gateway(device),
-        *(_translated(run, tcpdump, device, wanted) if wanted else [(_RETURN, 0, 0, LONGEST)]),
-    ]
+    selection = _translated(run, tcpdump, device, wanted) if wanted else [(_RETURN, 0, 0, LONGEST)]
+    return _of_gateway(device) + selection
 
 
-def attach(ear: socket.socket, instructions: Program) -> None:
+def attach(packet_socket: socket.socket, instructions: Program) -> None:
     """Let a socket receive only the packets that a program keeps."""
     code = b"".join(struct.pack("HBBI", *instruction) for instruction in instructions)
     memory = ctypes.create_string_buffer(code, len(code))
-    ear.setsockopt(socket.SOL_SOCKET, _ATTACH_FILTER, struct.pack("HP", len(instructions), ctypes.addressof(memory)))
+    packet_socket.setsockopt(
+        socket.SOL_SOCKET, _ATTACH_FILTER, struct.pack("HP", len(instructions), ctypes.addressof(memory))
+    )
 
 
 def _of_gateway(device: CaptureDevice) -> Program:
@@ -70,11 +68,12 @@ def _translated(run: Run, tcpdump: Optional[str], device: CaptureDevice, wanted:
             remedy="install the package tcpdump there, or capture without a filter",
         )
     output = ""
-    # the word vlan moves the offsets of all that follows
-    for expression in (wanted, f"vlan and ({wanted})") if device.vlan else (wanted,):
-        code, output, error = inside(
-            device.namespace, partial(run, [tcpdump, "-p", f"--interface={device.name}", "-ddd", "--", expression])
-        )
+    expressions = [wanted]  # each is checked, and the last one is used
+    if device.vlan:
+        expressions.append(f"vlan and ({wanted})")  # the word vlan moves the offsets of all that follows
+    for expression in expressions:
+        command = [tcpdump, "-p", f"--interface={device.name}", "-ddd", "--", expression]
+        code, output, error = inside(device.namespace, partial(run, command))
         if code:
             raise InvalidValue(
                 f"tcpdump refuses '{wanted}' ({error.strip()})",

@@ -42,7 +42,8 @@ def host_state(run: Run, roles: Collection[str], size: int) -> Parcel:
 
     :param size: the bytes that they may have after compression.
     """
-    parcel, most = Parcel(), min(LARGEST_FILE, _RATIO * size)
+    parcel = Parcel()
+    most = min(LARGEST_FILE, _RATIO * size)
     secrets: list[str] = []
     bridges: list[str] = []
     if CHASSIS in roles:
@@ -53,19 +54,18 @@ def host_state(run: Run, roles: Collection[str], size: int) -> Parcel:
         except OvsdbError as e:
             parcel.missing[OPEN_VSWITCH] = e.message
     texts = Parcel()
+    sources = [source for source in SOURCES if source.role in (ANY, *roles)]
     with ThreadPoolExecutor(len(SOURCES)) as threads:
-        list(
-            threads.map(
-                lambda source: _ask(run, source, bridges or ["br-int"], texts, most),
-                [one for one in SOURCES if one.role in (ANY, *roles)],
-            )
-        )
+        queries = [threads.submit(_ask, run, source, bridges or ["br-int"], texts, most) for source in sources]
+        for query in queries:
+            query.result()
     _read_logs(roles, texts, most)
-    parcel.files.update({name: clean_text(text, secrets) for name, text in texts.files.items()})
+
+    for name, text in texts.files.items():
+        parcel.files[name] = clean_text(text, secrets)
     parcel.notes.update(texts.notes)
-    parcel.missing.update(
-        {name: clean_text(why.encode(), secrets).decode(errors="replace") for name, why in texts.missing.items()}
-    )
+    for name, reason in texts.missing.items():
+        parcel.missing[name] = clean_text(reason.encode(), secrets).decode(errors="replace")
     return parcel
 
 
@@ -77,15 +77,23 @@ def _open_vswitch(run: Run, secrets: list[str]) -> dict[str, list[dict[str, Any]
         dumped = [json.loads(line) for line in text.splitlines()]
     except ValueError as e:
         raise OvsdbError("the database is too large") from e
-    tables = {
-        table["caption"].split()[0]: [dict(zip(table["headings"], map(_plain, row))) for row in table["data"]]
-        for table in dumped
-    }
-    for values in (row[column] for rows in tables.values() for row in rows for column in MAPS if column in row):
-        for key in filter(is_secret, values):
-            secrets.append(values[key])
-            values[key] = REMOVED
+    tables = {}
+    for table in dumped:
+        rows = [dict(zip(table["headings"], map(_plain, values))) for values in table["data"]]
+        for row in rows:
+            secrets += _take_secrets(row)
+        tables[table["caption"].split()[0]] = rows
     return tables
+
+
+def _take_secrets(row: dict[str, Any]) -> list[str]:
+    """Remove the secrets from the maps of a row, and return them."""
+    secrets = []
+    for column in MAPS:
+        for key in filter(is_secret, row.get(column, ())):
+            secrets.append(row[column][key])
+            row[column][key] = REMOVED
+    return secrets
 
 
 def _plain(value: Any) -> Any:
@@ -93,36 +101,38 @@ def _plain(value: Any) -> Any:
     if not isinstance(value, list):
         return value
     kind, content = value
-    return (
-        {_plain(key): _plain(item) for key, item in content}
-        if kind == "map"
-        else [*map(_plain, content)]
-        if kind == "set"
-        else content
-    )
+    if kind == "map":
+        return {_plain(key): _plain(item) for key, item in content}
+    if kind == "set":
+        return [_plain(item) for item in content]
+    return content
 
 
 def _ask(run: Run, source: DaemonQueries, bridges: Sequence[str], parcel: Parcel, most: int) -> None:
-    silent, sockets = "", directory("OVN_RUNDIR", "/var/run/ovn")
+    """Add the outputs of a daemon's commands. After one has timed out, the others get the same reason."""
+    sockets = directory("OVN_RUNDIR", "/var/run/ovn")
+    timeout = None
     for name, line in source.commands.items():
+        if timeout:
+            parcel.missing[name] = timeout.message
+            continue
         command = [word.format(run=sockets) for word in line.split()]
         try:
-            if silent:
-                raise Timeout(silent)
             if command[-1] == BRIDGE:
-                parcel.add(name, _of_bridges(run, command[:-1], bridges, most), most)
+                text = _of_bridges(run, command[:-1], bridges, most)
             else:
-                parcel.add(name, output(run, command, _PATIENCE, LARGEST_FILE if name.endswith(".log") else most), most)
+                text = output(run, command, _PATIENCE, LARGEST_FILE if name.endswith(".log") else most)
+            parcel.add(name, text, most)
+        except Timeout as e:
+            timeout = e
+            parcel.missing[name] = e.message
         except OvsdbError as e:
-            silent = e.message if isinstance(e, Timeout) else ""
-            if silent or name not in source.optional:
+            if name not in source.optional:
                 parcel.missing[name] = e.message
 
 
 def _of_bridges(run: Run, command: list[str], bridges: Sequence[str], most: int) -> bytes:
-    """Return the output for all bridges, the shortest first, so that a limit cuts only that of the integration
-    bridge.
-    """
+    """Return the output for all bridges, the shortest first, so that a limit cuts only that of br-int."""
     texts: list[bytes] = []
     errors = []
     for bridge in bridges:
@@ -145,14 +155,17 @@ def _read_logs(roles: Collection[str], parcel: Parcel, most: int) -> None:
     for package, logs in LOGS.items():
         top = directory("OVN_LOGDIR" if package == "ovn" else "OVS_LOGDIR", f"/var/log/{package}")
         for daemon, role in logs.items():
-            name, path = f"logs/{daemon}.log", f"{top}/{daemon}.log"
+            name = f"logs/{daemon}.log"
+            path = f"{top}/{daemon}.log"
             try:
                 text = _end(path, most + 1)
             except OSError as e:
                 if role in roles or not isinstance(e, FileNotFoundError):
                     parcel.missing[name] = f"{path}: {e.strerror}"
                 continue
-            parcel.add(name, text if len(text) > most else _previous(path, most + 1) + text, most)
+            if len(text) <= most:
+                text = _previous(path, most + 1) + text
+            parcel.add(name, text, most)
 
 
 def _end(path: str, size: int) -> bytes:

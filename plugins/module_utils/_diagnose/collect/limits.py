@@ -16,6 +16,8 @@ ARCHIVE = 2000  # MiB
 
 def limited(option: str, value: Any, most: int) -> int:
     """Return the number in an option."""
-    if not (str(value).isascii() and str(value).isdigit() and len(str(value)) < 20 and 1 <= int(value) <= most):
+    text = str(value)
+    is_number = text.isascii() and text.isdigit() and len(text) < 20
+    if not is_number or not 1 <= int(value) <= most:
         raise InvalidValue(f"{value!s:.40} must be a whole number between 1 and {most}", option=option)
     return int(value)

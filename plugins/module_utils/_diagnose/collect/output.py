@@ -42,4 +42,6 @@ def output(run: Run, command: Sequence[str], seconds: int, most: int) -> bytes:
         return text
     if status in _TOO_LATE:
         raise Timeout(f"{command[0]} got no response in {seconds} seconds")
-    raise OvsdbError((lines or [f"{command[0]} has failed"])[-1].rpartition("|")[2][:_REASON])
+    last_line = lines[-1] if lines else f"{command[0]} has failed"
+    reason = last_line.rpartition("|")[2]  # without the time and the level of a log line
+    raise OvsdbError(reason[:_REASON])

@@ -15,7 +15,8 @@ import struct
 import time
 from collections.abc import Mapping
 from contextlib import ExitStack, suppress
-from typing import Any
+from dataclasses import dataclass, field
+from typing import Any, Optional
 
 from ..._deploy.vif.namespaces import inside
 from .devices import CaptureDevice, CaptureFailed
@@ -34,77 +35,113 @@ _BUFFER = 16 << 20  # bytes that can wait in the kernel
 _STDOUT = 1
 
 
+@dataclass
+class _Recording:
+    """A pcap file within its limits. `ended_by` is empty until a limit or an error ends it."""
+
+    most_bytes: int
+    most_packets: int
+    content: bytearray = field(default_factory=lambda: bytearray(_FILE))
+    packets: int = 0
+    ended_by: str = ""
+    error: Optional[str] = None
+
+    def receive(self, packet_socket: socket.socket, device: CaptureDevice) -> None:
+        """Add the next packet of a socket."""
+        try:
+            record = _receive(packet_socket, device)
+        except OSError as e:
+            self.ended_by = "error"
+            state = "is down or gone" if e.errno == errno.ENETDOWN else f"has failed: {e}"
+            self.error = f"{device.name} {state}"
+            return
+        if len(self.content) + len(record) > self.most_bytes:
+            self.ended_by = "size"
+        elif record:
+            self.content += record
+            self.packets += 1
+            if self.packets == self.most_packets:
+                self.ended_by = "packets"
+
+
 def capture(programs: Mapping[CaptureDevice, Program], seconds: int, size: int, packets: int) -> dict[str, Any]:
-    """Capture until the first limit is reached, and return the result of the module packet_capture with the file in
-    `content`.
-    """
-    content, count, ended_by, error = bytearray(_FILE), 0, "", None
+    """Capture until the first limit is reached. Return the result of packet_capture, with the file in `content`."""
+    recording = _Recording(size, packets)
     with ExitStack() as stack:
-        waiting, ears = select.poll(), {}
-        waiting.register(_STDOUT, 0)  # reports only that the connection of Ansible is gone
+        devices = {}
         for device, program in programs.items():
-            ear = stack.enter_context(
-                inside(device.namespace, lambda: socket.socket(socket.AF_PACKET, socket.SOCK_RAW, 0))
-            )
-            _listen(ear, device, program)
-            waiting.register(ear, select.POLLIN)
-            ears[ear.fileno()] = (ear, device)
-        end = time.monotonic() + seconds
-        while not ended_by and time.monotonic() < end:
-            for descriptor, dummy in waiting.poll(max(0, end - time.monotonic()) * 1000):
-                if descriptor == _STDOUT:
-                    raise CaptureFailed("the run was interrupted")
-                try:
-                    record = _receive(*ears[descriptor])
-                except OSError as e:
-                    ended_by, error = (
-                        "error",
-                        (
-                            f"{ears[descriptor][1].name} "
-                            f"{'is down or gone' if e.errno == errno.ENETDOWN else f'has failed: {e}'}"
-                        ),
-                    )
-                    break
-                if len(content) + len(record) > size:
-                    ended_by = "size"
-                    break
-                content += record
-                count += bool(record)
-                if count == packets:
-                    ended_by = "packets"
-                    break
-        dropped = sum(struct.unpack("II", ear.getsockopt(_PACKET, _STATISTICS, 8))[1] for ear, dummy in ears.values())
-    if error and not count:
+            packet_socket = stack.enter_context(inside(device.namespace, _new_socket))
+            _listen(packet_socket, device, program)
+            devices[packet_socket] = device
+        _record(recording, devices, seconds)
+        dropped = sum(map(_dropped, devices))
+    if recording.error and not recording.packets:
         raise CaptureFailed(
-            f"nothing was captured, since the interface {error}", remedy="check the chassis with northbound.ovn.health"
+            f"nothing was captured, since the interface {recording.error}",
+            remedy="check the chassis with northbound.ovn.health",
         )
-    return {"content": content, "packets": count, "dropped": dropped, "ended_by": ended_by or "seconds", "error": error}
+    return {
+        "content": recording.content,
+        "packets": recording.packets,
+        "dropped": dropped,
+        "ended_by": recording.ended_by or "seconds",
+        "error": recording.error,
+    }
 
 
-def _listen(ear: socket.socket, device: CaptureDevice, program: Program) -> None:
+def _record(recording: _Recording, devices: Mapping[socket.socket, CaptureDevice], seconds: int) -> None:
+    """Receive packets until the recording ends, or the time is over."""
+    waiting = select.poll()
+    waiting.register(_STDOUT, 0)  # reports only that the connection of Ansible is gone
+    by_descriptor = {}
+    for packet_socket, device in devices.items():
+        waiting.register(packet_socket, select.POLLIN)
+        by_descriptor[packet_socket.fileno()] = packet_socket, device
+
+    end = time.monotonic() + seconds
+    while time.monotonic() < end:
+        for descriptor, _events in waiting.poll(max(0, end - time.monotonic()) * 1000):
+            if descriptor == _STDOUT:
+                raise CaptureFailed("the run was interrupted")
+            recording.receive(*by_descriptor[descriptor])
+            if recording.ended_by:
+                return
+
+
+def _new_socket() -> socket.socket:
+    return socket.socket(socket.AF_PACKET, socket.SOCK_RAW, 0)
+
+
+def _dropped(packet_socket: socket.socket) -> int:
+    """Return the number of packets for which the buffer of a socket had no room."""
+    _received, dropped = struct.unpack("II", packet_socket.getsockopt(_PACKET, _STATISTICS, 8))
+    return int(dropped)
+
+
+def _listen(packet_socket: socket.socket, device: CaptureDevice, program: Program) -> None:
     """Connect a socket to its device. It receives nothing before it has its filter."""
-    attach(ear, program)
-    ear.setsockopt(_PACKET, _AUXILIARY, 1)
-    ear.setsockopt(socket.SOL_SOCKET, _TIMESTAMP, 1)
-    ear.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _BUFFER)
+    attach(packet_socket, program)
+    packet_socket.setsockopt(_PACKET, _AUXILIARY, 1)
+    packet_socket.setsockopt(socket.SOL_SOCKET, _TIMESTAMP, 1)
+    packet_socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _BUFFER)
     with suppress(PermissionError):  # a container cannot exceed the limit of its host
-        ear.setsockopt(socket.SOL_SOCKET, _FORCE_BUFFER, _BUFFER)
-    ear.bind((device.name, _ALL))
+        packet_socket.setsockopt(socket.SOL_SOCKET, _FORCE_BUFFER, _BUFFER)
+    packet_socket.bind((device.name, _ALL))
 
 
-def _receive(ear: socket.socket, device: CaptureDevice) -> bytes:
+def _receive(packet_socket: socket.socket, device: CaptureDevice) -> bytes:
     """Return the record of the next packet; nothing if it belongs to another VLAN."""
-    frame, ancillary = ear.recvmsg(LONGEST - 4, 256)[:2]
+    frame, ancillary = packet_socket.recvmsg(LONGEST - 4, 256)[:2]
     known = {(level, kind): data for level, kind, data in ancillary}
-    status, length, dummy, dummy, dummy, tag, kind = _DETAILS.unpack_from(known[_PACKET, _AUXILIARY])
+    status, length, _captured, _mac_offset, _ip_offset, tag, kind = _DETAILS.unpack_from(known[_PACKET, _AUXILIARY])
     if status & _HAS_TAG:  # the kernel keeps it beside the frame
-        frame, length = (
-            frame[:12] + struct.pack("!HH", kind if status & _HAS_TYPE else 0x8100, tag) + frame[12:],
-            length + 4,
-        )
+        tag_type = kind if status & _HAS_TYPE else 0x8100
+        frame = frame[:12] + struct.pack("!HH", tag_type, tag) + frame[12:]
+        length += 4
     if device.vlan is not None and _vlan(frame) != device.vlan:
         return b""
-    return _RECORD.pack(*struct.unpack("ll", known[socket.SOL_SOCKET, _TIMESTAMP]), len(frame), length) + frame
+    seconds, microseconds = struct.unpack("ll", known[socket.SOL_SOCKET, _TIMESTAMP])
+    return _RECORD.pack(seconds, microseconds, len(frame), length) + frame
 
 
 def _vlan(frame: bytes) -> int:

@@ -32,50 +32,42 @@ def capture_point(southbound: Client, network: Network, name: str, hosts: Hosts)
     if port["type"] in _OF_ROUTERS:
         return _of_gateway(southbound, network, port)
     raise InvalidValue(
-        f"{port['logical_port']} has the type {port['type']}, so no single chassis has its interface; {_NO_INTERFACE}",
+        f"{port['logical_port']} has the type {port['type']}, so no single chassis has its interface",
         option="port",
+        remedy=_NO_INTERFACE,
         object=name,
     )
 
 
 def _port(southbound: Client, network: Network, name: str, hosts: Hosts) -> Row:
-    """Return the port with this name, the gateway of the router with this name or address, or the port of a
-    workload.
-    """
-    found = network.find(name) or _of_router(network, name)
-    if found:
-        return found
+    """Return the port with this name, the gateway of the router with this name or address, or a workload's port."""
+    port = network.find(name) or _of_router(network, name)
+    if port:
+        return port
     try:
         workload = sender(southbound, network, port_of(hosts, network, "from", name)).port
     except (Ambiguous, NotFound) as e:
         e.option = "port"
         raise
     if not workload:
-        raise NotFound(f"{name} is not a workload or a router port of OVN; {_NO_INTERFACE}", option="port", object=name)
+        raise NotFound(
+            f"{name} is not a workload or a router port of OVN", option="port", remedy=_NO_INTERFACE, object=name
+        )
     return network.port(workload, "port")
 
 
 def _of_router(network: Network, name: str) -> Optional[Row]:
     """Return the only gateway port of a router, or the router port with an address."""
-    ports = [
-        row
-        for row in network.load()
-        if row["type"] in _OF_ROUTERS[:2] and network.datapath(row["datapath"])[1] == "router"
-    ]
+    router_ports = []
+    for row in network.load():
+        if row["type"] in ("patch", "l3gateway") and network.datapath(row["datapath"]).kind == "router":
+            router_ports.append(row)
     if is_address(name):
-        found = [row for row in ports if any(own.ip == name.lower() for own in network.addresses(row))]
+        ports = [row for row in router_ports if _has_address(network, row, name.lower())]
     else:
-        own = [row for row in ports if network.datapath(row["datapath"])[0] == name]
-        found = [row for row in own if _bound_part(network, row) and _uplink(network, row)]
-        if own and not found:
-            raise NotFound(
-                f"the router {name} has no gateway to a physical network",
-                option="port",
-                remedy="name one of its workloads",
-                object=name,
-            )
-    if len(found) > 1:
-        names = sorted(row["logical_port"] for row in found)
+        ports = _gateways_of(network, router_ports, name)
+    if len(ports) > 1:
+        names = sorted(row["logical_port"] for row in ports)
         raise Ambiguous(
             f"{len(names)} router ports belong to {name}: {few(names)}",
             option="port",
@@ -83,7 +75,25 @@ def _of_router(network: Network, name: str) -> Optional[Row]:
             object=name,
             details=", ".join(names),
         )
-    return found[0] if found else None
+    return ports[0] if ports else None
+
+
+def _has_address(network: Network, port: Row, ip: str) -> bool:
+    return any(address.ip == ip for address in network.addresses(port))
+
+
+def _gateways_of(network: Network, router_ports: list[Row], router: str) -> list[Row]:
+    """Return the ports of a router that are gateways to a physical network; none if no router has this name."""
+    ports = [row for row in router_ports if network.datapath(row["datapath"]).name == router]
+    gateways = [row for row in ports if _bound_part(network, row) and _uplink(network, row)]
+    if ports and not gateways:
+        raise NotFound(
+            f"the router {router} has no gateway to a physical network",
+            option="port",
+            remedy="name one of its workloads",
+            object=router,
+        )
+    return gateways
 
 
 def _bound_part(network: Network, port: Row) -> Optional[Row]:
@@ -102,18 +112,17 @@ def _chassis(southbound: Client, port: Row) -> Row:
     rows = native_rows(southbound, of_uuid(_CHASSIS, port["chassis"]))[0] if port["chassis"] else []
     if not rows:
         raise NotFound(
-            (
-                f"{name} is not bound to a chassis, so no interface has its packets; "
-                "find the reason with northbound.ovn.health"
-            ),
+            f"{name} is not bound to a chassis, so no interface has its packets",
             option="port",
+            remedy="find the reason with northbound.ovn.health",
             object=name,
         )
     return rows[0]
 
 
 def _of_workload(southbound: Client, network: Network, port: Row) -> dict[str, Any]:
-    name, notes = port["logical_port"], []
+    name = port["logical_port"]
+    notes = []
     if port["virtual_parent"]:
         port = network.port(port["virtual_parent"], "port")
         notes.append(
@@ -131,29 +140,30 @@ def _of_workload(southbound: Client, network: Network, port: Row) -> dict[str, A
 def _of_gateway(southbound: Client, network: Network, port: Row) -> dict[str, Any]:
     if port["type"] == "chassisredirect":
         port = network.port(port["options"].get("distributed-port", ""), "port")
-    if network.datapath(port["datapath"])[1] != "router":
+    if network.datapath(port["datapath"]).kind != "router":
         port = network.port(port["options"].get("peer", ""), "port")
-    name, bound, uplink = port["logical_port"], _bound_part(network, port), _uplink(network, port)
+    name = port["logical_port"]
+    bound = _bound_part(network, port)
+    uplink = _uplink(network, port)
     if not bound or not uplink:
         raise InvalidValue(
-            f"the router port {name} is not a gateway to a physical network, so it has no interface; {_NO_INTERFACE}",
+            f"the router port {name} is not a gateway to a physical network, so it has no interface",
             option="port",
+            remedy=_NO_INTERFACE,
             object=name,
         )
-    chassis, physical = _chassis(southbound, bound), uplink["options"].get("network_name")
+    chassis = _chassis(southbound, bound)
+    physical = uplink["options"].get("network_name")
     bridge = pairs(chassis["other_config"].get("ovn-bridge-mappings")).get(physical)
     if not bridge:
-        text = (
-            f"port: {chassis['name']} has the gateway {name}, but no bridge for the network {physical}; "
-            "add it to ovn_controller_bridge_mappings"
+        raise NotFound(
+            f"{chassis['name']} has the gateway {name}, but no bridge for the network {physical}",
+            option="port",
+            remedy="add it to ovn_controller_bridge_mappings",
+            object=name,
         )
-        raise NotFound(text, object=name)
-    place = {
-        "port": None,
-        "bridge": bridge,
-        "mac": next((own.mac for own in network.addresses(port)), None),
-        "vlan": uplink["tag"],
-    }
+    addresses = network.addresses(port)
+    place = {"port": None, "bridge": bridge, "mac": addresses[0].mac if addresses else None, "vlan": uplink["tag"]}
     note = (
         f"The capture has the packets of {name} in the physical network {physical}, with outside addresses. "
         "Distributed floating IPs do not pass it."

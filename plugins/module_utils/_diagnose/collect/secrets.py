@@ -68,16 +68,20 @@ def clean_rows(record: bytes) -> bytes:
 
     It is not parsed, since this needs ten times its size in memory.
     """
+    return _MAP.sub(_clean_map, without_keys(record))
 
-    def pair(found: re.Match[bytes]) -> bytes:
-        if not _KEY.search(found[0]):
-            return found[0]
-        value = _clean_value(json.loads(found[1]), json.loads(found[2]))
-        return b"[%s,%s]" % (found[1], json.dumps(value).encode())
 
-    return _MAP.sub(
-        lambda found: _PAIR.sub(pair, found[0]) if _KEY.search(found[0]) else found[0], without_keys(record)
-    )
+def _clean_map(match: re.Match[bytes]) -> bytes:
+    text = match[0]
+    return _PAIR.sub(_clean_pair, text) if _KEY.search(text) else text
+
+
+def _clean_pair(match: re.Match[bytes]) -> bytes:
+    if not _KEY.search(match[0]):
+        return match[0]
+    key, value = match.groups()
+    cleaned = _clean_value(json.loads(key), json.loads(value))
+    return b"[%s,%s]" % (key, json.dumps(cleaned).encode())
 
 
 def _clean_value(key: str, value: str) -> str:

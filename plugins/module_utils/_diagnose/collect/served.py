@@ -23,7 +23,8 @@ def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[str]]:
 
     :param server: the path of ovsdb-server.
     """
-    (files, warnings), socket = unpack_databases(path, daemons.folder), f"{daemons.folder}/db"
+    files, warnings = unpack_databases(path, daemons.folder)
+    socket = f"{daemons.folder}/db"
     pid = daemons.start(daemons.folder, [server, *QUIET, f"--remote=punix:{socket}", *files])
     try:
         daemons.connect(pid, socket).close()

@@ -34,8 +34,10 @@ def _database(name: str) -> Database:
 
 
 def standing(run: Run, name: str) -> dict[str, Any]:
-    """Return how current the data of this host is: whether its server `responds`, is `connected` to a quorum, is the
-    `leader`, and the `index` of its log.
+    """Return how current the data of this host is.
+
+    The result tells whether its server `responds`, is `connected` to a quorum and is the `leader`, and has the `index`
+    of its log.
     """
     db = _database(name)
     with suppress(OvsdbError):
@@ -54,26 +56,26 @@ def standing(run: Run, name: str) -> dict[str, Any]:
 
 def snapshot(run: Run, name: str) -> Parcel:
     """Return a database without secrets and without its history, and a note if it may be outdated."""
-    db, member, parcel = _database(name), DATABASES[name], Parcel()
-    state, reasons = standing(run, name), []
+    db = _database(name)
+    member = DATABASES[name]
+    parcel = Parcel()
+    state = standing(run, name)
+    no_copy = "its server does not respond"
     if state["responds"]:
+        command = ["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name]
         try:
-            parcel.files[member] = _cleaned(
-                output(
-                    run, ["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name], _COPYING, LARGEST
-                )
-            )
-            parcel.notes.update({} if state["connected"] else {member: f"its server had no quorum, {OUTDATED}"})
-            return parcel
+            parcel.files[member] = _cleaned(output(run, command, _COPYING, LARGEST))
         except OvsdbError as e:
-            reasons.append(e.message)
+            no_copy = e.message
+        else:
+            if not state["connected"]:
+                parcel.notes[member] = f"its server had no quorum, {OUTDATED}"
+            return parcel
     try:
         parcel.files[member] = _cleaned(_from_file(run, db))
         parcel.notes[member] = f"read from the file, since its server gave no copy, {OUTDATED}"
     except (OSError, OvsdbError) as e:
-        parcel.missing[member] = ", and ".join(
-            [*(reasons or ["its server does not respond"]), f"its file cannot be read: {e}"]
-        )
+        parcel.missing[member] = f"{no_copy}, and its file cannot be read: {e}"
     return parcel
 
 
@@ -98,7 +100,9 @@ def _cleaned(file: bytes) -> bytes:
         schema, rows = read_records(io.BytesIO(file), STANDALONE)
     except ValueError as e:
         raise OvsdbError(f"the copy is not complete: {e}") from e
-    return b"".join(
-        b"OVSDB JSON %d %s\n%s" % (len(text), hashlib.sha1(text).hexdigest().encode(), text)
-        for text in (schema, clean_rows(rows))
-    )
+    return _record(schema) + _record(clean_rows(rows))
+
+
+def _record(text: bytes) -> bytes:
+    """Return a record of a standalone database file, with its length and checksum."""
+    return b"OVSDB JSON %d %s\n%s" % (len(text), hashlib.sha1(text).hexdigest().encode(), text)

@@ -23,17 +23,17 @@ def overview(site: NorthboundRows, bindings: BindingStates, network: Optional[st
     :param network: see `OverviewScope`.
     """
     scope = OverviewScope(site, network)
-    services, rules = TranslatedAddresses(scope), SwitchRules(scope)
-    groups, filtered = rules.groups(), rules.filtered()
-    workloads = [
-        {
-            **_workload(scope, uuid, bindings),
-            "floating_ips": services.floating_ips.get(uuid, []),
-            "groups": groups.get(uuid, []),
-            "unfiltered": [direction for direction in DIRECTIONS if (uuid, direction) not in filtered],
-        }
-        for uuid in scope.workloads
-    ]
+    services = TranslatedAddresses(scope)
+    rules = SwitchRules(scope)
+    groups = rules.groups()
+    filtered = rules.filtered()
+    workloads = []
+    for uuid in scope.workloads:
+        workload = _workload(scope, uuid, bindings)
+        workload["floating_ips"] = services.floating_ips.get(uuid, [])
+        workload["groups"] = groups.get(uuid, [])
+        workload["unfiltered"] = [direction for direction in DIRECTIONS if (uuid, direction) not in filtered]
+        workloads.append(workload)
     return {
         "network": network,
         "southbound": bindings.known,
@@ -51,18 +51,28 @@ def overview(site: NorthboundRows, bindings: BindingStates, network: Optional[st
 def _workload(scope: OverviewScope, uuid: str, bindings: BindingStates) -> dict[str, Any]:
     switch = scope.switch_of[uuid]
     port = switch.ports[uuid]
-    entries = [
-        parse_entry(text)
-        for text in (*switch.entries(uuid), *words(option(port, "virtual-ip") if port["type"] == "virtual" else ""))
-    ]
+    texts = list(switch.entries(uuid))
+    if port["type"] == "virtual":
+        texts += words(option(port, "virtual-ip"))
+    mac = None
+    addresses = []
+    for entry in map(parse_entry, texts):
+        if entry.mac and not mac:
+            mac = entry.mac
+        addresses += [ip.address for ip in entry.ips]
+
     chassis, state = bindings.of(port["name"])
+    if port["enabled"] is False:
+        state = "disabled"
+    elif port["type"] == "remote":
+        state = "remote"
     return {
         "name": scope.workloads[uuid],
         "port": port["name"],
         "owner": owner_of(port),
         "subnet": scope.names[switch.uuid],
-        "mac": next((entry.mac for entry in entries if entry.mac), None),
-        "addresses": [*dict.fromkeys(ip.address for entry in entries for ip in entry.ips)],
+        "mac": mac,
+        "addresses": list(dict.fromkeys(addresses)),
         "chassis": chassis,
-        "state": "disabled" if port["enabled"] is False else "remote" if port["type"] == "remote" else state,
+        "state": state,
     }

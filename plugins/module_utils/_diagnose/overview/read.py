@@ -46,9 +46,9 @@ class NorthboundRows:
             Select(table, (), ("_uuid", *COLUMNS.get(table, ()), *_MORE.get(table, ())))
             for table in {**COLUMNS, **_MORE}
         ]
+        results = native_rows(client, *selects)
         self.tables: dict[str, Table] = {
-            select.table: {row["_uuid"]: row for row in rows}
-            for select, rows in zip(selects, native_rows(client, *selects))
+            select.table: {row["_uuid"]: row for row in rows} for select, rows in zip(selects, results)
         }
         self.rows = AddressRows(client)
         for table in COLUMNS:
@@ -56,20 +56,22 @@ class NorthboundRows:
                 self.rows.take(table, self.tables[table])
         self.switches = {uuid: Switch(self.rows, uuid, row) for uuid, row in self.tables[SWITCH].items()}
         self.routers = {uuid: RouterAddresses(self.rows, uuid, row) for uuid, row in self.tables[ROUTER].items()}
-        self.attached = {link.uuid: switch for switch in self.switches.values() for link in switch.links.values()}
-        self.router_of = {uuid: router for router in self.routers.values() for uuid in router.links}
-        self.disabled = {
-            link.uuid
-            for switch in self.switches.values()
-            for uuid, link in switch.links.items()
-            if not switch.is_enabled(uuid)
-        }
+        self.attached: dict[str, Switch] = {}
+        self.disabled: set[str] = set()
+        for switch in self.switches.values():
+            for switch_port, link in switch.links.items():
+                self.attached[link.uuid] = switch
+                if not switch.is_enabled(switch_port):
+                    self.disabled.add(link.uuid)
+        self.router_of: dict[str, RouterAddresses] = {}
+        for router in self.routers.values():
+            for uuid in router.links:
+                self.router_of[uuid] = router
 
     def routers_at(self, switch: Switch) -> list[RouterAddresses]:
         """Return the routers that have a port in a switch."""
-        return [
-            *dict.fromkeys(self.router_of[link.uuid] for link in switch.links.values() if link.uuid in self.router_of)
-        ]
+        routers = [self.router_of[link.uuid] for link in switch.links.values() if link.uuid in self.router_of]
+        return list(dict.fromkeys(routers))
 
     def switches_at(self, router: RouterAddresses) -> list[Switch]:
         """Return the switches in which a router has a port."""
@@ -77,8 +79,12 @@ class NorthboundRows:
 
     def peer(self, link: RouterPort) -> Optional[RouterAddresses]:
         """Return the router to which a router port is connected without a switch."""
-        found = self.rows.find(ROUTER_PORT, "name", [link.row["peer"]] if link.row["peer"] else [])
-        return next((self.router_of[uuid] for uuid in found if uuid in self.router_of), None)
+        if not link.row["peer"]:
+            return None
+        for uuid in self.rows.find(ROUTER_PORT, "name", [link.row["peer"]]):
+            if uuid in self.router_of:
+                return self.router_of[uuid]
+        return None
 
 
 class Binding(NamedTuple):
@@ -95,17 +101,16 @@ class BindingStates:
         self.known = client is not None
         ports, chassis = native_rows(client, PARENTS, CHASSIS) if client else ([], [])
         hosts = Counter(row["hostname"] for row in chassis)
-        self._hostnames = {
-            row["name"]: row["hostname"]
-            for row in chassis
-            if is_uuid(row["name"]) and row["hostname"] and hosts[row["hostname"]] == 1
-        }
+        self._hostnames: dict[str, str] = {}
+        for row in chassis:
+            if is_uuid(row["name"]) and row["hostname"] and hosts[row["hostname"]] == 1:
+                self._hostnames[row["name"]] = row["hostname"]
         names = {row["_uuid"]: self.title(row["name"]) for row in chassis}
-        self._bound = {
-            port["logical_port"]: Binding(names[port["chassis"]], "down" if is_down(port) else "up")
-            for port in ports
-            if port["chassis"] in names
-        }
+        self._bound: dict[str, Binding] = {}
+        for port in ports:
+            if port["chassis"] in names:
+                state = "down" if is_down(port) else "up"
+                self._bound[port["logical_port"]] = Binding(names[port["chassis"]], state)
 
     def title(self, chassis: str) -> str:
         """Return the name of a chassis; its hostname if the name is a UUID, as by default."""

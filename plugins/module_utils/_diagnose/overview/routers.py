@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, Optional
 
 from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, is_default, option
 from ..._manage.address_conflicts.rows import POLICY
@@ -16,23 +16,21 @@ from .scope import OverviewScope, natural, owner_of
 
 def router_results(scope: OverviewScope) -> list[dict[str, Any]]:
     """Return the routers as the module does."""
-    return [
-        {
-            "name": scope.names[router.uuid],
-            "router": router.name,
-            "owner": owner_of(router.row),
-            "enabled": router.row["enabled"] is not False,
-            "ports": [_port(scope, router, link) for link in _links(router)],
-            "policies": sorted(
-                (
-                    {key: row[key] for key in ("priority", "match", "action")}
-                    for row in scope.site.rows.get(POLICY, router.row["policies"]).values()
-                ),
-                key=lambda policy: (-policy["priority"], policy["match"]),
-            ),
-        }
-        for router in scope.routers
-    ]
+    return [_router(scope, router) for router in scope.routers]
+
+
+def _router(scope: OverviewScope, router: RouterAddresses) -> dict[str, Any]:
+    policies = []
+    for row in scope.site.rows.get(POLICY, router.row["policies"]).values():
+        policies.append({"priority": row["priority"], "match": row["match"], "action": row["action"]})
+    return {
+        "name": scope.names[router.uuid],
+        "router": router.name,
+        "owner": owner_of(router.row),
+        "enabled": router.row["enabled"] is not False,
+        "ports": [_port(scope, router, link) for link in _links(router)],
+        "policies": sorted(policies, key=lambda policy: (-policy["priority"], policy["match"])),
+    }
 
 
 def _links(router: RouterAddresses) -> list[RouterPort]:
@@ -41,58 +39,86 @@ def _links(router: RouterAddresses) -> list[RouterPort]:
 
 def _port(scope: OverviewScope, router: RouterAddresses, link: RouterPort) -> dict[str, Any]:
     site = scope.site
-    switch, peer = site.attached.get(link.uuid), site.peer(link)
-    hops = [use for use in router.next_hops if is_default(use.row) and use.row.get("policy") != "src-ip"]
+    switch = site.attached.get(link.uuid)
+    peer = site.peer(link)
     return {
         "port": link.name,
         "addresses": link.row["networks"],
         "subnet": scope.names.get(switch.uuid, switch.name) if switch else None,
         "peer": scope.names.get(peer.uuid, peer.name) if peer else None,
         "enabled": link.enabled and link.uuid not in site.disabled,
-        "default_via": sorted(
-            use.row["nexthop"]
-            for use in hops
-            if (use.row["output_port"] == link.name if use.row["output_port"] else router.link_to(use.address) is link)
-        ),
+        "default_via": _default_hops(router, link),
     }
+
+
+def _default_hops(router: RouterAddresses, link: RouterPort) -> list[str]:
+    """Return the next hops of the default routes that leave through a router port."""
+    hops = []
+    for use in router.next_hops:
+        route = use.row
+        if not is_default(route) or route.get("policy") == "src-ip":
+            continue
+        if route["output_port"]:
+            leaves_here = route["output_port"] == link.name
+        else:
+            leaves_here = router.link_to(use.address) is link
+        if leaves_here:
+            hops.append(route["nexthop"])
+    return sorted(hops)
 
 
 def gateway_results(scope: OverviewScope, bindings: BindingStates) -> Iterator[dict[str, Any]]:
     """Return the router ports that work on one chassis, and the routers that do so as a whole."""
     for router in scope.routers:
-        name, links, pinned = scope.names[router.uuid], _links(router), option(router.row, "chassis")
-        if pinned:
-            active = next(filter(None, (bindings.of(link.name).chassis for link in links)), None)
-            yield _gateway(
-                router, bindings, {"router": name, "port": None, "addresses": [], "chassis": [pinned], "active": active}
-            )
-        for link in () if pinned else links:
+        if option(router.row, "chassis"):
+            yield _gateway_router(scope, bindings, router)
+            continue
+        for link in _links(router):
             if link.row["gateway_chassis"] or link.row["ha_chassis_group"]:
-                found = {
-                    "router": name,
-                    "port": link.name,
-                    "addresses": link.row["networks"],
-                    "chassis": _candidates(scope.site, link),
-                }
-                yield _gateway(
-                    router, bindings, {**found, "active": bindings.of(f"cr-{link.name}").chassis}, link.enabled
-                )
+                yield _gateway_port(scope, bindings, router, link)
 
 
-def _gateway(
-    router: RouterAddresses, bindings: BindingStates, found: dict[str, Any], enabled: bool = True
-) -> dict[str, Any]:
-    state = "active" if found["active"] else "unbound" if bindings.known else "unknown"
+def _gateway_router(scope: OverviewScope, bindings: BindingStates, router: RouterAddresses) -> dict[str, Any]:
+    active = None
+    for link in _links(router):
+        active = active or bindings.of(link.name).chassis or None
     return {
-        **found,
-        "chassis": [*map(bindings.title, found["chassis"])],
-        "state": state if enabled and router.row["enabled"] is not False else "disabled",
+        "router": scope.names[router.uuid],
+        "port": None,
+        "addresses": [],
+        "chassis": [bindings.title(option(router.row, "chassis"))],
+        "active": active,
+        "state": _state(bindings, active, enabled=router.row["enabled"] is not False),
     }
+
+
+def _gateway_port(
+    scope: OverviewScope, bindings: BindingStates, router: RouterAddresses, link: RouterPort
+) -> dict[str, Any]:
+    active = bindings.of(f"cr-{link.name}").chassis
+    return {
+        "router": scope.names[router.uuid],
+        "port": link.name,
+        "addresses": link.row["networks"],
+        "chassis": [bindings.title(name) for name in _candidates(scope.site, link)],
+        "active": active,
+        "state": _state(bindings, active, enabled=link.enabled and router.row["enabled"] is not False),
+    }
+
+
+def _state(bindings: BindingStates, active_chassis: Optional[str], enabled: bool) -> str:
+    if not enabled:
+        return "disabled"
+    if active_chassis:
+        return "active"
+    return "unbound" if bindings.known else "unknown"
 
 
 def _candidates(site: NorthboundRows, link: RouterPort) -> list[str]:
     """Return the chassis of a gateway, the preferred one first. A group overrides `gateway_chassis`."""
     group = site.tables["HA_Chassis_Group"].get(link.row["ha_chassis_group"])
-    table, uuids = ("HA_Chassis", group["ha_chassis"]) if group else ("Gateway_Chassis", link.row["gateway_chassis"])
-    rows = [site.tables[table][uuid] for uuid in uuids]
+    if group:
+        rows = [site.tables["HA_Chassis"][uuid] for uuid in group["ha_chassis"]]
+    else:
+        rows = [site.tables["Gateway_Chassis"][uuid] for uuid in link.row["gateway_chassis"]]
     return [row["chassis_name"] for row in sorted(rows, key=lambda row: (-row["priority"], row["chassis_name"]))]

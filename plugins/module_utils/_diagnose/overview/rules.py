@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from typing import Any, Optional
+from itertools import product
+from typing import Any, NamedTuple, Optional
 
+from ..._manage.address_conflicts.model import Switch
 from ..._manage.address_conflicts.rows import PORT, Row
 from ..._ovn import marks
 from ..._ovn.match.check import MatchError, check
@@ -19,15 +21,35 @@ from .traffic import UnreadableMatch, traffic
 Place = tuple[str, str]  # the uuid of a port, and a direction
 
 DIRECTIONS = ("ingress", "egress")
-# By the direction of an ACL: the direction for the port, the field that has the port, and the end of the packet that is
-# the peer.
-_SIDES = {"to-lport": ("ingress", "outport", "src"), "from-lport": ("egress", "inport", "dst")}
+
 _OF_HEALTH_CHECKS = "eth.src == $svc_monitor_mac && "  # each uplink has such a rule, which concerns no workload
 _MARKS = (marks.SECURITY_GROUP, "neutron:security_group_id")
 
 
+class _Side(NamedTuple):
+    """What the direction of an ACL means for its port.
+
+    :param direction: `ingress` or `egress`.
+    :param field: the field of a match that has the port.
+    :param peer: the end of the packet that is the peer, `src` or `dst`.
+    """
+
+    direction: str
+    field: str
+    peer: str
+
+
+_SIDES = {"to-lport": _Side("ingress", "outport", "src"), "from-lport": _Side("egress", "inport", "dst")}
+
+
 def _terms(node: Node) -> list[Node]:
-    return [term for one in node.nodes for term in _terms(one)] if isinstance(node, And) else [node]
+    """Return the parts of a match that must all be true."""
+    if not isinstance(node, And):
+        return [node]
+    terms = []
+    for part in node.nodes:
+        terms += _terms(part)
+    return terms
 
 
 def _order(rule: Row) -> tuple[Any, ...]:
@@ -52,7 +74,8 @@ class SwitchRules:
     """
 
     def __init__(self, scope: OverviewScope) -> None:
-        self._scope, tables = scope, scope.site.tables
+        self._scope = scope
+        tables = scope.site.tables
         self._acls = tables["ACL"]
         self._groups = {row["name"]: row for row in tables["Port_Group"].values()}
         self._sets = {row["name"] for row in tables["Address_Set"].values()}
@@ -63,9 +86,8 @@ class SwitchRules:
         )
         self._present = [row for row in self._groups.values() if not scope.switch_of.keys().isdisjoint(row["ports"])]
         shown = [row for row in self._groups.values() if scope.network and owner_of(row) == scope.network]
-        self._names = unique(
-            (row, title(row, _MARKS)) for row in (*shown, *filter(self._concerns_network, self._present))
-        )
+        shown += filter(self._concerns_network, self._present)
+        self._names = unique((row, title(row, _MARKS)) for row in shown)
         self._shown = [tables["Port_Group"][uuid] for uuid in self._names]
 
     def _concerns_network(self, group: Row) -> bool:
@@ -73,61 +95,77 @@ class SwitchRules:
 
         In a shared switch, other owners have groups whose ACLs concern only their own ports.
         """
-        network, ports = self._scope.network, set(group["ports"])
+        network = self._scope.network
         if not network or owner_of(group) in (None, network):
             return True
-        if any(
-            uuid in self._scope.workloads or owner_of(self._scope.site.tables[PORT][uuid]) == network for uuid in ports
-        ):
-            return True
-        limits = (
-            self._places(self._acls[uuid])
-            for uuid in group["acls"]
-            if not self._acls[uuid]["match"].startswith(_OF_HEALTH_CHECKS)
-        )
-        return any(places is None or any(uuid not in ports for uuid, _direction in places) for places in limits)
+        ports = set(group["ports"])
+        for uuid in ports:
+            if uuid in self._scope.workloads or owner_of(self._scope.site.tables[PORT][uuid]) == network:
+                return True
+        return any(self._reaches_beyond(self._acls[uuid], ports) for uuid in group["acls"])
+
+    def _reaches_beyond(self, acl: Row, ports: set[str]) -> bool:
+        """Whether an ACL can concern other ports than these."""
+        if acl["match"].startswith(_OF_HEALTH_CHECKS):
+            return False
+        places = self._places(acl)
+        return places is None or any(uuid not in ports for uuid, _direction in places)
 
     def results(self) -> list[dict[str, Any]]:
         """Return the security groups, the other port groups with ACLs, and the switches with ACLs."""
-        groups = [
-            self._result(self._names[row["_uuid"]], "security_group" if _is_security_group(row) else "port_group", row)
-            for row in sorted(self._shown, key=lambda row: not _is_security_group(row))
-            if row["acls"] or _is_security_group(row)
-        ]
-        return groups + [
-            self._result(self._scope.names[switch.uuid], "switch", switch.row)
-            for switch in self._scope.switches
-            if switch.row["acls"]
-        ]
+        results = []
+        for row in self._shown:
+            if _is_security_group(row):
+                results.append(self._result(self._names[row["_uuid"]], "security_group", row))
+        for row in self._shown:
+            if row["acls"] and not _is_security_group(row):
+                results.append(self._result(self._names[row["_uuid"]], "port_group", row))
+        for switch in self._scope.switches:
+            if switch.row["acls"]:
+                results.append(self._result(self._scope.names[switch.uuid], "switch", switch.row))
+        return results
 
     def _result(self, name: str, kind: str, row: Row) -> dict[str, Any]:
-        rules = [self._rule(self._acls[uuid], None if kind == "switch" else row["name"]) for uuid in row["acls"]]
+        group = None if kind == "switch" else row["name"]
+        rules = [self._rule(self._acls[uuid], group) for uuid in row["acls"]]
+        workloads = [self._scope.workloads[uuid] for uuid in row["ports"] if uuid in self._scope.workloads]
         return {
             "name": name,
             "kind": kind,
-            "workloads": sorted(
-                (self._scope.workloads[uuid] for uuid in row["ports"] if uuid in self._scope.workloads), key=natural
-            ),
+            "workloads": sorted(workloads, key=natural),
             "rules": sorted(rules, key=_order),
         }
 
     def _rule(self, acl: Row, group: Optional[str]) -> dict[str, Any]:
-        """Return an ACL, as plain text if it concerns exactly the ports of its group or switch."""
-        direction, field, end = _SIDES[acl["direction"]]
-        tree, words = self._tree(acl), []
-        terms = _terms(tree) if tree else []
-        others = [term for term in terms if not (group and _selects(term, field) == (Name("@", group),))]
-        if tree and (not group or len(others) < len(terms)):
-            with suppress(UnreadableMatch):
-                words = traffic(others, end, self._name_of)
+        """Return an ACL of a port group, or of a switch if `group` is `None`."""
+        direction = _SIDES[acl["direction"]].direction
         after_lb = direction == "egress" and acl["options"].get("apply-after-lb", "").lower() == "true"
         return {
             "direction": direction,
             "after_lb": after_lb,
             "tier": acl.get("tier", 0),
-            **{key: acl[key] for key in ("priority", "action", "match")},
-            "traffic": words,
+            "priority": acl["priority"],
+            "action": acl["action"],
+            "match": acl["match"],
+            "traffic": self._traffic(acl, group),
         }
+
+    def _traffic(self, acl: Row, group: Optional[str]) -> list[dict[str, list[str]]]:
+        """Return the services and peers of an ACL; empty unless it concerns exactly the ports of its holder."""
+        tree = self._tree(acl)
+        if not tree:
+            return []
+        side = _SIDES[acl["direction"]]
+        terms = _terms(tree)
+        if group:
+            others = [term for term in terms if _selects(term, side.field) != (Name("@", group),)]
+            if len(others) == len(terms):  # no term selects the group
+                return []
+            terms = others
+        try:
+            return traffic(terms, side.peer, self._name_of)
+        except UnreadableMatch:
+            return []
 
     def _tree(self, acl: Row) -> Optional[Node]:
         match = acl["match"]
@@ -140,24 +178,23 @@ class SwitchRules:
 
     def _name_of(self, name: str, version: int) -> str:
         """Return the words for an address set. ovn-northd creates two for each port group."""
-        group = (
-            self._groups.get(name[: -len("_ip4")])
-            if name.endswith(f"_ip{version}") and name not in self._sets
-            else None
-        )
-        if group is None:
-            if name not in self._sets:  # ovn-controller ignores the whole ACL
-                raise UnreadableMatch
+        if name in self._sets:
             return f"address set {name}"
+        suffix = f"_ip{version}"
+        group = self._groups.get(name.removesuffix(suffix))
+        if group is None or not name.endswith(suffix):
+            raise UnreadableMatch  # ovn-controller ignores the whole ACL
         return f"group {self._names.get(group['_uuid']) or group['name']}"
 
     def groups(self) -> dict[str, list[str]]:
         """Return the security groups of each port by uuid. For a port without any, these are its other port groups."""
-        found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}
+        security_groups: dict[str, list[str]] = {}
+        port_groups: dict[str, list[str]] = {}
         for row in self._shown:
+            by_port = security_groups if _is_security_group(row) else port_groups
             for uuid in row["ports"]:
-                found[_is_security_group(row)].setdefault(uuid, []).append(self._names[row["_uuid"]])
-        return {**found[False], **found[True]}
+                by_port.setdefault(uuid, []).append(self._names[row["_uuid"]])
+        return {**port_groups, **security_groups}
 
     def filtered(self) -> set[Place]:
         """Return where an ACL may drop or reject packets.
@@ -165,51 +202,67 @@ class SwitchRules:
         In doubt, it concerns both directions of all ports of its switches.
         """
         scope = self._scope
-        found: set[Place] = set()
-        whole = set(scope.switches if self.default_drop else ())
-        holders = [(switch.row, {switch}) for switch in scope.switches]
-        holders += [
-            (row, {scope.switch_of[uuid] for uuid in row["ports"] if uuid in scope.switch_of}) for row in self._present
-        ]
-        for row, switches in holders:
-            for acl in (self._acls[uuid] for uuid in row["acls"] if self._acls[uuid]["action"] in ("drop", "reject")):
-                places = self._places(acl)
-                here = {(uuid, direction) for uuid, direction in places or () if scope.switch_of.get(uuid) in switches}
-                found |= here
+        filtered: set[Place] = set()
+        whole_switches = set(scope.switches) if self.default_drop else set()
+        for acl, switches in self._dropping_acls():
+            places = self._places(acl)
+            if places is None:
+                whole_switches |= switches
+                continue
+            for uuid, direction in places:
+                switch = scope.switch_of.get(uuid)
+                if switch is None or switch not in switches:
+                    continue
+                filtered.add((uuid, direction))
                 # All workloads of a switch use its port to a router or physical network.
-                shared = {
-                    scope.switch_of[uuid]
-                    for uuid, _direction in here
-                    if scope.switch_of[uuid].ports[uuid]["type"] not in WORKLOADS
-                }
-                whole |= switches if places is None else shared
-        return found | {(uuid, direction) for switch in whole for uuid in switch.ports for direction in DIRECTIONS}
+                if switch.ports[uuid]["type"] not in WORKLOADS:
+                    whole_switches.add(switch)
+        for switch in whole_switches:
+            filtered.update(product(switch.ports, DIRECTIONS))
+        return filtered
+
+    def _dropping_acls(self) -> Iterator[tuple[Row, set[Switch]]]:
+        """Return the ACLs that drop or reject packets, each with the switches in which it applies."""
+        scope = self._scope
+        holders = [(switch.row, {switch}) for switch in scope.switches]
+        for group in self._present:
+            holders.append((group, {scope.switch_of[uuid] for uuid in group["ports"] if uuid in scope.switch_of}))
+        for holder, switches in holders:
+            for uuid in holder["acls"]:
+                if self._acls[uuid]["action"] in ("drop", "reject"):
+                    yield self._acls[uuid], switches
 
     def _places(self, acl: Row) -> Optional[set[Place]]:
         """Return the ports to which an ACL is limited; `None` if it is not.
 
         An ACL for `to-lport` can also select the senders.
         """
-        direction, field, _end = _SIDES[acl["direction"]]
-        own = self._limits(self._tree(acl), {field: direction})
-        return self._limits(self._tree(acl), {field: direction, "inport": "egress"}) if own is None else own
+        side = _SIDES[acl["direction"]]
+        places = self._limits(self._tree(acl), {side.field: side.direction})
+        if places is None:
+            return self._limits(self._tree(acl), {side.field: side.direction, "inport": "egress"})
+        return places
 
     def _limits(self, node: Optional[Node], directions: Mapping[str, str]) -> Optional[set[Place]]:
         """Return the ports to which a match limits some fields, each with the direction of its field."""
-        if isinstance(node, (And, Or)):
-            parts = [self._limits(one, directions) for one in node.nodes]
-            limits = [part for part in parts if part is not None]
-            if isinstance(node, And):
-                return min(limits, key=len, default=None)
-            return {place for part in limits for place in part} if len(limits) == len(parts) else None
-        selected = [
-            (constant, direction) for field, direction in directions.items() for constant in _selects(node, field)
-        ]
-        return (
-            {(uuid, direction) for constant, direction in selected for uuid in self._ports(constant)}
-            if selected
-            else None
-        )
+        places: set[Place] = set()
+        if isinstance(node, And):
+            limits = [self._limits(term, directions) for term in node.nodes]
+            return min((limit for limit in limits if limit is not None), key=len, default=None)
+        if isinstance(node, Or):
+            for alternative in node.nodes:
+                limit = self._limits(alternative, directions)
+                if limit is None:
+                    return None
+                places |= limit
+            return places
+        for field, direction in directions.items():
+            constants = _selects(node, field)
+            if constants:
+                for constant in constants:
+                    places.update((uuid, direction) for uuid in self._ports(constant))
+                return places
+        return None
 
     def _ports(self, constant: Constant) -> list[str]:
         if isinstance(constant, Name):
@@ -219,4 +272,6 @@ class SwitchRules:
 
 def _selects(node: Optional[Node], field: str) -> tuple[Constant, ...]:
     """Return the ports and port groups that a term compares with a field."""
-    return node.constants if isinstance(node, Cmp) and node.field.name == field and node.relation == "==" else ()
+    if isinstance(node, Cmp) and node.field.name == field and node.relation == "==":
+        return node.constants
+    return ()

@@ -8,13 +8,14 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from operator import itemgetter
 from typing import Any, Optional
 
 from ..._base.addresses import number_of
 from ..._base.errors import NotFound, few
 from ..._manage.address_conflicts.model import RouterAddresses, Switch, numbers
 from ..._manage.address_conflicts.rows import Row
-from ..._ovn import marks as _marks
+from ..._ovn import marks
 from ..._ovn.tables.columns import OWNER_KEY
 from .read import Datapath, NorthboundRows
 
@@ -30,15 +31,25 @@ def owner_of(row: Row) -> Optional[str]:
 
 def title(row: Row, keys: Iterable[str]) -> str:
     """Return the name that the user has given to a row, which one of some keys of `external_ids` can have."""
-    marks = row["external_ids"]
-    return str(next((marks[key] for key in keys if marks.get(key)), row["name"] or row["_uuid"]))
+    for key in keys:
+        if row["external_ids"].get(key):
+            return str(row["external_ids"][key])
+    return str(row["name"] or row["_uuid"])
 
 
 def _datapath_title(datapath: Datapath) -> str:
-    return title(
-        datapath.row,
-        (_marks.SUBNET, "neutron:network_name") if isinstance(datapath, Switch) else ("neutron:router_name",),
-    )
+    if isinstance(datapath, Switch):
+        return title(datapath.row, (marks.SUBNET, "neutron:network_name"))
+    return title(datapath.row, ("neutron:router_name",))
+
+
+def _is_named(datapath: Datapath, name: str) -> bool:
+    return name in (datapath.name, _datapath_title(datapath))
+
+
+def _short_name(row: Row) -> str:
+    """Return the name of a row in OVN, with only the first 8 digits of each UUID."""
+    return _UUID.sub(lambda uuid: uuid[0][:8], row["name"])
 
 
 def natural(name: str) -> list[Any]:
@@ -53,7 +64,7 @@ def unique(titled: Iterable[tuple[Row, str]]) -> dict[str, str]:
     """
     rows = {row["_uuid"]: (row, text) for row, text in titled}
     names = {uuid: text for uuid, (_row, text) in rows.items()}
-    for detail in (owner_of, lambda row: _UUID.sub(lambda found: found[0][:8], row["name"]), lambda row: row["_uuid"]):
+    for detail in (owner_of, _short_name, itemgetter("_uuid")):
         counts = Counter(names.values())
         for uuid, (row, text) in rows.items():
             if counts[names[uuid]] > 1 and detail(row) not in (None, "", text):
@@ -71,50 +82,64 @@ class OverviewScope:
     """
 
     def __init__(self, site: NorthboundRows, network: Optional[str]) -> None:
-        self.site, self.network = site, network
-        switches, routers = self._select(network) if network else ([*site.switches.values()], [*site.routers.values()])
-        switch_names, router_names = (
-            unique((one.row, _datapath_title(one)) for one in some) for some in (switches, routers)
-        )
+        self.site = site
+        self.network = network
+        if not network:
+            switches = list(site.switches.values())
+            routers = list(site.routers.values())
+        else:
+            switches, routers = self._of_owner(network)
+            if not switches and not routers:
+                self.network = None  # the ports of all owners belong to a switch or router
+                switches, routers = self._around(network)
+
+        switch_names = unique((switch.row, _datapath_title(switch)) for switch in switches)
+        router_names = unique((router.row, _datapath_title(router)) for router in routers)
         self.names = {**switch_names, **router_names}
         self.switches = [site.switches[uuid] for uuid in switch_names]
         self.routers = [site.routers[uuid] for uuid in router_names]
-        self.switch_of = {uuid: switch for switch in switches for uuid in switch.ports}
-        self.workloads = unique(entry for switch in switches for entry in self._workloads(switch))
+        self.switch_of: dict[str, Switch] = {}
+        workloads: list[tuple[Row, str]] = []
+        for switch in switches:
+            self.switch_of.update(dict.fromkeys(switch.ports, switch))
+            workloads += self._workloads(switch)
+        self.workloads = unique(workloads)
 
-    def _select(self, network: str) -> tuple[list[Switch], list[RouterAddresses]]:
-        site = self.site
-        switches = [
-            one
-            for one in site.switches.values()
-            if any(owner_of(row) == network for row in (one.row, *one.ports.values()))
-        ]
-        routers = [one for one in site.routers.values() if owner_of(one.row) == network]
-        if switches or routers:
-            return [
-                *dict.fromkeys([*switches, *(switch for router in routers for switch in site.switches_at(router))])
-            ], routers
-        self.network = None  # the ports of all owners belong to a switch or router
-        switches = [one for one in site.switches.values() if network in (one.name, _datapath_title(one))]
-        routers = [one for one in site.routers.values() if network in (one.name, _datapath_title(one))]
-        if not switches and not routers:
-            datapaths: list[Datapath] = [*site.routers.values(), *site.switches.values()]
-            known = dict.fromkeys(owner_of(one.row) or _datapath_title(one) for one in datapaths)
-            remedy = (
-                f"check the spelling; the Northbound has {few(sorted(known))}"
-                if known
-                else "the Northbound has no switch and no router"
-            )
-            raise NotFound(
-                f'no network, owner, router or switch is named "{network}"',
-                option="network",
-                remedy=remedy,
-                object=network,
-            )
-        behind = [switch for router in routers for switch in site.switches_at(router)]
-        return [*dict.fromkeys([*switches, *behind])], [
-            *dict.fromkeys([*routers, *(router for switch in switches for router in site.routers_at(switch))])
-        ]
+    def _of_owner(self, owner: str) -> tuple[list[Switch], list[RouterAddresses]]:
+        """Return the switches that an owner has or uses, and its routers."""
+        switches = []
+        for switch in self.site.switches.values():
+            if any(owner_of(row) == owner for row in (switch.row, *switch.ports.values())):
+                switches.append(switch)
+        routers = [router for router in self.site.routers.values() if owner_of(router.row) == owner]
+        for router in routers:
+            switches += self.site.switches_at(router)
+        return list(dict.fromkeys(switches)), routers
+
+    def _around(self, name: str) -> tuple[list[Switch], list[RouterAddresses]]:
+        """Return the switches and routers with a name, and those that are directly connected to them."""
+        named_switches = [switch for switch in self.site.switches.values() if _is_named(switch, name)]
+        named_routers = [router for router in self.site.routers.values() if _is_named(router, name)]
+        if not named_switches and not named_routers:
+            raise self._not_found(name)
+        switches = list(named_switches)
+        for router in named_routers:
+            switches += self.site.switches_at(router)
+        routers = list(named_routers)
+        for switch in named_switches:
+            routers += self.site.routers_at(switch)
+        return list(dict.fromkeys(switches)), list(dict.fromkeys(routers))
+
+    def _not_found(self, name: str) -> NotFound:
+        datapaths: list[Datapath] = [*self.site.routers.values(), *self.site.switches.values()]
+        known = {owner_of(datapath.row) or _datapath_title(datapath) for datapath in datapaths}
+        if known:
+            remedy = f"check the spelling; the Northbound has {few(sorted(known))}"
+        else:
+            remedy = "the Northbound has no switch and no router"
+        return NotFound(
+            f'no network, owner, router or switch is named "{name}"', option="network", remedy=remedy, object=name
+        )
 
     def _workloads(self, switch: Switch) -> Iterable[tuple[Row, str]]:
         """Return the ports of workloads with their titles.
@@ -123,27 +148,34 @@ class OverviewScope:
         """
         hosts: Optional[Mapping[Optional[int], str]] = None
         for uuid, port in switch.ports.items():
-            if port["type"] in WORKLOADS and (
-                not self.network or self.network in (owner_of(port), owner_of(switch.row)) or _is_unowned(port, switch)
-            ):
-                text = title(port, (_marks.WORKLOAD, "neutron:port_name"))
-                if text == port["name"] and _UUID.search(text):
-                    hosts = self._hosts(switch) if hosts is None else hosts
-                    text = next((hosts[address] for address in numbers(switch.entries(uuid)) if address in hosts), text)
-                yield port, text
+            if port["type"] not in WORKLOADS or not self._includes(port, switch):
+                continue
+            name = title(port, (marks.WORKLOAD, "neutron:port_name"))
+            if name == port["name"] and _UUID.search(name):
+                if hosts is None:
+                    hosts = self._hosts(switch)
+                for address in numbers(switch.entries(uuid)):
+                    if address in hosts:
+                        name = hosts[address]
+                        break
+            yield port, name
+
+    def _includes(self, port: Row, switch: Switch) -> bool:
+        """Whether a port belongs to the network. A port without any owner belongs to each network in its switch."""
+        if not self.network:
+            return True
+        owners = (owner_of(port), owner_of(switch.row))
+        return self.network in owners or not any(owners)
 
     def _hosts(self, switch: Switch) -> dict[Optional[int], str]:
         """Return the shortest DNS name of each address."""
         rows = self.site.tables["DNS"]
-        records = [
-            record for uuid in switch.row["dns_records"] if uuid in rows for record in rows[uuid]["records"].items()
-        ]
-        return {
-            number_of(word): name
-            for name, text in sorted(records, key=lambda record: (-len(record[0]), record))
-            for word in text.split()
-        }
-
-
-def _is_unowned(port: Row, switch: Switch) -> bool:
-    return not owner_of(port) and not owner_of(switch.row)
+        records: list[tuple[str, str]] = []
+        for uuid in switch.row["dns_records"]:
+            if uuid in rows:
+                records += rows[uuid]["records"].items()
+        hosts = {}
+        for name, addresses in sorted(records, key=lambda record: (-len(record[0]), record)):  # the last one remains
+            for address in addresses.split():
+                hosts[number_of(address)] = name
+        return hosts

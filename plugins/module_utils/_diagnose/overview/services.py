@@ -11,10 +11,25 @@ from typing import Any, Optional
 from ..._base.addresses import number_of, split_endpoint
 from ..._manage.address_conflicts.model import RouterAddresses, Switch, balancers_of, numbers
 from ..._manage.address_conflicts.rows import BALANCER, Row
-from ..._ovn import marks as _marks
+from ..._ovn import marks
 from ..._ovn.graph.walk import walk
 from .read import Datapath
 from .scope import OverviewScope, natural, owner_of, title
+
+
+def _nat_order(row: Row) -> tuple[Any, ...]:
+    return row["type"], number_of(row["external_ip"]) or 0, row["logical_ip"]
+
+
+def _balancer_order(result: dict[str, Any]) -> tuple[Any, ...]:
+    return natural(result["name"]), natural(result["vip"]), result["protocol"] or "", result["load_balancer"]
+
+
+def _is_subnet(address: str) -> bool:
+    """Whether a text has a prefix length other than that of a single address."""
+    if "/" not in address or address.endswith("/128"):
+        return False
+    return not ("." in address and address.endswith("/32"))
 
 
 class TranslatedAddresses:
@@ -24,7 +39,8 @@ class TranslatedAddresses:
     """
 
     def __init__(self, scope: OverviewScope) -> None:
-        self._scope, self._site = scope, scope.site
+        self._scope = scope
+        self._site = scope.site
         self._holders: dict[Optional[int], list[str]] = {}
         for uuid in scope.workloads:
             for address in set(numbers(scope.switch_of[uuid].entries(uuid))):
@@ -32,20 +48,21 @@ class TranslatedAddresses:
         self._near = {switch: {switch, *scope.site.routers_at(switch)} for switch in scope.switches}
         self._parts: dict[Datapath, set[Datapath]] = {}
         self.floating_ips: dict[str, list[str]] = {}
-        self.nat = [found for router in scope.routers for found in self._nat(router)]
+        self.nat: list[dict[str, Any]] = []
+        for router in scope.routers:
+            self.nat += self._nat(router)
 
     def _nat(self, router: RouterAddresses) -> Iterator[dict[str, Any]]:
-        for row in sorted(
-            router.nat.values(), key=lambda row: (row["type"], number_of(row["external_ip"]) or 0, row["logical_ip"])
-        ):
+        for row in sorted(router.nat.values(), key=_nat_order):
             port = self._port(row["logical_ip"], {router})
             if port and row["type"] != "snat":
                 self.floating_ips.setdefault(port, []).append(row["external_ip"])
-            found = {key: row[key] for key in ("type", "external_ip", "logical_ip")}
             limited = bool(row.get("match") or row["allowed_ext_ips"] or row["exempted_ext_ips"])
             yield {
                 "router": self._scope.names[router.uuid],
-                **found,
+                "type": row["type"],
+                "external_ip": row["external_ip"],
+                "logical_ip": row["logical_ip"],
                 "workload": self._scope.workloads.get(port or ""),
                 "conditional": limited,
             }
@@ -57,43 +74,38 @@ class TranslatedAddresses:
         for datapath in datapaths:
             for uuid in balancers_of(self._site.rows, datapath.row):
                 places.setdefault(uuid, set()).add(datapath)
-        rows = self._site.rows.get(BALANCER, places)
-        found = [self._balancer(row, vip, places[uuid]) for uuid, row in rows.items() for vip in row["vips"]]
-        return sorted(
-            found,
-            key=lambda entry: (
-                natural(entry["name"]),
-                natural(entry["vip"]),
-                entry["protocol"] or "",
-                entry["load_balancer"],
-            ),
-        )
+        results = []
+        for uuid, row in self._site.rows.get(BALANCER, places).items():
+            results += [self._balancer(row, vip, places[uuid]) for vip in row["vips"]]
+        return sorted(results, key=_balancer_order)
 
     def _balancer(self, row: Row, vip: str, places: set[Datapath]) -> dict[str, Any]:
-        backends = [backend.strip() for backend in row["vips"][vip].split(",") if backend.strip()]
-        ports = [self._port(split_endpoint(backend)[0], places) for backend in backends]
-        marks = row["external_ids"]
+        backends = []
+        for backend in filter(None, map(str.strip, row["vips"][vip].split(","))):
+            address, _port = split_endpoint(backend)
+            workload = self._scope.workloads.get(self._port(address, places) or "")
+            backends.append({"address": backend, "workload": workload})
+        ids = row["external_ids"]
+        _address, port = split_endpoint(vip)
         return {
-            "name": title(row, [_marks.LOAD_BALANCER]),
+            "name": title(row, [marks.LOAD_BALANCER]),
             "load_balancer": row["name"],
             "owner": owner_of(row),
-            "forward": _marks.WORKLOAD in marks or marks.get("neutron:device_owner") == "port_forwarding_plugin",
+            "forward": marks.WORKLOAD in ids or ids.get("neutron:device_owner") == "port_forwarding_plugin",
             "vip": vip,
-            "protocol": (row["protocol"] or "tcp") if split_endpoint(vip)[1] else None,
-            "backends": [
-                {"address": backend, "workload": self._scope.workloads.get(port or "")}
-                for backend, port in zip(backends, ports)
-            ],
+            "protocol": (row["protocol"] or "tcp") if port else None,
+            "backends": backends,
         }
 
     def _port(self, address: str, places: set[Datapath]) -> Optional[str]:
         """Return the only workload with an address near some datapaths. Other tenants can have the same address."""
-        subnet = "/" in address and not address.endswith(("/32", "/128") if "." in address else "/128")
-        ports = [] if subnet else self._holders.get(number_of(address), [])
-        switches = {port: self._scope.switch_of[port] for port in ports}
-        near = [port for port, switch in switches.items() if not places.isdisjoint(self._near[switch])]
-        found = near or [port for port, switch in switches.items() if not places.isdisjoint(self._part(switch))]
-        return found[0] if len(found) == 1 else None
+        if _is_subnet(address):
+            return None
+        switches = {port: self._scope.switch_of[port] for port in self._holders.get(number_of(address), [])}
+        ports = [port for port, switch in switches.items() if not places.isdisjoint(self._near[switch])]
+        if not ports:
+            ports = [port for port, switch in switches.items() if not places.isdisjoint(self._part(switch))]
+        return ports[0] if len(ports) == 1 else None
 
     def _part(self, switch: Switch) -> set[Datapath]:
         """Return the datapaths that are connected to a switch without a physical network between them."""
@@ -105,8 +117,10 @@ class TranslatedAddresses:
 
     def _neighbors(self, datapath: Datapath) -> list[Datapath]:
         if isinstance(datapath, Switch):
-            return [*self._site.routers_at(datapath)]
-        return [
-            *(switch for switch in self._site.switches_at(datapath) if not switch.physical),
-            *filter(None, map(self._site.peer, datapath.links.values())),
-        ]
+            return list(self._site.routers_at(datapath))
+        neighbors: list[Datapath] = [switch for switch in self._site.switches_at(datapath) if not switch.physical]
+        for link in datapath.links.values():
+            peer = self._site.peer(link)
+            if peer:
+                neighbors.append(peer)
+        return neighbors

@@ -21,40 +21,61 @@ Range = tuple[int, int]  # the first and the last address
 def subnet_results(scope: OverviewScope) -> list[dict[str, Any]]:
     """Return the switches as the module does. Those in the same VLAN of a physical network share their addresses."""
     site = scope.site
-    shown = {physical for switch in scope.switches for physical in switch.physical}
     balancers = _Balancers(site)
-    in_physical: dict[tuple[str, int], list[Range]] = {}
-    for switch in site.switches.values():
-        for physical in switch.physical & shown:
-            in_physical.setdefault(physical, []).extend(_used(site, switch, balancers))
-    in_physical = {physical: merged(ranges) for physical, ranges in in_physical.items()}
+    in_physical = _used_in_physical_networks(scope, balancers)
     results = []
     for switch in scope.switches:
-        used = merged(
-            [one for physical in switch.physical for one in in_physical[physical]] or _used(site, switch, balancers)
-        )
+        ranges = []
+        for physical in switch.physical:
+            ranges += in_physical[physical]
+        used = merged(ranges or _used(site, switch, balancers))
         results.append(
             {
                 "name": scope.names[switch.uuid],
                 "switch": switch.name,
                 "owner": owner_of(switch.row),
                 "physical": [{"network": network, "vlan": vlan or None} for network, vlan in sorted(switch.physical)],
-                "other_hosts": switch.open
-                or any(port["type"] == "" and "unknown" in port["addresses"] for port in switch.ports.values()),
+                "other_hosts": _has_other_hosts(switch),
                 "cidrs": [_usage(subnet, used) for subnet in _cidrs(site, switch)],
             }
         )
     return results
 
 
+def _used_in_physical_networks(scope: OverviewScope, balancers: _Balancers) -> dict[tuple[str, int], list[Range]]:
+    """Return the addresses of all switches, also those that are not shown, by physical network and VLAN."""
+    shown: set[tuple[str, int]] = set()
+    for switch in scope.switches:
+        shown |= switch.physical
+    used: dict[tuple[str, int], list[Range]] = {}
+    for switch in scope.site.switches.values():
+        for physical in switch.physical & shown:
+            used.setdefault(physical, []).extend(_used(scope.site, switch, balancers))
+    return {physical: merged(ranges) for physical, ranges in used.items()}
+
+
+def _has_other_hosts(switch: Switch) -> bool:
+    if switch.open:
+        return True
+    return any(port["type"] == "" and "unknown" in port["addresses"] for port in switch.ports.values())
+
+
 def _marked(row: Row, *keys: str) -> list[str]:
-    return [word for key in keys for word in row["external_ids"].get(key, "").split()]
+    """Return the words in some keys of `external_ids`."""
+    texts = []
+    for key in keys:
+        texts += row["external_ids"].get(key, "").split()
+    return texts
 
 
 def _dhcp(site: NorthboundRows, switch: Switch) -> Iterable[Row]:
-    return site.rows.get(
-        DHCP, {port[column] for port in switch.ports.values() for column in DHCP_COLUMNS if port[column]}
-    ).values()
+    """Return the DHCP options that the ports of a switch use."""
+    uuids = set()
+    for port in switch.ports.values():
+        for column in DHCP_COLUMNS:
+            if port[column]:
+                uuids.add(port[column])
+    return site.rows.get(DHCP, uuids).values()
 
 
 def _cidrs(site: NorthboundRows, switch: Switch) -> list[SubnetRange]:
@@ -67,16 +88,15 @@ def _cidrs(site: NorthboundRows, switch: Switch) -> list[SubnetRange]:
         *(row["cidr"] for row in _dhcp(site, switch)),
     ]
     for port in switch.ports.values():
-        texts += [
-            *_marked(port, "neutron:cidrs"),
-            *(word for entry in port["addresses"] if "/" in entry for word in entry.split()),
-        ]
-    named = [
-        subnet
-        for subnet in subnets(text for text in texts if "/" in text)
-        if subnet.first < subnet.last and not is_link_local(subnet.first)
-    ]
-    return sorted({*switch.subnets, *named})
+        texts += _marked(port, "neutron:cidrs")
+        for entry in port["addresses"]:
+            if "/" in entry:
+                texts += entry.split()
+    cidrs = set(switch.subnets)
+    for subnet in subnets(text for text in texts if "/" in text):
+        if subnet.first < subnet.last and not is_link_local(subnet.first):
+            cidrs.add(subnet)
+    return sorted(cidrs)
 
 
 class _Balancers:
@@ -90,62 +110,64 @@ class _Balancers:
         self._known: dict[tuple[str, ...], list[Range]] = {}
 
     def of(self, holder: Row) -> list[Range]:
-        """Return the virtual addresses at a switch or router, and the sources of health checks, which follow the port
-        in a mapping.
-        """
+        """Return the virtual addresses at a switch or router, and the source addresses of health checks."""
         key = (*holder["load_balancer"], *holder["load_balancer_group"])
         if key not in self._known:
             rows = self._rows.get(BALANCER, balancers_of(self._rows, holder))
-            texts = [text for row in rows.values() for text in _marked(row, marks.ADDRESSES)]
-            texts += [
-                text.partition(":")[2].strip("[]") for row in rows.values() for text in row["ip_port_mappings"].values()
-            ]
-            self._known[key] = merged(
-                (address, address) for address in (*numbers(set(texts)), *(use.address for use in vips(rows)))
-            )
+            texts = set()
+            for row in rows.values():
+                texts.update(_marked(row, marks.ADDRESSES))
+                for mapping in row["ip_port_mappings"].values():
+                    _port, _colon, source = mapping.partition(":")
+                    texts.add(source.strip("[]"))
+            addresses = [*numbers(texts), *(use.address for use in vips(rows))]
+            self._known[key] = merged((address, address) for address in addresses)
         return self._known[key]
 
 
 def _used(site: NorthboundRows, switch: Switch, balancers: _Balancers) -> Iterator[Range]:
     """Return all addresses that rows at a switch use or reserve, also those outside its subnets."""
-    texts = [
-        *_marked(switch.row, marks.ADDRESSES),
-        *(row["vip"] for row in site.rows.get(FORWARDING, switch.row["forwarding_groups"]).values()),
-    ]
-    texts += [
-        word
-        for row in _dhcp(site, switch)
-        for key in ("router", "server_id")
-        for word in words(row["options"].get(key, ""))
-    ]
-    addresses = [*switch.holders]
-    for port in switch.ports.values():
-        texts += [*_marked(port, "neutron:cidrs", marks.GATEWAYS), *words(option(port, "virtual-ip"))]
-        if port["port_security"] != port["addresses"]:
-            addresses += [
-                one.first for entry in port["port_security"] for one in permitted(entry) if one.first == one.last
-            ]
+    for address in _single_addresses(site, switch):
+        yield address, address
     yield from balancers.of(switch.row)
     for router in site.routers_at(switch):
-        texts += _marked(router.row, marks.ADDRESSES)
-        addresses += [use.address for use in (*router.external_ips, *router.next_hops)]
         yield from balancers.of(router.row)
-    yield from ((address, address) for address in (*addresses, *numbers(set(texts))))
     for text in switch.config.get("exclude_ips", "").split():
-        first, last = number_of(text.partition("..")[0]), number_of(text.rpartition("..")[2])
+        first = number_of(text.partition("..")[0])
+        last = number_of(text.rpartition("..")[2])
         if first is not None and last is not None and first <= last:
             yield first, last
 
 
+def _single_addresses(site: NorthboundRows, switch: Switch) -> list[int]:
+    """Return the addresses that a switch, its ports, its DHCP options and its routers name."""
+    addresses = list(switch.holders)
+    texts = _marked(switch.row, marks.ADDRESSES)
+    texts += [row["vip"] for row in site.rows.get(FORWARDING, switch.row["forwarding_groups"]).values()]
+    for row in _dhcp(site, switch):
+        texts += words(row["options"].get("router", ""))
+        texts += words(row["options"].get("server_id", ""))
+    for port in switch.ports.values():
+        texts += _marked(port, "neutron:cidrs", marks.GATEWAYS)
+        texts += words(option(port, "virtual-ip"))
+        if port["port_security"] != port["addresses"]:
+            for entry in port["port_security"]:
+                addresses += [allowed.first for allowed in permitted(entry) if allowed.first == allowed.last]
+    for router in site.routers_at(switch):
+        texts += _marked(router.row, marks.ADDRESSES)
+        addresses += [use.address for use in (*router.external_ips, *router.next_hops)]
+    return [*addresses, *numbers(set(texts))]
+
+
 def merged(ranges: Iterable[Range]) -> list[Range]:
     """Return sorted ranges that neither overlap nor touch."""
-    found: list[Range] = []
+    joined: list[Range] = []
     for first, last in sorted(ranges):
-        if found and first <= found[-1][1] + 1:
-            found[-1] = found[-1][0], max(last, found[-1][1])
+        if joined and first <= joined[-1][1] + 1:
+            joined[-1] = joined[-1][0], max(last, joined[-1][1])
         else:
-            found.append((first, last))
-    return found
+            joined.append((first, last))
+    return joined
 
 
 def _usage(subnet: SubnetRange, everywhere: Iterable[Range]) -> dict[str, Any]:
@@ -153,15 +175,17 @@ def _usage(subnet: SubnetRange, everywhere: Iterable[Range]) -> dict[str, Any]:
 
     Its first address, and with IPv4 its last one, are never free, except on a point-to-point link.
     """
-    used = [
-        (max(first, subnet.first), min(last, subnet.last))
-        for first, last in everywhere
-        if first <= subnet.last and subnet.first <= last
-    ]
-    reserved = subnet.last - subnet.first > 1
-    start, end = subnet.first + reserved, subnet.last - (reserved and subnet.first < IPV6)
-    gaps = zip([start, *(last + 1 for _first, last in used)], [*(first - 1 for first, _last in used), end])
-    free = [(max(first, start), min(last, end)) for first, last in gaps if max(first, start) <= min(last, end)]
+    used = []
+    for first, last in everywhere:
+        if first <= subnet.last and subnet.first <= last:
+            used.append((max(first, subnet.first), min(last, subnet.last)))
+    start = subnet.first
+    end = subnet.last
+    if end - start > 1:
+        start += 1
+        if subnet.first < IPV6:
+            end -= 1
+    free = _gaps(used, start, end)
     return {
         "cidr": subnet.text,
         "used": _count(used),
@@ -169,6 +193,16 @@ def _usage(subnet: SubnetRange, everywhere: Iterable[Range]) -> dict[str, Any]:
         "used_ranges": _texts(used),
         "free_ranges": _texts(free),
     }
+
+
+def _gaps(used: list[Range], start: int, end: int) -> list[Range]:
+    """Return the ranges from `start` to `end` that are not in the sorted ranges `used`."""
+    gaps = []
+    for first, last in used:
+        gaps.append((start, min(first - 1, end)))
+        start = max(start, last + 1)
+    gaps.append((start, end))
+    return [(first, last) for first, last in gaps if first <= last]
 
 
 def _count(ranges: Iterable[Range]) -> int:

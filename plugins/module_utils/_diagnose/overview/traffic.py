@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from functools import reduce
 from ipaddress import IPv4Address, IPv6Address
+from itertools import product
 from typing import NamedTuple, Optional
 
 from ..._ovn.match.lexer import NumberToken
@@ -67,7 +68,7 @@ def traffic(terms: list[Node], end: str, name_of: Callable[[str, int], str]) -> 
     services: dict[tuple[str, ...], list[_Packets]] = {}
     for service, known in peers.items():
         services.setdefault(tuple(_peer(peer, versions) for peer, versions in known.items()), []).append(service)
-    return [{"services": _services(some), "peers": [*words]} for words, some in services.items()]
+    return [{"services": _services(packets), "peers": list(names)} for names, packets in services.items()]
 
 
 class _Reader(NamedTuple):
@@ -79,7 +80,10 @@ class _Reader(NamedTuple):
         if isinstance(node, And):
             return reduce(_both, map(self.read, node.nodes), [_Packets()])
         if isinstance(node, Or):
-            return [packets for one in node.nodes for packets in self.read(one)]
+            alternatives = []
+            for part in node.nodes:
+                alternatives += self.read(part)
+            return alternatives
         if isinstance(node, Truth):
             return [_Packets()] if node.value else []
         if not isinstance(node, Cmp) or node.bits != node.field.width:
@@ -92,9 +96,8 @@ class _Reader(NamedTuple):
         protocol, _dot, part = field.partition(".")
         if protocol in ("ip4", "ip6") and part == self.end and relation == "==":
             version = int(protocol[-1])
-            return _PREDICATES[protocol]._replace(
-                peer=self.name_of(constant.name, version) if isinstance(constant, Name) else _subnet(constant, version)
-            )
+            peer = self.name_of(constant.name, version) if isinstance(constant, Name) else _subnet(constant, version)
+            return _PREDICATES[protocol]._replace(peer=peer)
         if not isinstance(constant, NumberToken) or constant.mask is not None or relation == "!=":
             raise UnreadableMatch
         value = constant.value
@@ -110,11 +113,9 @@ class _Reader(NamedTuple):
             ">": (value + 1, last),
             ">=": (value, last),
         }[relation]
-        return (
-            _PREDICATES[protocol]._replace(ports=values)
-            if part in ("dst", "type")
-            else _PREDICATES[protocol]._replace(sources=values)
-        )
+        if part in ("dst", "type"):
+            return _PREDICATES[protocol]._replace(ports=values)
+        return _PREDICATES[protocol]._replace(sources=values)
 
 
 def _subnet(constant: Constant, version: int) -> str:
@@ -126,13 +127,17 @@ def _subnet(constant: Constant, version: int) -> str:
     if hosts & (hosts + 1):
         raise UnreadableMatch
     length = bits - hosts.bit_length()
-    return f"{address(constant.value & ~hosts)}{f'/{length}' if hosts else ''}" if length else ""
+    if not length:
+        return ""
+    first = address(constant.value & ~hosts)
+    return f"{first}/{length}" if hosts else str(first)
 
 
-def _both(some: list[_Packets], others: list[_Packets]) -> list[_Packets]:
-    if len(some) * len(others) > _MOST:
+def _both(first: list[_Packets], second: list[_Packets]) -> list[_Packets]:
+    """Return the alternatives of two terms that must both be true."""
+    if len(first) * len(second) > _MOST:
         raise UnreadableMatch
-    return [packets for one in some for other in others if (packets := _common(one, other))]
+    return [packets for one, other in product(first, second) if (packets := _common(one, other))]
 
 
 def _common(one: _Packets, other: _Packets) -> Optional[_Packets]:
@@ -145,32 +150,42 @@ def _common(one: _Packets, other: _Packets) -> Optional[_Packets]:
         return None
     if len({one.protocol, other.protocol} - {""}) > 1 or len({one.peer, other.peer} - {""}) > 1:
         raise UnreadableMatch
-    ports, sources = (
-        (max(a[0], b[0]), min(a[1], b[1])) for a, b in ((one.ports, other.ports), (one.sources, other.sources))
-    )
-    if ports[0] > ports[1] or sources[0] > sources[1]:
+    ports = _overlap(one.ports, other.ports)
+    sources = _overlap(one.sources, other.sources)
+    if ports is None or sources is None:
         return None
     return _Packets(versions, one.protocol or other.protocol, ports, sources, one.peer or other.peer)
+
+
+def _overlap(one: Range, other: Range) -> Optional[Range]:
+    first = max(one[0], other[0])
+    last = min(one[1], other[1])
+    return (first, last) if first <= last else None
 
 
 def _peer(peer: str, versions: frozenset[int]) -> str:
     if versions == _BOTH:
         return peer or "anywhere"
-    return f"any IPv{min(versions)} address" if not peer else f"{peer} (IPv{min(versions)})" if " " in peer else peer
+    if not peer:
+        return f"any IPv{min(versions)} address"
+    if " " in peer:  # a set or a group; an address shows its version by itself
+        return f"{peer} (IPv{min(versions)})"
+    return peer
 
 
 def _services(services: Iterable[_Packets]) -> list[str]:
     ports: dict[tuple[str, Range], list[Range]] = {}
     for service in services:
         name = _NAMED.get((service.protocol, service.sources, service.ports))
-        ports.setdefault((name, _ALL) if name else (service.protocol, service.sources), []).append(
-            _ALL if name else service.ports
-        )
-    found = []
+        if name:
+            ports.setdefault((name, _ALL), []).append(_ALL)
+        else:
+            ports.setdefault((service.protocol, service.sources), []).append(service.ports)
+    texts = []
     for (protocol, sources), ranges in ports.items():
         first, second = (" type ", " code ") if protocol == "icmp" else (" ", " with source port ")
-        found.append(f"{protocol or 'any protocol'}{_numbers(first, ranges)}{_numbers(second, [sources])}")
-    return found
+        texts.append(f"{protocol or 'any protocol'}{_numbers(first, ranges)}{_numbers(second, [sources])}")
+    return texts
 
 
 def _numbers(prefix: str, ranges: list[Range]) -> str:

@@ -1,8 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the Northbound rows for which the Southbound rejects the transactions of ovn-northd, so that it applies no
-change of any network.
+"""Find the Northbound rows for which the Southbound rejects the transactions of ovn-northd.
+
+As long as one exists, no change of any network takes effect.
 """
 
 from __future__ import annotations
@@ -16,19 +17,17 @@ from .read import native_rows
 
 
 def rejected(northbound: Client) -> Iterator[str]:
-    """Return a text for each route that ovn-northd writes twice, and for each row that leads to the same name in the
-    Southbound as another one.
-    """
+    """Return a text for each route that ovn-northd writes twice, and for each name that two rows lead to."""
     yield from sorted(stored_equal_routes(northbound))
     columns: dict[str, dict[str, None]] = {}
     for claim in CLAIMS:
         columns.setdefault(claim.table, {}).update(dict.fromkeys(claim.columns))
-    selects = [Select(table, (), tuple(some)) for table, some in columns.items()]
-    first: dict[UniqueName, str] = {}
+    selects = [Select(table, (), tuple(needed)) for table, needed in columns.items()]
+    first_owner: dict[UniqueName, str] = {}
     for table, rows in zip(columns, native_rows(northbound, *selects)):
         for row in rows:
             label = f'{table} "{row["name"]}"'
             for name, claim in names(table, row).items():
-                other = f"ovn-northd's own {name.kind}" if is_reserved(name) else first.setdefault(name, label)
+                other = f"ovn-northd's own {name.kind}" if is_reserved(name) else first_owner.setdefault(name, label)
                 if other != label and claim.unique:
                     yield f"{label}: {PROBLEMS[name.kind].format(name=name.name, other=other)}"

@@ -11,7 +11,7 @@ import time
 import zipfile
 import zlib
 from collections.abc import Mapping, Sequence
-from typing import IO, Any
+from typing import IO, Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import (
@@ -25,7 +25,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.p
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.secrets import clean_text
 
 from .destination import file_name
-from .store import Sent, kept
+from .store import Sent, SentFiles
 
 _LISTED = 300  # bytes that a file needs beside its content: in the index of the ZIP file, and in the table of contents
 _SHOWN = 8  # reasons in the summary
@@ -36,7 +36,8 @@ class _Archive:
     """A ZIP file within a size, and what it has and lacks."""
 
     def __init__(self, file: zipfile.ZipFile, size: int) -> None:
-        self._file, self._left = file, size - size // 20  # the rest is for the list of missing files
+        self._file = file
+        self._left = size - size // 20  # the rest is for the list of missing files
         self.files: list[Entry] = []
         self.missing: list[Entry] = []
 
@@ -77,21 +78,28 @@ class _Archive:
 
 
 def pack(
-    file: IO[bytes], size: int, health: Mapping[str, Any], hosts: Sequence[str], left_out: Sequence[str]
+    file: IO[bytes],
+    store: SentFiles,
+    size: int,
+    health: Mapping[str, Any],
+    hosts: Sequence[str],
+    left_out: Sequence[str],
 ) -> dict[str, Any]:
     """Write the archive, the most important files first, and return its table of contents."""
     with zipfile.ZipFile(file, "w") as packed:
         archive = _Archive(packed, size)
         _add_health(archive, _cleaned(health))
         for database in DATABASES:
-            _add_database(archive, database)
+            _add_database(archive, DATABASES[database], store.kept("", database))
         directories = _directories([*hosts, *left_out])
         for host in hosts:
-            sent = kept(host)
-            if sent and not sent.failure:
-                archive.add_sent(directories[host], sent, 2 * LARGEST_FILE)
+            sent = store.kept(host)
+            if not sent:
+                archive.lack(directories[host], "the host has sent nothing in time")
+            elif sent.failure:
+                archive.lack(directories[host], sent.failure)
             else:
-                archive.lack(directories[host], sent.failure if sent else "the host has sent nothing in time")
+                archive.add_sent(directories[host], sent, 2 * LARGEST_FILE)
         for host in left_out:
             archive.lack(directories[host], "not selected by --limit or ovn_collect_chassis")
         contents = {
@@ -111,7 +119,9 @@ def _cleaned(value: Any) -> Any:
         return {key: _cleaned(item) for key, item in value.items()}
     if isinstance(value, (list, tuple)):
         return [_cleaned(item) for item in value]
-    return clean_text(value.encode(errors="replace")).decode(errors="replace") if isinstance(value, str) else value
+    if isinstance(value, str):
+        return clean_text(value.encode(errors="replace")).decode(errors="replace")
+    return value
 
 
 def _add_health(archive: _Archive, health: Mapping[str, Any]) -> None:
@@ -122,8 +132,7 @@ def _add_health(archive: _Archive, health: Mapping[str, Any]) -> None:
         archive.lack("health.txt", "the health check has made no report")
 
 
-def _add_database(archive: _Archive, database: str) -> None:
-    name, sent = DATABASES[database], kept("", database)
+def _add_database(archive: _Archive, name: str, sent: Optional[Sent]) -> None:
     if not sent:
         archive.lack(name, "no central host of the run could be read")
     elif name not in sent.files:
@@ -135,33 +144,26 @@ def _add_database(archive: _Archive, database: str) -> None:
 
 def _directories(hosts: Sequence[str]) -> dict[str, str]:
     """Return a directory of its own for each host, also on file systems that ignore case."""
-    found: dict[str, str] = {}
+    directories: dict[str, str] = {}
     taken: set[str] = set()
     for number, host in enumerate(hosts):
         name = file_name(host)
-        found[host] = f"hosts/{name}+{number}/" if name.lower() in taken else f"hosts/{name}/"
+        directories[host] = f"hosts/{name}+{number}/" if name.lower() in taken else f"hosts/{name}/"
         taken.add(name.lower())
-    return found
+    return directories
 
 
 def _as_text(contents: Mapping[str, Any]) -> str:
-    missing = [f"  {entry['name']}: {entry['why']}" for entry in contents["missing"]]
-    files = [
-        f"  {entry['name']}, {entry['bytes']} bytes" + (f": {entry['note']}" if entry["note"] else "")
-        for entry in contents["files"]
-    ]
-    return "\n".join(
-        [
-            f"Written by northbound.ovn.collect at {contents['time']}.",
-            "",
-            "Missing:",
-            *(missing or ["  nothing"]),
-            "",
-            "Files:",
-            *files,
-            "",
-        ]
-    )
+    lines = [f"Written by northbound.ovn.collect at {contents['time']}.", "", "Missing:"]
+    for entry in contents["missing"]:
+        lines.append(f"  {entry['name']}: {entry['why']}")
+    if not contents["missing"]:
+        lines.append("  nothing")
+    lines += ["", "Files:"]
+    for entry in contents["files"]:
+        note = f": {entry['note']}" if entry["note"] else ""
+        lines.append(f"  {entry['name']}, {entry['bytes']} bytes{note}")
+    return "\n".join(lines) + "\n"
 
 
 def summary(contents: Mapping[str, Any]) -> list[str]:
@@ -172,5 +174,8 @@ def summary(contents: Mapping[str, Any]) -> list[str]:
         reasons.setdefault(entry["why"], []).append(entry["name"])
     lines += [f"Missing: {few(names)}: {why}" for why, names in reasons.items()][:_SHOWN]
     cut = sum(1 for entry in contents["files"] if entry["note"] and entry["name"].startswith("hosts/"))
-    lines += [f"The size limit has cut {cut} files of hosts."] if cut else []
-    return lines + (["contents.txt in the archive lists all missing files."] if len(reasons) > _SHOWN else [])
+    if cut:
+        lines.append(f"The size limit has cut {cut} files of hosts.")
+    if len(reasons) > _SHOWN:
+        lines.append("contents.txt in the archive lists all missing files.")
+    return lines

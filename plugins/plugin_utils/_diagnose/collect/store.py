@@ -12,10 +12,9 @@ import hashlib
 import json
 import os
 import shutil
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
-from ansible import constants
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import DATABASES
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.catalog import NAMES
@@ -33,42 +32,55 @@ class Sent(NamedTuple):
     failure: str
 
 
-def _directory() -> str:
-    return os.path.join(constants.DEFAULT_LOCAL_TMP, "ovn-evidence")
-
-
-def _path(host: str, database: Optional[str]) -> str:
-    return os.path.join(_directory(), hashlib.sha256(json.dumps([database] if database else host).encode()).hexdigest())
-
-
 def _line(text: object) -> str:
     return printable(" ".join(str(text).split())[:_REASON]).encode(errors="replace").decode()
 
 
-def keep(host: str, database: Optional[str], result: Mapping[str, Any]) -> None:
-    """Keep the result of the module evidence_fetch. Only the files that this collection knows are taken from it."""
-    names = [DATABASES[database]] if database else NAMES
-
-    def known(key: str) -> dict[str, str]:
-        given = result.get(key)
-        return {name: str(given[name]) for name in names if name in given} if isinstance(given, Mapping) else {}
-
-    notes, missing = ({name: _line(text) for name, text in known(key).items()} for key in ("notes", "missing"))
-    failure = _line(result.get("msg") or "the module has failed") if result.get("failed") else ""
-    os.makedirs(_directory(), mode=0o700, exist_ok=True)
-    with open(_path(host, database), "w", encoding="utf-8") as file:
-        json.dump(Sent(host, known("files"), notes, missing, failure), file)
+def _known(given: object, names: Iterable[str]) -> dict[str, str]:
+    """Return the texts with these names in a part of a module's result, whatever type it has."""
+    if not isinstance(given, Mapping):
+        return {}
+    return {name: str(given[name]) for name in names if name in given}
 
 
-def kept(host: str, database: Optional[str] = None) -> Optional[Sent]:
-    """Return what a host has sent about itself, or what the last host has sent of a database."""
-    try:
-        with open(_path(host, database), encoding="utf-8") as file:
-            return Sent(*json.load(file))
-    except (OSError, ValueError):
-        return None
+class SentFiles:
+    """What the hosts have sent in this run.
 
+    :param run_directory: the temporary directory of the run on the controller.
+    """
 
-def clear() -> None:
-    """Forget everything."""
-    shutil.rmtree(_directory(), ignore_errors=True)
+    def __init__(self, run_directory: str) -> None:
+        self._directory = os.path.join(run_directory, "ovn-evidence")
+
+    def keep(self, host: str, database: Optional[str], result: Mapping[str, Any]) -> None:
+        """Keep the result of the module evidence_fetch. Only the files that this collection knows are taken from it."""
+        names = [DATABASES[database]] if database else NAMES
+        failure = ""
+        if result.get("failed"):
+            failure = _line(result.get("msg") or "the module has failed")
+        sent = Sent(
+            host=host,
+            files=_known(result.get("files"), names),
+            notes={name: _line(text) for name, text in _known(result.get("notes"), names).items()},
+            missing={name: _line(text) for name, text in _known(result.get("missing"), names).items()},
+            failure=failure,
+        )
+        os.makedirs(self._directory, mode=0o700, exist_ok=True)
+        with open(self._path(host, database), "w", encoding="utf-8") as file:
+            json.dump(sent, file)
+
+    def kept(self, host: str, database: Optional[str] = None) -> Optional[Sent]:
+        """Return what a host has sent about itself, or what the last host has sent of a database."""
+        try:
+            with open(self._path(host, database), encoding="utf-8") as file:
+                return Sent(*json.load(file))
+        except (OSError, ValueError):
+            return None
+
+    def clear(self) -> None:
+        """Forget everything."""
+        shutil.rmtree(self._directory, ignore_errors=True)
+
+    def _path(self, host: str, database: Optional[str]) -> str:
+        key = json.dumps([database] if database else host)  # a host can have the name of a database
+        return os.path.join(self._directory, hashlib.sha256(key.encode()).hexdigest())

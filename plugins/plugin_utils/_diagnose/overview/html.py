@@ -10,6 +10,7 @@ import hashlib
 from base64 import b64encode
 from collections import deque
 from dataclasses import dataclass, field
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -38,43 +39,51 @@ class PictureNode:
     others: list[PictureNode] = field(default_factory=list)
 
 
+Links = dict[PictureNode, dict[PictureNode, list[Row]]]  # the neighbors of each node, with the ports between the two
+
+
 def forest(result: Row) -> list[PictureNode]:
-    """Return the roots of the picture: the subnets to which default routes lead out of OVN, and then whatever those do
-    not reach.
-    """
-    subnets = {row["name"]: PictureNode("subnet", row, number) for number, row in enumerate(result["subnets"])}
-    routers = {row["name"]: PictureNode("router", row, number) for number, row in enumerate(result["routers"])}
-    links: dict[PictureNode, dict[PictureNode, list[Row]]] = {
-        node: {} for node in (*routers.values(), *subnets.values())
-    }
-    for router in routers.values():
-        for port in router.row["ports"]:
-            other = subnets.get(port["subnet"]) or routers.get(port["peer"])
-            if other:
-                links[other].setdefault(router, []).append(port)
-                links[router].setdefault(other, []).extend([port] if other.kind == "subnet" else [])
+    """Return the roots of the picture: first the subnets to which default routes lead out of OVN, then the rest."""
+    links = _links(result)
 
-    def rank(node: PictureNode) -> tuple[bool, bool]:
-        is_uplink = any(port["default_via"] for ports in links[node].values() for port in ports)
-        return (False, not is_uplink) if node.row.get("physical") else (True, node.kind == "subnet")
+    def rank(node: PictureNode) -> int:
+        if node.row.get("physical"):
+            ports = chain.from_iterable(links[node].values())
+            return 0 if any(port["default_via"] for port in ports) else 1
+        return 2 if node.kind == "router" else 3
 
-    roots, placed = [], set[PictureNode]()
+    roots = []
+    placed: set[PictureNode] = set()
     for root in sorted(links, key=rank):
         if root not in placed:
             roots += _trees(root, links, placed)
     return roots
 
 
-def _trees(
-    root: PictureNode, links: dict[PictureNode, dict[PictureNode, list[Row]]], placed: set[PictureNode]
-) -> list[PictureNode]:
+def _links(result: Row) -> Links:
+    subnets = {row["name"]: PictureNode("subnet", row, number) for number, row in enumerate(result["subnets"])}
+    routers = {row["name"]: PictureNode("router", row, number) for number, row in enumerate(result["routers"])}
+    links: Links = {node: {} for node in (*routers.values(), *subnets.values())}
+    for router in routers.values():
+        for port in router.row["ports"]:
+            other = subnets.get(port["subnet"]) or routers.get(port["peer"])
+            if not other:
+                continue
+            links[other].setdefault(router, []).append(port)
+            ports_to_other = links[router].setdefault(other, [])
+            if other.kind == "subnet":  # a subnet has no ports of its own
+                ports_to_other.append(port)
+    return links
+
+
+def _trees(root: PictureNode, links: Links, placed: set[PictureNode]) -> list[PictureNode]:
     """Place all that a node is connected to, the nearest ones first."""
     roots = [root]
     placed.add(root)
     waiting = deque([(root, root, 1)])
     while waiting:
         node, parent, depth = waiting.popleft()
-        for other in sorted(links[node].keys() - {parent}, key=lambda one: (one.kind, one.number)):
+        for other in sorted(links[node].keys() - {parent}, key=lambda neighbor: (neighbor.kind, neighbor.number)):
             if other in placed:
                 node.others.append(other)
             elif depth < _DEPTH:
@@ -93,11 +102,15 @@ def _finalize(value: Any) -> Any:
     return one_line(value) if isinstance(value, str) and not hasattr(value, "__html__") else value
 
 
+def _read(name: str) -> str:
+    return Path(__file__).with_name(name).read_text(encoding="utf-8")
+
+
 def html(overview: Overview) -> str:
     """Return the page. Its policy lets a browser run only the search, and load nothing."""
-    style, script, template = (
-        Path(__file__).with_name(name).read_text(encoding="utf-8") for name in ("page.css", "page.js", "page.html.j2")
-    )
+    style = _read("page.css")
+    script = _read("page.js")
+    template = _read("page.html.j2")
     environment = jinja2.Environment(
         autoescape=True, undefined=jinja2.StrictUndefined, trim_blocks=True, lstrip_blocks=True, finalize=_finalize
     )

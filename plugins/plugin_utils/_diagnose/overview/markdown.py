@@ -20,6 +20,7 @@ from .tables import (
     Cell,
     FixedText,
     Overview,
+    Row,
     Table,
     counted,
     cut,
@@ -27,7 +28,9 @@ from .tables import (
     states,
 )
 
-_LINES, _CHARACTERS = 500, 50000  # Mermaid refuses a larger picture
+# Mermaid refuses a larger picture
+_LINES = 500
+_CHARACTERS = 50000
 _LISTED = 20  # texts in a cell
 
 
@@ -46,9 +49,8 @@ def _blocks(overview: Overview) -> Iterator[str]:
         yield f"> {NO_SOUTHBOUND}"
     if result["subnets"] or result["routers"]:
         yield _picture(overview)
-    yield from _section(
-        "## Subnets", overview.subnets, OTHER_HOSTS * any(subnet["other_hosts"] for subnet in result["subnets"])
-    )
+    has_other_hosts = any(subnet["other_hosts"] for subnet in result["subnets"])
+    yield from _section("## Subnets", overview.subnets, OTHER_HOSTS if has_other_hosts else "")
     if overview.workloads:
         yield "## Workloads"
     for table in overview.workloads.values():
@@ -67,15 +69,17 @@ def _blocks(overview: Overview) -> Iterator[str]:
 
 
 def _section(heading: str, table: Table, note: str = "") -> list[str]:
-    return [*filter(None, (heading, note, _table(table)))] if table.rows else []
+    if not table.rows:
+        return []
+    if note:
+        return [heading, note, _table(table)]
+    return [heading, _table(table)]
 
 
 def _table(table: Table) -> str:
-    rows = [
-        table.columns,
-        ["---"] * len(table.columns),
-        *([_cell(cell, _in_cell) for cell in row] for row in table.rows),
-    ]
+    rows = [table.columns, ["---"] * len(table.columns)]
+    for cells in table.rows:
+        rows.append([_cell(cell, _in_cell) for cell in cells])
     return "\n".join(f"| {' | '.join(row)} |" for row in rows)
 
 
@@ -103,34 +107,53 @@ def _picture(overview: Overview) -> str:
 
 def _graph(overview: Overview, named: int) -> Graph:
     """Return the picture, with the workloads of each subnet by name if it has at most `named`."""
-    graph, subnets = Graph(), {}
+    graph = Graph()
+    subnets = {}
     networks: dict[str, str] = {}
     for subnet in overview.result["subnets"]:
-        part = subnets[subnet["name"]] = graph.add(
-            "switch", one_line(subnet["name"]), *cut([cidr["cidr"] for cidr in subnet["cidrs"]])
-        )
-        for one in subnet["physical"]:
-            if one["network"] not in networks:
-                networks[one["network"]] = graph.add("network", "physical network", one_line(one["network"]))
-            graph.lines.append((networks[one["network"]], part, f"VLAN {one['vlan']}" if one["vlan"] else ""))
-        members = overview.members[subnet["name"]]
-        labels = (
-            [(one_line(row["name"]), *cut(row["addresses"])) for row in members]
-            if len(members) <= named
-            else [(counted(len(members), "workload"),)]
-        )
-        graph.lines += [(part, graph.add("port", *label), "") for label in labels]
-    routers = {
-        row["name"]: graph.add("router", one_line(row["name"]), *["disabled"] * (not row["enabled"]))
-        for row in overview.result["routers"]
-    }
-    outside = {subnet["name"] for subnet in overview.result["subnets"] if subnet["physical"]}
-    for router in overview.result["routers"]:
-        for port in router["ports"]:
-            own, label = routers[router["name"]], ", ".join([*port["addresses"], *["disabled"] * (not port["enabled"])])
-            if port["subnet"] in subnets:
-                other = subnets[port["subnet"]]
-                graph.lines.append((other, own, label) if port["subnet"] in outside else (own, other, label))
-            elif port["peer"] in routers and router["name"] < port["peer"]:
-                graph.lines.append((own, routers[port["peer"]], label))
+        cidrs = [cidr["cidr"] for cidr in subnet["cidrs"]]
+        part = graph.add("switch", one_line(subnet["name"]), *cut(cidrs))
+        subnets[subnet["name"]] = part
+        for physical in subnet["physical"]:
+            network = physical["network"]
+            if network not in networks:
+                networks[network] = graph.add("network", "physical network", one_line(network))
+            graph.lines.append((networks[network], part, f"VLAN {physical['vlan']}" if physical["vlan"] else ""))
+        _add_workloads(graph, part, overview.members[subnet["name"]], named)
+    _add_routers(graph, overview.result, subnets)
     return graph
+
+
+def _add_workloads(graph: Graph, subnet: str, workloads: list[Row], named: int) -> None:
+    if len(workloads) > named:
+        graph.lines.append((subnet, graph.add("port", counted(len(workloads), "workload")), ""))
+        return
+    for workload in workloads:
+        part = graph.add("port", one_line(workload["name"]), *cut(workload["addresses"]))
+        graph.lines.append((subnet, part, ""))
+
+
+def _add_routers(graph: Graph, result: Row, subnets: dict[str, str]) -> None:
+    """Add the routers, and their lines to subnets and to each other.
+
+    :param subnets: the part of each subnet.
+    """
+    routers = {}
+    for router in result["routers"]:
+        routers[router["name"]] = graph.add("router", one_line(router["name"]), *_state(router))
+    outside = {subnet["name"] for subnet in result["subnets"] if subnet["physical"]}
+    for router in result["routers"]:
+        part = routers[router["name"]]
+        for port in router["ports"]:
+            label = ", ".join([*port["addresses"], *_state(port)])
+            if port["subnet"] in outside:
+                graph.lines.append((subnets[port["subnet"]], part, label))
+            elif port["subnet"] in subnets:
+                graph.lines.append((part, subnets[port["subnet"]], label))
+            elif port["peer"] in routers and router["name"] < port["peer"]:
+                graph.lines.append((part, routers[port["peer"]], label))
+
+
+def _state(row: Row) -> list[str]:
+    """Return the words that the label of a router or port has for its state."""
+    return [] if row["enabled"] else ["disabled"]

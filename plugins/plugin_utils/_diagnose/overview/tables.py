@@ -10,7 +10,7 @@ A cell is a list of texts. Only `FixedText` are our own; each other text can com
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -95,7 +95,9 @@ def counted(number: int, noun: str) -> str:
 
 def cut(cell: Cell, most: int = FEW) -> Cell:
     """Return the first texts of a cell, and the number of the others."""
-    return cell if len(cell) <= most + 1 else [*cell[:most], FixedText(f"and {len(cell) - most:,} more")]
+    if len(cell) <= most + 1:
+        return cell
+    return [*cell[:most], FixedText(f"and {len(cell) - most:,} more")]
 
 
 def states(workloads: Iterable[Row]) -> list[tuple[str, int]]:
@@ -106,7 +108,10 @@ def states(workloads: Iterable[Row]) -> list[tuple[str, int]]:
 
 def physical(subnet: Row) -> list[str]:
     """Return the physical networks of a subnet."""
-    return [f"{one['network']}, VLAN {one['vlan']}" if one["vlan"] else one["network"] for one in subnet["physical"]]
+    return [
+        f"{place['network']}, VLAN {place['vlan']}" if place["vlan"] else place["network"]
+        for place in subnet["physical"]
+    ]
 
 
 def _state(text: str) -> Cell:
@@ -132,20 +137,22 @@ class Overview:
     @cached_property
     def members(self) -> dict[str, list[Row]]:
         """The workloads by subnet."""
-        found: dict[str, list[Row]] = {subnet["name"]: [] for subnet in self.result["subnets"]}
+        by_subnet: dict[str, list[Row]] = {subnet["name"]: [] for subnet in self.result["subnets"]}
         for workload in self.result["workloads"]:
-            found[workload["subnet"]].append(workload)
-        return found
+            by_subnet[workload["subnet"]].append(workload)
+        return by_subnet
 
     @cached_property
     def subnets(self) -> Table:
         """A row for each CIDR, with the largest free range first."""
         rows: list[Sequence[Cell]] = []
         for subnet in self.result["subnets"]:
-            name = [subnet["name"], *[FixedText("can have other hosts")] * subnet["other_hosts"]]
+            name = [subnet["name"]]
+            if subnet["other_hosts"]:
+                name.append(FixedText("can have other hosts"))
             for cidr in subnet["cidrs"]:
                 used = Share(_number(cidr["used"]))
-                used.percent = -(-100 * cidr["used"] // (cidr["used"] + cidr["free"]))
+                used.percent = -(-100 * cidr["used"] // (cidr["used"] + cidr["free"]))  # rounded up
                 free = sorted(cidr["free_ranges"], key=_size, reverse=True)
                 rows.append(
                     (name, [cidr["cidr"]], [used], [FixedText(_number(cidr["free"]))], cidr["used_ranges"], free)
@@ -158,15 +165,17 @@ class Overview:
     def workloads(self) -> dict[str, Table]:
         """A table for each subnet."""
         columns = ("Workload", "State", "Chassis", "Addresses", "Floating IPs", "Groups", "MAC")
-        return {
-            name: Table(columns, [*map(self._workload, members)], name)
-            for name, members in self.members.items()
-            if members
-        }
+        tables = {}
+        for subnet, members in self.members.items():
+            if members:
+                tables[subnet] = Table(columns, [self._workload(row) for row in members], subnet)
+        return tables
 
     def _workload(self, row: Row) -> Sequence[Cell]:
         chassis = [row["chassis"]] if row["chassis"] else self._unknown
-        names = [row["name"], *([] if row["port"] == row["name"] else [row["port"]])]
+        names = [row["name"]]
+        if row["port"] != row["name"]:
+            names.append(row["port"])
         return (
             names,
             _state(row["state"]),
@@ -185,65 +194,41 @@ class Overview:
             kind = FixedText(_NAT[row["type"]] + (", for some packets" if row["conditional"] else ""))
             rows.append(([row["external_ip"]], [kind], [row["router"]], [_target(row["logical_ip"], row["workload"])]))
         for row in self.result["load_balancers"]:
-            backends = [_target(backend["address"], backend["workload"]) for backend in row["backends"]] or [
-                FixedText("no backend")
-            ]
+            backends = [_target(backend["address"], backend["workload"]) for backend in row["backends"]]
             address = f"{row['vip']} {row['protocol']}" if row["protocol"] else row["vip"]
-            rows.append(
-                ([address], [FixedText("forward" if row["forward"] else "load balancer")], [row["name"]], backends)
-            )
+            kind = FixedText("forward" if row["forward"] else "load balancer")
+            rows.append(([address], [kind], [row["name"]], backends or [FixedText("no backend")]))
         return Table(("Address", "Kind", "Name", "Inside"), sorted(rows, key=lambda row: row[1][0].casefold()))
 
     @cached_property
     def gateways(self) -> Table:
         """The active chassis of each gateway."""
-        rows: list[Sequence[Cell]] = [
-            (
-                [row["router"]],
-                _state(row["state"]),
-                [row["active"]] if row["active"] else self._unknown,
-                row["chassis"],
-                row["addresses"],
-            )
-            for row in self.result["gateways"]
-        ]
+        rows: list[Sequence[Cell]] = []
+        for row in self.result["gateways"]:
+            active = [row["active"]] if row["active"] else self._unknown
+            rows.append(([row["router"]], _state(row["state"]), active, row["chassis"], row["addresses"]))
         return Table(("Router", "State", "Active chassis", "Candidates", "Addresses"), rows)
 
     @cached_property
     def chassis(self) -> Table:
         """What is bound to each chassis."""
-        found: dict[str, tuple[list[str], list[str]]] = {}
-        for side, (part, key, name) in enumerate((("workloads", "chassis", "name"), ("gateways", "active", "router"))):
-            for row in self.result[part]:
-                if row[key]:
-                    found.setdefault(row[key], ([], []))[side].append(row[name])
-        return Table(
-            ("Chassis", "Workloads", "Gateways"), [([name], *found[name]) for name in sorted(found, key=natural)]
-        )
+        workloads: dict[str, list[str]] = {}
+        for workload in self.result["workloads"]:
+            if workload["chassis"]:
+                workloads.setdefault(workload["chassis"], []).append(workload["name"])
+        gateways: dict[str, list[str]] = {}
+        for gateway in self.result["gateways"]:
+            if gateway["active"]:
+                gateways.setdefault(gateway["active"], []).append(gateway["router"])
+        rows: list[Sequence[Cell]] = []
+        for name in sorted({**workloads, **gateways}, key=natural):
+            rows.append(([name], workloads.get(name, []), gateways.get(name, [])))
+        return Table(("Chassis", "Workloads", "Gateways"), rows)
 
     @cached_property
     def routers(self) -> Table:
         """What each router connects."""
-        rows: list[Sequence[Cell]] = []
-        for router in self.result["routers"]:
-            ports = [port for port in router["ports"] if port["enabled"] and router["enabled"]]
-            ends = [
-                *dict.fromkeys(
-                    port["subnet"] or f"router {port['peer']}" for port in ports if port["subnet"] or port["peer"]
-                )
-            ]
-            policies = [
-                Match(f"{policy['priority']} {policy['action']}: {policy['match']}") for policy in router["policies"]
-            ]
-            hops = [hop for port in ports for hop in port["default_via"]]
-            rows.append(
-                (
-                    [router["name"]],
-                    sorted(ends, key=natural) if router["enabled"] else _state("disabled"),
-                    hops,
-                    policies,
-                )
-            )
+        rows = [_router(router) for router in self.result["routers"]]
         return Table(("Router", "Connects", "Default route", "Policies"), rows)
 
     @cached_property
@@ -251,8 +236,10 @@ class Overview:
         """A table for each group and each switch with ACLs."""
         columns = ("Action", "Direction", "Packets", "Priority")
         return [
-            Table(columns, [*_rules(one["rules"])], one["name"], _KINDS[one["kind"]], one["workloads"])
-            for one in self.result["acls"]
+            Table(
+                columns, list(map(_rule, holder["rules"])), holder["name"], _KINDS[holder["kind"]], holder["workloads"]
+            )
+            for holder in self.result["acls"]
         ]
 
     @cached_property
@@ -260,12 +247,12 @@ class Overview:
         """The workloads that no ACL filters, by subnet and direction."""
         rows: list[Sequence[Cell]] = []
         for subnet, members in self.members.items():
-            found: dict[str, list[str]] = {}
+            by_directions: dict[str, list[str]] = {}
             for workload in members:
-                found.setdefault(" and ".join(workload["unfiltered"]), []).append(workload["name"])
-            rows += [
-                ([subnet], [FixedText(directions)], names) for directions, names in sorted(found.items()) if directions
-            ]
+                by_directions.setdefault(" and ".join(workload["unfiltered"]), []).append(workload["name"])
+            for directions, names in sorted(by_directions.items()):
+                if directions:
+                    rows.append(([subnet], [FixedText(directions)], names))
         return Table(("Subnet", "Not filtered", "Workloads"), rows)
 
 
@@ -273,20 +260,35 @@ def _target(address: str, workload: str | None) -> str:
     return f"{workload} ({address})" if workload else address
 
 
-def _rules(rules: Iterable[Row]) -> Iterator[Sequence[Cell]]:
-    for rule in rules:
-        word = "from" if rule["direction"] == "ingress" else "to"
-        packets = [f"{', '.join(one['services'])} {word} {', '.join(one['peers'])}" for one in rule["traffic"]] or [
-            Match(rule["match"])
-        ]
-        action = [
-            *_state("allow" if rule["action"].startswith("allow") else rule["action"]),
-            *map(FixedText, _REPLIES.get(rule["action"], ())),
-        ]
-        direction = [FixedText(rule["direction"]), *[FixedText("after load balancing")] * rule["after_lb"]]
-        yield (
-            action,
-            direction,
-            packets,
-            [FixedText(f"{rule['priority']}, tier {rule['tier']}" if rule["tier"] else rule["priority"])],
-        )
+def _router(router: Row) -> Sequence[Cell]:
+    policies = [Match(f"{policy['priority']} {policy['action']}: {policy['match']}") for policy in router["policies"]]
+    if not router["enabled"]:
+        return [router["name"]], _state("disabled"), [], policies
+    neighbors = []
+    hops = []
+    for port in router["ports"]:
+        if not port["enabled"]:
+            continue
+        hops += port["default_via"]
+        if port["subnet"]:
+            neighbors.append(port["subnet"])
+        elif port["peer"]:
+            neighbors.append(f"router {port['peer']}")
+    return [router["name"]], sorted(dict.fromkeys(neighbors), key=natural), hops, policies
+
+
+def _rule(rule: Row) -> Sequence[Cell]:
+    action = list(_state("allow" if rule["action"].startswith("allow") else rule["action"]))
+    action += map(FixedText, _REPLIES.get(rule["action"], ()))
+
+    direction = [FixedText(rule["direction"])]
+    if rule["after_lb"]:
+        direction.append(FixedText("after load balancing"))
+
+    word = "from" if rule["direction"] == "ingress" else "to"
+    packets = [f"{', '.join(part['services'])} {word} {', '.join(part['peers'])}" for part in rule["traffic"]]
+    if not packets:
+        packets = [Match(rule["match"])]
+
+    priority = f"{rule['priority']}, tier {rule['tier']}" if rule["tier"] else rule["priority"]
+    return action, direction, packets, [FixedText(priority)]

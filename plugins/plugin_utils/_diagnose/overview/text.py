@@ -16,36 +16,43 @@ _WIDEST = 60  # a longer cell does not widen its column
 
 def text(overview: Overview) -> str:
     """Return what is where: subnets, workloads, translated addresses and gateways."""
-    subnets = Table(
-        ("Subnet", "CIDR", "Used", "Free", "Largest free range"),
-        [(row[0][:1], *row[1:4], row[5][:1]) for row in overview.subnets.rows],
-    )
-    blocks = [
-        "\n".join(_lines(table))
-        for table in (subnets, _workloads(overview), overview.services, overview.gateways)
-        if table.rows
-    ]
-    notes = [] if overview.result["southbound"] else [NO_SOUTHBOUND]
-    return "\n\n".join([*(blocks or ["The Northbound has no switch."]), *notes]) + "\n"
+    blocks = []
+    for table in (_subnets(overview), _workloads(overview), overview.services, overview.gateways):
+        if table.rows:
+            blocks.append("\n".join(_lines(table)))
+    if not blocks:
+        blocks.append("The Northbound has no switch.")
+    if not overview.result["southbound"]:
+        blocks.append(NO_SOUTHBOUND)
+    return "\n\n".join(blocks) + "\n"
+
+
+def _subnets(overview: Overview) -> Table:
+    """Return the subnets with only their name, and their largest free range."""
+    rows: list[Sequence[Cell]] = []
+    for names, cidr, used, free, _used_ranges, free_ranges in overview.subnets.rows:
+        rows.append((names[:1], cidr, used, free, free_ranges[:1]))
+    return Table(("Subnet", "CIDR", "Used", "Free", "Largest free range"), rows)
 
 
 def _workloads(overview: Overview) -> Table:
     """Return the workloads of all subnets, with their owners if these differ."""
     columns = ("Workload", "Subnet", "State", "Chassis", "Addresses", "Floating IPs")
-    rows: list[Sequence[Cell]] = [
-        (row[0][:1], [table.name], *row[1:5]) for table in overview.workloads.values() for row in table.rows
-    ]
-    owners = [workload["owner"] or "" for members in overview.members.values() for workload in members]
+    rows: list[Sequence[Cell]] = []
+    owners = []
+    for subnet, table in overview.workloads.items():
+        for names, state, chassis, addresses, floating_ips, _groups, _mac in table.rows:
+            rows.append((names[:1], [subnet], state, chassis, addresses, floating_ips))
+        owners += [workload["owner"] or "" for workload in overview.members[subnet]]
     if len(set(owners)) < 2:
         return Table(columns, rows)
     return Table((*columns, "Owner"), [(*row, [owner]) for row, owner in zip(rows, owners)])
 
 
 def _lines(table: Table) -> Iterator[str]:
-    rows = [
-        [column.upper() for column in table.columns],
-        *([one_line(", ".join(cut(cell))) or "-" for cell in row] for row in table.rows),
-    ]
+    rows = [[column.upper() for column in table.columns]]
+    for cells in table.rows:
+        rows.append([one_line(", ".join(cut(cell))) or "-" for cell in cells])
     widths = [max(width for width in map(_width, column) if width <= _WIDEST) for column in zip(*rows)]
     for row in rows:
         yield "  ".join(cell + " " * (width - _width(cell)) for cell, width in zip(row, widths)).rstrip()
@@ -55,6 +62,8 @@ def _width(cell: str) -> int:
     """Return the number of columns that a text fills."""
     if cell.isascii():
         return len(cell)
-    return sum(
-        0 if unicodedata.combining(one) else 2 if unicodedata.east_asian_width(one) in "WF" else 1 for one in cell
-    )
+    width = 0
+    for character in cell:
+        if not unicodedata.combining(character):
+            width += 2 if unicodedata.east_asian_width(character) in "WF" else 1
+    return width

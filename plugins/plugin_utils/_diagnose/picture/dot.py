@@ -14,28 +14,29 @@ _SHAPES = {"router": "hexagon", "switch": "box", "network": "cylinder", "port": 
 
 def dot(graph: Graph, direction: str) -> str:
     """Return the text of the graph."""
-    parts = [
-        f"    {part.name} [shape={_SHAPES[part.kind]}, label={_quoted(*part.lines)}{_colour(graph, part.name)}]"
-        for part in graph.parts
-    ]
-    lines = [
-        f"    {one} -- {other} [label={_quoted(label)}{PATH if graph.on_path(one, other) else ''}]"
-        for one, other, label in graph.lines
-    ]
-    refused = [
-        f"    {one} -- {other} [label={_quoted(label)}, dir=forward, constraint=false{REFUSED}]"
-        for one, other, label in graph.refused
-    ]
-    return "\n".join(["graph network {", f"    rankdir={direction}", *parts, *lines, *refused, "}"]) + "\n"
+    lines = ["graph network {", f"    rankdir={direction}"]
+    for part in graph.parts:
+        color = _color(graph, part.name)
+        lines.append(f"    {part.name} [shape={_SHAPES[part.kind]}, label={_quoted(*part.lines)}{color}]")
+    for start, end, label in graph.lines:
+        color = PATH if graph.on_path(start, end) else ""
+        lines.append(f"    {start} -- {end} [label={_quoted(label)}{color}]")
+    for start, end, label in graph.refused:
+        lines.append(f"    {start} -- {end} [label={_quoted(label)}, dir=forward, constraint=false{REFUSED}]")
+    lines.append("}")
+    return "\n".join(lines) + "\n"
 
 
-def _colour(graph: Graph, part: str) -> str:
-    return REFUSED if part == graph.refusing else PATH if part in graph.path else ""
+def _color(graph: Graph, part: str) -> str:
+    if part == graph.refusing:
+        return REFUSED
+    return PATH if part in graph.path else ""
 
 
 def _quoted(*lines: str) -> str:
-    shown = [
-        "".join(character if character.isprintable() else "\N{REPLACEMENT CHARACTER}" for character in line)
-        for line in lines
-    ]
-    return '"' + "\\n".join(line.replace("\\", "\\\\").replace('"', '\\"') for line in shown) + '"'
+    return '"' + "\\n".join(map(_escaped, lines)) + '"'
+
+
+def _escaped(line: str) -> str:
+    shown = "".join(character if character.isprintable() else "\N{REPLACEMENT CHARACTER}" for character in line)
+    return shown.replace("\\", "\\\\").replace('"', '\\"')

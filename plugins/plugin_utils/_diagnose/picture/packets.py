@@ -23,30 +23,32 @@ def show_path(graph: Graph, trace: Mapping[str, Any]) -> None:
         if part and part not in graph.path[-1:]:
             graph.path.append(part)
     if trace["verdict"] in REFUSED:
-        decided = trace.get("decided_by") or {}
-        # real packets can end before the simulated path does
-        deciding = graph.datapaths.get(decided.get("datapath", ""))
-        graph.refusing = (
-            deciding if deciding in graph.path else next((part for part in reversed(crossed) if part), None)
-        )
-        rule = decided.get("row")
-        why = f"{rule['table']} {rule['name']}" if rule else trace.get("reason")
-        label = (f"{trace['verdict']}:", why) if why else (trace["verdict"],)
-        graph.parts = [
-            replace(part, lines=(*part.lines, *label)) if part.name == graph.refusing else part for part in graph.parts
-        ]
+        _show_verdict(graph, trace, [part for part in crossed if part])
+
+
+def _show_verdict(graph: Graph, trace: Mapping[str, Any], crossed: list[str]) -> None:
+    decided = trace.get("decided_by") or {}
+    graph.refusing = graph.datapaths.get(decided.get("datapath", ""))
+    if graph.refusing not in graph.path:  # real packets can end before the simulated path does
+        graph.refusing = crossed[-1] if crossed else None
+
+    rule = decided.get("row")
+    reason = f"{rule['table']} {rule['name']}" if rule else trace.get("reason")
+    label = [f"{trace['verdict']}:", reason] if reason else [trace["verdict"]]
+    for number, part in enumerate(graph.parts):
+        if part.name == graph.refusing:
+            graph.parts[number] = replace(part, lines=(*part.lines, *label))
 
 
 def show_refusals(graph: Graph, reachability: Mapping[str, Any]) -> None:
     """Add a line between two ports for the packets that do not pass between them."""
     refused: dict[tuple[str, str], list[str]] = {}
     for check in reachability["checks"]:
-        ends = (
-            graph.ports.get(check.get("sent_by") or check["from"]),
-            graph.ports.get(check.get("sent_to") or check["to"]),
-        )
-        if check["verdict"] in REFUSED and ends[0] and ends[1]:
+        sender = graph.ports.get(check.get("sent_by") or check["from"])
+        receiver = graph.ports.get(check.get("sent_to") or check["to"])
+        if check["verdict"] in REFUSED and sender and receiver:
             packet = "/".join(str(word) for word in (check["protocol"], check["destination_port"]) if word)
-            packets = refused.setdefault((ends[0], ends[1]), [])
-            packets += [packet] if packet not in packets else []
+            packets = refused.setdefault((sender, receiver), [])
+            if packet not in packets:
+                packets.append(packet)
     graph.refused = [(*ends, f"refused: {', '.join(packets)}") for ends, packets in refused.items()]

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
@@ -15,43 +16,53 @@ _OTHERS = "other addresses"
 _ARROWS = 100  # that a picture can show
 
 
+@dataclass
+class _Connections:
+    """The connections from one group to another: their port numbers by protocol, and the time of the last one."""
+
+    numbers: dict[str, set[int]] = field(default_factory=dict)
+    last: str = ""
+
+    @property
+    def services(self) -> str:
+        """The protocols with their first port numbers."""
+        return "; ".join(f"{protocol} {few(map(str, sorted(numbers)))}" for protocol, numbers in self.numbers.items())
+
+
 def page(record: Any) -> str:
     """Return a picture, a table of the connections, and the ports of each group."""
     groups = {name: group["ports"] for name, group in security_groups(record, {}).items()}
-    of = {port: name for name, ports in groups.items() for port in ports}
-    found: dict[tuple[str, str], dict[str, set[int]]] = {}
-    last: dict[tuple[str, str], str] = {}
-    for one in validate(record):
-        sender, receiver = (of[one[end]["port"]] if "port" in one[end] else _OTHERS for end in ("from", "to"))
-        ends = sender, receiver
-        found.setdefault(ends, {}).setdefault(one["protocol"], set()).add(one["number"])
-        last[ends] = max(last.get(ends, ""), one["last"])
-    packets = {
-        ends: "; ".join(f"{protocol} {few(map(str, sorted(numbers)))}" for protocol, numbers in some.items())
-        for ends, some in sorted(found.items())
-    }
-    rows = [
-        f"| {code(sender)} | {code(receiver)} | {code(text)} | {last[sender, receiver][:10]} |"
-        for (sender, receiver), text in packets.items()
-    ]
-    members = [f"| {code(name)} | {code(', '.join(ports))} |" for name, ports in groups.items()]
-    picture = (
-        ["```mermaid", *arrows([*groups, _OTHERS], ((*ends, text) for ends, text in packets.items())), "```", ""]
-        if len(packets) <= _ARROWS
-        else []
-    )
-    return "\n".join(
-        [
-            "# Recorded connections",
-            "",
-            *picture,
-            "| from | to | service | last seen |",
-            "| --- | --- | --- | --- |",
-            *rows,
-            "",
-            "| group | ports |",
-            "| --- | --- |",
-            *members,
-            "",
-        ]
-    )
+    between = _between_groups(record, groups)
+
+    lines = ["# Recorded connections", ""]
+    if len(between) <= _ARROWS:
+        labelled = [(sender, receiver, connections.services) for (sender, receiver), connections in between.items()]
+        lines += ["```mermaid", *arrows([*groups, _OTHERS], labelled), "```", ""]
+
+    lines += ["| from | to | service | last seen |", "| --- | --- | --- | --- |"]
+    for (sender, receiver), connections in between.items():
+        date = connections.last[:10]
+        lines.append(f"| {code(sender)} | {code(receiver)} | {code(connections.services)} | {date} |")
+
+    lines += ["", "| group | ports |", "| --- | --- |"]
+    for name, ports in groups.items():
+        lines.append(f"| {code(name)} | {code(', '.join(ports))} |")
+    return "\n".join(lines) + "\n"
+
+
+def _between_groups(record: Any, groups: dict[str, list[str]]) -> dict[tuple[str, str], _Connections]:
+    """Return the connections by the groups of their sender and their receiver, sorted by these."""
+    group_of_port: dict[str, str] = {}
+    for name, ports in groups.items():
+        for port in ports:
+            group_of_port[port] = name
+
+    def group_of(end: dict[str, str]) -> str:
+        return group_of_port[end["port"]] if "port" in end else _OTHERS
+
+    between: dict[tuple[str, str], _Connections] = {}
+    for row in validate(record):
+        connections = between.setdefault((group_of(row["from"]), group_of(row["to"])), _Connections())
+        connections.numbers.setdefault(row["protocol"], set()).add(row["number"])
+        connections.last = max(connections.last, row["last"])
+    return {ends: between[ends] for ends in sorted(between)}

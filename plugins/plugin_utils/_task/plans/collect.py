@@ -53,13 +53,11 @@ def capture_host(point: Mapping[str, Any], hosts: Mapping[str, str]) -> dict[str
 
     :param hosts: of the inventory, by the names of their chassis.
     """
-    where, host = f"{point['port']} is on the chassis {point['chassis']}", hosts.get(point["chassis"])
+    where = f"{point['port']} is on the chassis {point['chassis']}"
+    host = hosts.get(point["chassis"])
     if host is None:
-        return {
-            "refusals": [
-                f"{where}, which is not in the group ovn_chassis; add its host, with ovn_system_id if the names differ."
-            ]
-        }
+        remedy = "add its host, with ovn_system_id if the names differ"
+        return {"refusals": [f"{where}, which is not in the group ovn_chassis; {remedy}."]}
     return {"refusals": [], "host": host, "notes": [f"{where}.", *point["notes"]]}
 
 
@@ -69,12 +67,11 @@ def capture_summary(result: Mapping[str, Any], host: str) -> list[str]:
     if "packets" not in result:
         return [f"Would capture the packets of {where} into {result['dest']}."]
     lines = [f"{result['dest']} has {result['packets']} packets of {where}.{_ENDS.get(result['ended_by'], '')}"]
-    lines += [f"The capture has ended early: {result['error']}"] if result["error"] else []
-    return lines + (
-        [f"{result['dropped']} packets came too fast and are missing; narrow ovn_capture_filter."]
-        if result["dropped"]
-        else []
-    )
+    if result["error"]:
+        lines.append(f"The capture has ended early: {result['error']}")
+    if result["dropped"]:
+        lines.append(f"{result['dropped']} packets came too fast and are missing; narrow ovn_capture_filter.")
+    return lines
 
 
 def collect_settings(
@@ -89,10 +86,8 @@ def collect_settings(
     :param servers: the hosts with other roles, which are always wanted.
     """
     try:
-        mib, dest = (
-            limited("ovn_collect_size", size, ARCHIVE),
-            destination("ovn_collect_file", file or f"ovn-{_now()}.zip"),
-        )
+        mib = limited("ovn_collect_size", size, ARCHIVE)
+        dest = destination("ovn_collect_file", file or f"ovn-{_now()}.zip")
     except InvalidValue as e:
         return {"refusals": [e.message]}
     wanted = {*selected, *servers}
@@ -108,8 +103,7 @@ def collect_settings(
 
 
 def database_sources(found: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the hosts to ask for each database, the best first: a follower with a quorum, the leader, and then the
-    longest log.
+    """Return the hosts to ask for each database: first a follower with a quorum, the leader, then the longest log.
 
     :param found: `databases` of the module evidence_fetch, by host.
     """
@@ -122,7 +116,8 @@ def database_sources(found: Mapping[str, Any]) -> dict[str, Any]:
             not state["responds"],
         )
 
-    ranked = [
-        (name, rank(states[name]), host) for name in DATABASES for host, states in found.items() if name in states
-    ]
-    return {"sources": [{"database": name, "host": host} for name, dummy, host in sorted(ranked)]}
+    sources = []
+    for name in sorted(DATABASES):
+        ranked = sorted((rank(states[name]), host) for host, states in found.items() if name in states)
+        sources += [{"database": name, "host": host} for _rank, host in ranked]
+    return {"sources": sources}

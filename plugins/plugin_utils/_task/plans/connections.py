@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import ips_of, parse_entry
@@ -39,45 +39,56 @@ class _Network:
     def __init__(self, tables: Mapping[str, Rows]) -> None:
         self._tables = tables
         rows = {row["_uuid"]: row for row in tables["Logical_Switch_Port"]}
-        self._switch_of = {
-            rows[port]["name"]: row["_uuid"] for row in tables["Logical_Switch"] for port in row["ports"]
-        }
+        self._switch_of: dict[str, str] = {}
+        for switch in tables["Logical_Switch"]:
+            for uuid in switch["ports"]:
+                self._switch_of[rows[uuid]["name"]] = switch["_uuid"]
         self.addresses = {row["name"]: set(_addresses(row)) for row in rows.values() if not row["type"]}
         self._at: dict[str, list[str]] = {}
         for port, addresses in self.addresses.items():
             for address in addresses:
                 self._at.setdefault(address, []).append(port)
-        router_of = {port: row["_uuid"] for row in tables["Logical_Router"] for port in row["ports"]}
-        routers = {row["name"]: router_of.get(row["_uuid"]) for row in tables["Logical_Router_Port"]}
-        self._next: dict[Any, set[Any]] = {}  # the routers of each switch, and the switches of each router
-        for row in rows.values():
-            router = routers.get(row["options"].get("router-port"))
-            if router and row["name"] in self._switch_of:
-                switch = self._switch_of[row["name"]]
-                self._next.setdefault(switch, set()).add(router)
-                self._next.setdefault(router, set()).add(switch)
-        self._near: dict[Any, dict[Any, int]] = {}
+        self._neighbors = self._links()
+        self._near: dict[str, dict[str, int]] = {}
 
-    def _distances(self, switch: Any) -> dict[Any, int]:
+    def _links(self) -> dict[str, set[str]]:
+        """Return the routers of each switch, and the switches of each router, by uuid."""
+        by_uuid = {}
+        for row in self._tables["Logical_Router"]:
+            for uuid in row["ports"]:
+                by_uuid[uuid] = row["_uuid"]
+        router_of = {port["name"]: by_uuid.get(port["_uuid"]) for port in self._tables["Logical_Router_Port"]}
+        links: dict[str, set[str]] = {}
+        for port in self._tables["Logical_Switch_Port"]:
+            router = router_of.get(port["options"].get("router-port"))
+            switch = self._switch_of.get(port["name"])
+            if router and switch:
+                links.setdefault(switch, set()).add(router)
+                links.setdefault(router, set()).add(switch)
+        return links
+
+    def _distances(self, switch: str) -> dict[str, int]:
         """Return how far all connected switches and routers are."""
         if switch not in self._near:
-            self._near[switch] = walk([switch], lambda one: self._next.get(one, ()))
+            self._near[switch] = walk([switch], lambda datapath: self._neighbors.get(datapath, ()))
         return self._near[switch]
 
     def end(self, address: str, port: str) -> Row:
-        """Return the nearest port with an address, as seen from another port; otherwise the address; nothing if there
-        are many.
+        """Return the end of a connection with an address, as seen from a port.
+
+        This is the nearest port with the address, if there is exactly one, and otherwise the address. An empty address
+        stands for many, and gives an empty result.
         """
         if not address:
             return {}
-        near = self._distances(self._switch_of[port])
-        found = sorted(
-            (near[self._switch_of[name]], name)
-            for name in self._at.get(address, ())
-            if self._switch_of.get(name) in near
-        )
-        unique = found and [distance for distance, _name in found].count(found[0][0]) == 1
-        return {"port": found[0][1]} if unique else {"address": address}
+        distances = self._distances(self._switch_of[port])
+        by_distance: dict[int, list[str]] = {}
+        for name in self._at.get(address, ()):
+            switch = self._switch_of.get(name, "")
+            if switch in distances:
+                by_distance.setdefault(distances[switch], []).append(name)
+        nearest = by_distance[min(by_distance)] if by_distance else []
+        return {"port": nearest[0]} if len(nearest) == 1 else {"address": address}
 
     def untracked(self) -> list[str]:
         """Return the ports of switches without a stateful ACL, whose connections OVN does not track."""
@@ -93,7 +104,63 @@ class _Network:
 def _addresses(row: Mapping[str, Any]) -> Iterator[str]:
     """Return the IP addresses of a port, with those that port security lets it use."""
     yield from ips_of([*row["addresses"], row["dynamic_addresses"]])
-    yield from (ip.address for entry in row["port_security"] for ip in parse_entry(entry).ips if not ip.is_subnet)
+    for entry in row["port_security"]:
+        for ip in parse_entry(entry).ips:
+            if not ip.is_subnet:
+                yield ip.address
+
+
+class _Route(NamedTuple):
+    """The ends and the protocol of connections, which can have many port numbers."""
+
+    sender: tuple[Any, ...]
+    receiver: tuple[Any, ...]
+    protocol: str
+
+    @classmethod
+    def of(cls, connection: Mapping[str, Any]) -> _Route:
+        """Return the route of a connection in a record."""
+        sender = tuple(sorted(connection["from"].items()))
+        receiver = tuple(sorted(connection["to"].items()))
+        return cls(sender, receiver, connection["protocol"])
+
+
+class _Record:
+    """The connections of an earlier record, to which those of the chassis are added.
+
+    :ivar left_out: the ports with more connections than are recorded.
+    :ivar without_address: the ports whose connections have none of their known addresses.
+    """
+
+    def __init__(self, network: _Network, earlier: Mapping[str, Any]) -> None:
+        self._network = network
+        self._connections = {(_Route.of(row), row["number"]): dict(row) for row in earlier.get("connections", ())}
+        self._numbers = Counter(route for route, _number in self._connections)
+        self.left_out: set[str] = set(earlier.get("left_out", ()))
+        self.without_address: set[str] = set()
+
+    def add(self, row: Mapping[str, Any]) -> None:
+        """Add a connection that a chassis has tracked."""
+        connection = _ends(self._network, row)
+        if not connection:
+            if row["port"] in self._network.addresses:
+                self.without_address.add(row["port"])
+            return
+        connection.update(protocol=row["protocol"], number=row["number"], first=row["first"], last=row["last"])
+        route = _Route.of(connection)
+        known = self._connections.get((route, row["number"]))
+        if known:
+            known["first"] = min(known["first"], row["first"])
+            known["last"] = max(known["last"], row["last"])
+        elif self._numbers[route] >= NUMBERS:
+            self.left_out.add(row["port"])
+        else:
+            self._numbers[route] += 1
+            self._connections[route, row["number"]] = connection
+
+    def connections(self) -> list[Row]:
+        """Return all connections, sorted by their ends, protocol and port number."""
+        return [self._connections[key] for key in sorted(self._connections)]
 
 
 def connections_record(
@@ -111,28 +178,14 @@ def connections_record(
         )
     known = _Network(network["tables"])
     read = {host: hostvars[host].get("__ovn_tracked") or {} for host in chassis}
-    found = {_key(row): dict(row) for row in (earlier or {}).get("connections", ())}
-    numbers = Counter(key[:3] for key in found)
-    left_out = {port for result in read.values() for port in result.get("left_out", ())} | set(
-        (earlier or {}).get("left_out", ())
-    )
-    homeless = set()
+    joined = _Record(known, earlier or {})
     for result in read.values():
+        joined.left_out.update(result.get("left_out", ()))
         for row in result.get("connections", ()):
-            ends = _ends(known, row)
-            if ends:
-                one = {**ends, **{name: row[name] for name in ("protocol", "number", "first", "last")}}
-                key = _key(one)
-                if key not in found and numbers[key[:3]] >= NUMBERS:
-                    left_out.add(row["port"])
-                    continue
-                numbers[key[:3]] += key not in found
-                before = found.setdefault(key, one)
-                before.update(first=min(before["first"], one["first"]), last=max(before["last"], one["last"]))
-            elif row["port"] in known.addresses:
-                homeless.add(row["port"])
-    connections = [found[key] for key in sorted(found)]
-    named = {end["port"] for one in connections for end in (one["from"], one["to"]) if "port" in end}
+            joined.add(row)
+
+    connections = joined.connections()
+    named = _ports_in(connections)
     untracked = known.untracked()
     missing = [host for host, result in read.items() if "connections" not in result]
     pause = max((result.get("pause", 0) for result in read.values()), default=0)
@@ -141,23 +194,30 @@ def connections_record(
         "connections": connections,
         "silent": sorted(set(known.addresses) - named - set(untracked)),
         "untracked": untracked,
-        "left_out": sorted(left_out),
-        "without_address": sorted(homeless),
+        "left_out": sorted(joined.left_out),
+        "without_address": sorted(joined.without_address),
     }
     return {"record": record, "page": page(record), "notes": _notes(record, named, missing, pause)}
 
 
-def _key(row: Mapping[str, Any]) -> tuple[Any, ...]:
-    return (*(tuple(sorted(row[end].items())) for end in ("from", "to")), row["protocol"], row["number"])
+def _ports_in(connections: Rows) -> set[str]:
+    ports = set()
+    for connection in connections:
+        for end in (connection["from"], connection["to"]):
+            if "port" in end:
+                ports.add(end["port"])
+    return ports
 
 
 def _ends(known: _Network, row: Mapping[str, Any]) -> Row:
     """Return both ends of a connection; nothing if it is not known which of them the port is."""
     port = row["port"]
-    own = known.addresses.get(port, ())
-    if row["source"] in own:
+    addresses = known.addresses.get(port, ())
+    if row["source"] in addresses:
         return {"from": {"port": port}, "to": known.end(row["destination"], port)}
-    return {"from": known.end(row["source"], port), "to": {"port": port}} if row["destination"] in own else {}
+    if row["destination"] in addresses:
+        return {"from": known.end(row["source"], port), "to": {"port": port}}
+    return {}
 
 
 def _notes(record: Mapping[str, Any], named: set[str], missing: Sequence[str], pause: float) -> list[str]:
@@ -165,7 +225,8 @@ def _notes(record: Mapping[str, Any], named: set[str], missing: Sequence[str], p
     notes = [f"Connections: {len(record['connections'])}", f"Ports with connections: {len(named)}"]
     for key, text in _LISTED.items():
         if record[key]:
-            notes.append(f"Ports {text.format(f'{len(record[key])}, listed as {key}')}")
+            ports = f"{len(record[key])}, listed as {key}"
+            notes.append(f"Ports {text.format(ports)}")
     if missing:
         notes.append(f"Not read: {', '.join(missing)}. Run the playbook again when these hosts respond.")
     if pause > _KEPT:

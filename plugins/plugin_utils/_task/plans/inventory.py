@@ -29,7 +29,8 @@ def inventory_names(groups: Mapping[str, Sequence[str]], variables: Iterable[str
 
     A group whose name contains that of a known one, for instance with the number of a rack, belongs to the user.
     """
-    code = "\n".join(path.read_text() for top in ("playbooks", "roles") for path in (_COLLECTION / top).rglob("*.yml"))
+    files = [*(_COLLECTION / "playbooks").rglob("*.yml"), *(_COLLECTION / "roles").rglob("*.yml")]
+    code = "\n".join(path.read_text() for path in files)
     known_groups = set(_GROUP.findall(code))
     known = set(_VARIABLE.findall(re.sub(r"tags: .*", "", code)))
     endings = [name.removeprefix("ovn_") for name in known - known_groups]  # the common prefix makes no names similar
@@ -39,7 +40,10 @@ def inventory_names(groups: Mapping[str, Sequence[str]], variables: Iterable[str
         meant = _nearest(group, known_groups)
         if meant and meant not in group and set(groups[group]) - set(groups.get(meant, ())):
             message = f"Group {group}: northbound.ovn does not use this group; did you mean {meant}?"
-            (refusals if meant in _NEEDED and not groups.get(meant) else warnings).append(message)
+            if meant in _NEEDED and not groups.get(meant):
+                refusals.append(message)
+            else:
+                warnings.append(message)
     for variable in sorted(set(variables) - known):
         meant = _nearest(variable.removeprefix("ovn_"), endings)
         if meant:

@@ -39,8 +39,8 @@ def kubernetes_problems(given: Mapping[str, Any]) -> list[str]:
     """Return what is wrong with the settings of the controller."""
     try:
         settings = Settings.of(given)
-        for number, one in enumerate(settings.workloads):
-            workload(one, f"ovn_kubernetes_workloads[{number}]")
+        for number, given_workload in enumerate(settings.workloads):
+            workload(given_workload, f"ovn_kubernetes_workloads[{number}]")
     except (InvalidPolicy, Unusable) as error:
         return [str(error)]
     return []

@@ -19,6 +19,7 @@ Row = dict[str, Any]
 FORMAT = 1
 _SHOWN = 20  # rules in the output; the file has all
 _SENDERS = 3
+_DROPS = ("drop", "reject")
 _PARENTS = {
     "Logical_Switch": ("acls", "load_balancer"),
     "Port_Group": ("acls",),
@@ -40,61 +41,63 @@ def rules_used(
             "ovn_rule_usage_file: the file exists, but is not a result of this playbook. Choose another name, "
             "or remove the file."
         )
-    rules = dict(_named(network["tables"], (earlier or {}).get("rules", {})))
-    readings = dict((earlier or {}).get("readings", {}))
-    alike = Counter(uuid[:8] for uuid in rules)
+    earlier = earlier or {}
+    rules = dict(_named(network["tables"], earlier.get("rules", {})))
+    readings = dict(earlier.get("readings", {}))
+    by_prefix = _by_prefix(rules)
     missing = []
     senders: dict[str, Counter[str]] = {}
     for host in chassis:
         result = hostvars[host].get("__ovn_usage") or {}
-        found = result.get("rules")
-        if found is None:
+        counts = result.get("rules")
+        if counts is None:
             missing.append(host)
             continue
-        for acl, counts in result.get("senders", {}).items():
-            senders.setdefault(acl, Counter()).update(counts)
+        for acl, packets in result.get("senders", {}).items():
+            senders.setdefault(acl, Counter()).update(packets)
         before = readings.get(host, {"time": 0, "rules": {}})
-        for uuid, rule in rules.items():
-            if uuid[:8] in found and alike[uuid[:8]] == 1:  # the flows tell no more of the uuid
-                _add(rule, found[uuid[:8]], before["rules"].get(uuid[:8]), before["time"], now)
+        for prefix, rule in by_prefix.items():
+            if prefix in counts:
+                _add(rule, counts[prefix], before["rules"].get(prefix), before["time"], now)
                 rule["chassis"] = sorted({*rule["chassis"], host})
-        readings[host] = {
-            "time": now,
-            "rules": {short: [count["packets"], count["size"]] for short, count in found.items()},
-        }
+        totals = {prefix: [count["packets"], count["size"]] for prefix, count in counts.items()}
+        readings[host] = {"time": now, "rules": totals}
     return {
         "usage": {"format": FORMAT, "rules": rules, "readings": readings},
-        "lines": [*_lines(rules, missing, senders)],
+        "lines": list(_lines(rules, missing, senders)),
     }
+
+
+def _by_prefix(rules: Mapping[str, Row]) -> dict[str, Row]:
+    """Return the rules by the first 8 digits of their uuid, if these are unique. The flows tell no more of it."""
+    alike = Counter(uuid[:8] for uuid in rules)
+    return {uuid[:8]: rule for uuid, rule in rules.items() if alike[uuid[:8]] == 1}
 
 
 def _named(tables: Mapping[str, Sequence[Row]], earlier: Mapping[str, Row]) -> Iterator[tuple[str, Row]]:
     """Return the existing rules with their names, and their counts so far."""
-    of = {
-        rule: row["name"]
-        for table, columns in _PARENTS.items()
-        for row in tables[table]
-        for column in columns
-        for rule in row[column]
-    }
+    parent_of = {}
+    for table, columns in _PARENTS.items():
+        for row in tables[table]:
+            for column in columns:
+                parent_of.update(dict.fromkeys(row[column], row["name"]))
     for table in _RULES:
         for row in tables[table]:
-            empty: Row = {"packets": 0, "bytes": 0, "since": None, "last": None, "complete": True, "chassis": []}
-            yield (
-                row["_uuid"],
-                {**empty, **earlier.get(row["_uuid"], {}), **_description(table, row), "of": of.get(row["_uuid"])},
-            )
-
-
-def _description(table: str, row: Row) -> Row:
-    return {"table": table, "name": label_of(table, row), "action": row.get("action")}
+            uuid = row["_uuid"]
+            rule: Row = {"packets": 0, "bytes": 0, "since": None, "last": None, "complete": True, "chassis": []}
+            rule.update(earlier.get(uuid, {}))
+            rule.update(table=table, name=label_of(table, row), action=row.get("action"), of=parent_of.get(uuid))
+            yield uuid, rule
 
 
 def _add(rule: Row, count: Mapping[str, Any], before: Sequence[int] | None, read: float, now: float) -> None:
     """Add what a chassis has counted since the last reading."""
-    packets, size = count["packets"], count["size"]
+    packets = count["packets"]
+    size = count["size"]
     if before and now - count["oldest"] <= read:  # some flow has counted since then
-        packets, size = max(0, packets - before[0]), max(0, size - before[1])
+        packets_before, size_before = before
+        packets = max(0, packets - packets_before)
+        size = max(0, size - size_before)
     if before and now - count["newest"] > read:  # some flow has not, and was written again
         rule["complete"] = False
     rule["packets"] += packets
@@ -113,32 +116,37 @@ def _lines(rules: Mapping[str, Row], missing: Sequence[str], senders: Mapping[st
     counted = [rule for rule in rules.values() if rule["chassis"]]
     unused = sorted((rule for rule in counted if not rule["packets"]), key=lambda rule: str(rule["since"]))
     used = sorted((rule for rule in counted if rule["packets"]), key=lambda rule: -int(rule["packets"]))
-    dropping, others = (
-        [rule for rule in used if (rule["action"] in ("drop", "reject")) == drops] for drops in (True, False)
-    )
-    for title, some in (("Unused", unused), ("Dropping", dropping), ("Used", others)):
-        if some:
-            yield f"{title}:"
-        for rule in some[:_SHOWN]:
-            name = f"{rule['table']} {rule['name']}" + (f" of {rule['of']}" if rule["of"] else "")
-            least = "" if rule["complete"] else "at least "
-            text = (
-                (
-                    f"{least}{rule['packets']} packet{'s' if rule['packets'] > 1 else ''}, {rule['bytes']} bytes, "
-                    f"last {rule['last']}"
-                )
-                if rule["packets"]
-                else f"no packet since {rule['since']}"
-            )
-            doubt = "" if rule["complete"] or rule["packets"] else ", but some may not have been counted"
-            sent = ", ".join(
-                f"{address} ({packets})"
-                for address, packets in senders.get(rule["name"], Counter()).most_common(_SENDERS)
-            )
-            yield f"{name}: {text}{doubt}" + (f", logged from {sent}" if sent else "")
-        if len(some) > _SHOWN:
-            yield f"And {len(some) - _SHOWN} more."
+    yield from _section("Unused", unused, senders)
+    yield from _section("Dropping", [rule for rule in used if rule["action"] in _DROPS], senders)
+    yield from _section("Used", [rule for rule in used if rule["action"] not in _DROPS], senders)
     if len(counted) < len(rules):
         yield f"Rules without a flow of their own on these chassis: {len(rules) - len(counted)}."
     if missing:
         yield f"Not read: {', '.join(missing)}. Run the playbook again when these hosts respond."
+
+
+def _section(title: str, rules: Sequence[Row], senders: Mapping[str, Counter[str]]) -> Iterator[str]:
+    if not rules:
+        return
+    yield f"{title}:"
+    for rule in rules[:_SHOWN]:
+        line = f"{rule['table']} {rule['name']}"
+        if rule["of"]:
+            line += f" of {rule['of']}"
+        line += f": {_usage(rule)}"
+        frequent = senders.get(rule["name"], Counter()).most_common(_SENDERS)
+        if frequent:
+            line += ", logged from " + ", ".join(f"{address} ({packets})" for address, packets in frequent)
+        yield line
+    if len(rules) > _SHOWN:
+        yield f"And {len(rules) - _SHOWN} more."
+
+
+def _usage(rule: Row) -> str:
+    """Describe the packets of a rule."""
+    if not rule["packets"]:
+        doubt = "" if rule["complete"] else ", but some may not have been counted"
+        return f"no packet since {rule['since']}{doubt}"
+    least = "" if rule["complete"] else "at least "
+    noun = "packets" if rule["packets"] > 1 else "packet"
+    return f"{least}{rule['packets']} {noun}, {rule['bytes']} bytes, last {rule['last']}"

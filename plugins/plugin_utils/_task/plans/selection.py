@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import islice
 from typing import Any, NamedTuple
 
 from ansible.parsing.dataloader import DataLoader
@@ -43,8 +44,10 @@ class Run(NamedTuple):
 
 def inventory(groups: Groups, variables: Iterable[str], run: Mapping[str, Any]) -> dict[str, Any]:
     """Return the misspelled names, or else the first reason why the playbook cannot run."""
-    found = inventory_names(groups, variables)
-    return {**found, "refusals": found["refusals"] or [*filter(None, [next(_refusals(groups, Run(**run)), None)])]}
+    result = inventory_names(groups, variables)
+    if not result["refusals"]:
+        result["refusals"] = list(islice(_refusals(groups, Run(**run)), 1))
+    return result
 
 
 def _refusals(groups: Groups, run: Run) -> Iterator[str]:
@@ -66,10 +69,11 @@ def _refusals(groups: Groups, run: Run) -> Iterator[str]:
             "For members of the databases, run northbound.ovn.remove_member."
         )
     for (name, pool), pattern in zip(run.pools.items(), run.patterns):
+        if not pattern:
+            continue
         # A pattern can exclude every host on purpose, as ovn_chassis:!hv7 does. What it selects before that must exist.
-        if pattern and not hosts(
-            _EXCLUSION.sub("", pattern if isinstance(pattern, str) else ",".join(pattern))
-        ) & hosts(pool):
+        selecting = _EXCLUSION.sub("", pattern if isinstance(pattern, str) else ",".join(pattern))
+        if hosts(selecting).isdisjoint(hosts(pool)):
             yield (
                 f"{name}: no host of {'the inventory' if pool == 'all' else pool} matches '{pattern}'. "
                 "Correct the name, or add the host to the inventory."

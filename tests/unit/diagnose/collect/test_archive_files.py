@@ -15,8 +15,8 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.secrets import clean_rows, clean_text
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect import store
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.packing import pack
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import SentFiles
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.collect import database_sources
 
 SECRETS = (
@@ -80,8 +80,8 @@ def sent(content: bytes) -> str:
     return base64.b64encode(zlib.compress(content, 1)).decode()
 
 
-def test_hosts_choose_neither_paths_nor_the_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("ansible.constants.DEFAULT_LOCAL_TMP", str(tmp_path))
+def test_hosts_choose_neither_paths_nor_the_size(tmp_path: Path) -> None:
+    store = SentFiles(str(tmp_path))
     files = {
         "../../outside": sent(b"x"),
         "system/time.txt": sent(b"now"),
@@ -100,7 +100,8 @@ def test_hosts_choose_neither_paths_nor_the_size(tmp_path: Path, monkeypatch: py
         )
     store.keep("silent", None, {"files": [], "failed": True})
     file = io.BytesIO()
-    missing = {entry["name"]: entry["why"] for entry in pack(file, 1 << 20, {}, [*hosts, "silent"], [])["missing"]}
+    contents = pack(file, store, 1 << 20, {}, [*hosts, "silent"], [])
+    missing = {entry["name"]: entry["why"] for entry in contents["missing"]}
     assert len(file.getvalue()) <= 1 << 20
     assert [name for name in zipfile.ZipFile(file).namelist() if "time" in name] == [
         f"hosts/{name}/system/time.txt" for name in ("_._a", "A", "a+2")
