@@ -26,10 +26,10 @@ def is_reserved(address: str) -> bool:
     The resolver also reads 127.1 and 2130706433.
     """
     try:
-        found = ipaddress.ip_address(address if ":" in address else socket.inet_aton(address))
+        ip = ipaddress.ip_address(address if ":" in address else socket.inet_aton(address))
     except (OSError, ValueError):
         return bool(_RESERVED.fullmatch(address))
-    return found.is_loopback or found.is_unspecified
+    return ip.is_loopback or ip.is_unspecified
 
 
 def host_name(name: str) -> str:
@@ -55,23 +55,30 @@ def host_names(rows: Mapping[str, str], taken: Container[str]) -> Iterator[tuple
     `rows` has the wanted name of each row, and `taken` the names of groups. A host gets its row's own name if another
     row has the wanted one: otherwise the writer of one row could take the place of another host.
     """
-    valid = {own: _NOT_IN_NAMES.sub("_", own) for own in rows}
-    wanted = {own: _NOT_IN_NAMES.sub("_", name) for own, name in rows.items()}
-    claims = Counter(name for own in rows for name in sorted({valid[own], wanted[own]}))
-
-    def problem(name: str) -> str:
-        return f"{name!r} means the controller or a group" if is_reserved(name) or name in taken else ""
+    own_names = {row: _NOT_IN_NAMES.sub("_", row) for row in rows}
+    wanted_names = {row: _NOT_IN_NAMES.sub("_", name) for row, name in rows.items()}
+    claims: Counter[str] = Counter()
+    for row in rows:
+        claims.update({own_names[row], wanted_names[row]})
 
     used: set[str] = set()
-    for own in sorted(rows, key=lambda own: valid[own] != own):
-        name = wanted[own]
-        found = problem(name) or (
-            f"{name!r} is also the name of another row" if name != valid[own] and claims[name] > 1 else ""
-        )
-        if found:
-            name = valid[own]
-        if name in used or problem(name):
-            yield own, "", f"{found or problem(name) or f'{name!r} is also the name of another row'}; it is ignored"
+    for row in sorted(rows, key=lambda row: own_names[row] != row):  # first those whose name is valid as it is
+        name = wanted_names[row]
+        problem = _problem(name, taken, is_shared=name != own_names[row] and claims[name] > 1)
+        if problem:
+            name = own_names[row]
+        remaining = _problem(name, taken, is_shared=name in used)
+        if remaining:
+            yield row, "", f"{problem or remaining}; it is ignored"
             continue
         used.add(name)
-        yield own, name, f"{found}; its host is {name!r}" if found else ""
+        yield row, name, f"{problem}; its host is {name!r}" if problem else ""
+
+
+def _problem(name: str, groups: Container[str], is_shared: bool) -> str:
+    """Return why a host cannot have a name; empty if it can."""
+    if is_reserved(name) or name in groups:
+        return f"{name!r} means the controller or a group"
+    if is_shared:
+        return f"{name!r} is also the name of another row"
+    return ""

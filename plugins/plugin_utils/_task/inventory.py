@@ -32,12 +32,13 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
         super().parse(inventory, loader, path, cache)
         self._read_config_data(path)
         self.inventory.add_group(self.GROUP)
-        rows = {row["name"]: row for row in untrusted(_explained(path, lambda: self.select(self._rows(path, cache))))}
+        selected = _explained(path, lambda: self.select(self._rows(path, cache)))
+        rows = {row["name"]: row for row in untrusted(selected)}
         problems = []
-        for name, host, problem in host_names(
-            {name: self.host(row) for name, row in rows.items()}, self.inventory.groups
-        ):
-            if host and (refusal := self.refusal(host, rows[name])):
+        wanted = {name: self.host(row) for name, row in rows.items()}
+        for name, host, problem in host_names(wanted, self.inventory.groups):
+            refusal = self.refusal(host, rows[name]) if host else ""
+            if refusal:
                 problem = f"{refusal}; it is ignored"
             elif host:
                 chosen = host != name and host in self.inventory.hosts
@@ -46,10 +47,13 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
                 self.add_defaults(host, rows[name])
                 problem = problem or self._connect(host, rows[name], chosen)
                 self._construct(host, rows[name])
-            problems += [f"{name!r}: {problem}."] if problem else []
+            if problem:
+                problems.append(f"{name!r}: {problem}.")
         if problems:
-            more = [f"The same holds for {len(problems) - SHOWN} more."] if len(problems) > SHOWN else []
-            self.display.warning("\n".join([f"{path}:", *problems[:SHOWN], *more]))
+            lines = [f"{path}:", *problems[:SHOWN]]
+            if len(problems) > SHOWN:
+                lines.append(f"The same holds for {len(problems) - SHOWN} more.")
+            self.display.warning("\n".join(lines))
 
     def host(self, row: Row) -> str:
         """Return the name of the host."""
@@ -91,10 +95,10 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
         return ""
 
     def _construct(self, host: str, row: Row) -> None:
-        strict, variables = self.get_option("strict"), {self.VARIABLE: row}
-        others = {
-            name: text for name, text in (self.get_option("compose") or {}).items() if not name.startswith("ansible_")
-        }
+        strict = self.get_option("strict")
+        variables = {self.VARIABLE: row}
+        compose = self.get_option("compose") or {}
+        others = {name: text for name, text in compose.items() if not name.startswith("ansible_")}
         self._set_composite_vars(others, variables, host, strict)
         self._add_host_to_composed_groups(self.get_option("groups"), variables, host, strict)
         self._add_host_to_keyed_groups(self.get_option("keyed_groups"), variables, host, strict)
@@ -105,7 +109,8 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
 
     def _rows(self, path: str, cache: bool) -> list[Row]:
         """Return the rows, from the cache if the user enabled it."""
-        key, cached = self.get_cache_key(path), self.get_option("cache")
+        key = self.get_cache_key(path)
+        cached = self.get_option("cache")
         if cache and cached and key in self._cache:
             return list(self._cache[key])
         rows = self.read()

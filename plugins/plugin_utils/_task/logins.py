@@ -31,26 +31,28 @@ class Login(NamedTuple):
 
 def logins(rows: Iterable[Row], network: str, jump: str | None) -> dict[str, Login]:
     """Return the workloads of a network by port, except for the port `jump`."""
-    own = {
+    workloads = {
         row["name"]: row
         for row in rows
         if row["external_ids"].get(OWNER_KEY) == network and marks.WORKLOAD in row["external_ids"]
     }
-    if not own:
+    if not workloads:
         raise NotFound(
             f"the Northbound has no workloads of a network {network!r}",
             option="network",
             remedy="run its task of northbound.ovn.network, or check the spelling",
         )
-    if jump and jump not in own:
+    if jump and jump not in workloads:
         raise NotFound(
             f"the network {network} has no workload with the port {jump!r}",
             option="jump",
             remedy="add one for this purpose alone",
         )
-    holders = Counter(address for row in own.values() for address in _addresses(row["ips"]))
-    origin = own.pop(jump) if jump else None
-    return {name: Login(_groups(row, network), *_address(row, origin, holders)) for name, row in own.items()}
+    holders: Counter[str] = Counter()
+    for row in workloads.values():
+        holders.update(_addresses(row["ips"]))
+    origin = workloads.pop(jump) if jump else None
+    return {name: Login(_groups(row, network), *_address(row, origin, holders)) for name, row in workloads.items()}
 
 
 def _groups(row: Row, network: str) -> list[str]:
@@ -59,22 +61,22 @@ def _groups(row: Row, network: str) -> list[str]:
     All begin with the name that the user has given, so a row cannot name any other group.
     """
     prefix = group_name(network, "sg_")
-    parts = [
-        f"subnet_{row['external_ids'].get(marks.SUBNET, '')}",
-        *(name.removeprefix(prefix) for name in row["port_groups"] if name.startswith(prefix)),
-    ]
-    return [
-        re.sub(r"^(?=\d)|\W", "_", name, flags=re.ASCII) for name in (network, *(f"{network}_{part}" for part in parts))
-    ]
+    groups = [network, f"{network}_subnet_{row['external_ids'].get(marks.SUBNET, '')}"]
+    for name in row["port_groups"]:
+        if name.startswith(prefix):
+            groups.append(f"{network}_{name.removeprefix(prefix)}")
+    return [re.sub(r"^(?=\d)|\W", "_", name, flags=re.ASCII) for name in groups]
 
 
 def _addresses(words: Iterable[str]) -> list[str]:
     """Return the words that are IP addresses of another host than the controller."""
-    found = []
+    addresses = []
     for word in words:
+        if "%" in word:  # a scope can be any text
+            continue
         with suppress(ValueError):
-            found += [] if "%" in word else [str(ipaddress.ip_address(word))]  # a scope can be any text
-    return [address for address in found if not is_reserved(address)]
+            addresses.append(str(ipaddress.ip_address(word)))
+    return [address for address in addresses if not is_reserved(address)]
 
 
 def _address(row: Row, origin: Row | None, holders: Counter[str]) -> tuple[str, str]:
@@ -82,17 +84,21 @@ def _address(row: Row, origin: Row | None, holders: Counter[str]) -> tuple[str, 
 
     An isolated subnet can have the addresses of another one, which would get the connection.
     """
-    floating = [] if origin else _addresses(row["external_ids"].get(marks.FLOATING_IPS, "").split())
-    own = [
-        address
-        for address in _addresses(row["ips"])
-        if not origin or any((":" in address) == (":" in other) for other in origin["ips"])
-    ]
-    usable = floating + [
-        address for address in own if holders[address] == 1 or (origin and origin["switch"] == row["switch"])
-    ]
-    if usable:
-        return usable[0], ""
-    return "", f"another workload has its address {own[0]} too" if own else "it has no address" + (
-        " in an IP version of jump" if origin else ""
-    )
+    addresses = _addresses(row["ips"])
+    if origin:
+        is_ipv6 = {":" in address for address in origin["ips"]}
+        addresses = [address for address in addresses if (":" in address) in is_ipv6]
+    else:
+        floating = _addresses(row["external_ids"].get(marks.FLOATING_IPS, "").split())
+        if floating:
+            return floating[0], ""
+
+    is_neighbor = origin and origin["switch"] == row["switch"]
+    for address in addresses:
+        if holders[address] == 1 or is_neighbor:
+            return address, ""
+    if addresses:
+        return "", f"another workload has its address {addresses[0]} too"
+    if origin:
+        return "", "it has no address in an IP version of jump"
+    return "", "it has no address"

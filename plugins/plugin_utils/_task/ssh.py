@@ -46,14 +46,15 @@ class RemoteNorthbound:
                 option="remotes",
                 remedy="remove it, and unset OVN_NB_DB",
             )
-        self._host, self._remote, self._timeout = host, remotes[0], timeout
+        self._host = host
+        self._remote = remotes[0]
+        self._timeout = timeout
         self.schema = Schema(json.dumps(self._run("get-schema", "OVN_Northbound")))
 
     def select(self, *selects: Select) -> list[list[dict[str, Any]]]:
         """Run selects in one transaction."""
-        results = self._run("query", json.dumps(["OVN_Northbound", *(select.operation() for select in selects)]))[
-            : len(selects)
-        ]
+        transaction = ["OVN_Northbound", *(select.operation() for select in selects)]
+        results = self._run("query", json.dumps(transaction))[: len(selects)]
         if not all(result and "rows" in result for result in results):
             raise ConnectFailed(
                 f"the Northbound refused to be read: {printable(json.dumps(results))[:300]}", option="ssh"
@@ -71,7 +72,7 @@ class RemoteNorthbound:
             self._remote,
             argument,
         )
-        problem = f"ssh: cannot read the Northbound on {self._host}"
+        problem = f"cannot read the Northbound on {self._host}"
         try:
             done = subprocess.run(
                 command,
@@ -82,16 +83,16 @@ class RemoteNorthbound:
                 timeout=self._timeout,
                 check=False,
             )
-        except (OSError, subprocess.TimeoutExpired) as e:
-            raise ConnectFailed(
-                f"{problem}: {e.strerror if isinstance(e, OSError) else f'no answer within {self._timeout} s'}"
-            ) from e
+        except OSError as e:
+            raise ConnectFailed(f"{problem}: {e.strerror}", option="ssh") from e
+        except subprocess.TimeoutExpired as e:
+            raise ConnectFailed(f"{problem}: no answer within {self._timeout} s", option="ssh") from e
         if done.returncode:
             remedy = "it must be a central host that accepts your key, for root or a user with sudo without a password"
-            raise ConnectFailed(problem, remedy=f"{remedy}: {printable(' '.join(done.stderr.split()))}")
+            raise ConnectFailed(problem, option="ssh", remedy=f"{remedy}: {printable(' '.join(done.stderr.split()))}")
         try:
             return json.loads(done.stdout)
         except ValueError as e:
             raise ConnectFailed(
-                f"{problem}: the answer is not JSON", remedy="check that the login prints nothing"
+                f"{problem}: the answer is not JSON", option="ssh", remedy="check that the login prints nothing"
             ) from e

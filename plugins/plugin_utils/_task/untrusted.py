@@ -26,9 +26,7 @@ def untrusted(value: Any) -> Any:
 
 
 def make_printable(value: Any) -> Any:
-    """Return the value with texts that a terminal can show: names of tasks, their loops and messages have them as they
-    are.
-    """
+    """Return the value with texts that a terminal can show. Ansible prints task names, loops and messages unchanged."""
     from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 
     if isinstance(value, Mapping):

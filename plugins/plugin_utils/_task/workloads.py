@@ -23,29 +23,28 @@ PORTS = Select(
 def workloads(client: Client) -> list[dict[str, Any]]:
     """Return the ports of workloads, sorted by name, with their switches, port groups and addresses."""
     switches, groups, ports = native_rows(client, SWITCHES, GROUPS, PORTS)
-    switch_of = {uuid: switch for switch in switches for uuid in switch["ports"]}
+    switch_of = {}
+    for switch in switches:
+        switch_of.update(dict.fromkeys(switch["ports"], switch))
     groups_of: dict[str, list[str]] = {}
     for group in sorted(groups, key=lambda row: str(row["name"])):
         for uuid in group["ports"]:
             groups_of.setdefault(uuid, []).append(group["name"])
-    return [
-        {
-            "name": port["name"],
-            "switch": switch_of.get(port["_uuid"], {}).get("name"),
-            "switch_external_ids": switch_of.get(port["_uuid"], {}).get("external_ids", {}),
-            **_addresses([*port["addresses"], port["dynamic_addresses"] or ""]),
-            "up": bool(port["up"]),
-            "enabled": port["enabled"] is not False,
-            "port_groups": groups_of.get(port["_uuid"], []),
-            "options": port["options"],
-            "external_ids": port["external_ids"],
-        }
-        for port in sorted(ports, key=lambda row: str(row["name"]))
-    ]
+    ports.sort(key=lambda row: str(row["name"]))
+    return [_workload(port, switch_of.get(port["_uuid"]) or {}, groups_of.get(port["_uuid"], [])) for port in ports]
 
 
-def _addresses(entries: list[str]) -> dict[str, list[str]]:
-    """Return the MAC and IP addresses of a port, each once: `dynamic_addresses` repeats the fixed part of
-    `addresses`.
-    """
-    return {"macs": [*dict.fromkeys(macs_of(entries))], "ips": [*dict.fromkeys(ips_of(entries))]}
+def _workload(port: dict[str, Any], switch: dict[str, Any], groups: list[str]) -> dict[str, Any]:
+    entries = [*port["addresses"], port["dynamic_addresses"] or ""]  # the last repeats the fixed part of `addresses`
+    return {
+        "name": port["name"],
+        "switch": switch.get("name"),
+        "switch_external_ids": switch.get("external_ids", {}),
+        "macs": list(dict.fromkeys(macs_of(entries))),
+        "ips": list(dict.fromkeys(ips_of(entries))),
+        "up": bool(port["up"]),
+        "enabled": port["enabled"] is not False,
+        "port_groups": groups,
+        "options": port["options"],
+        "external_ids": port["external_ids"],
+    }

@@ -10,9 +10,10 @@ forwards. Pods get the others.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import lru_cache
 from ipaddress import IPv4Address, IPv4Network
+from itertools import filterfalse
 from typing import Any, NamedTuple, Optional
 
 from .objects import Object, Objects, Refusals, oldest_first
@@ -50,32 +51,44 @@ class Leases(NamedTuple):
 
 def nodes_of(objects: Objects, settings: Settings, refused: Refusals) -> dict[str, ClusterNode]:
     """Return the nodes that get a switch."""
-    found: dict[str, ClusterNode] = {}
-    for one in oldest_first(objects["Node"]):
-        name = one["metadata"]["name"]
-        networks = [IPv4Network(text, strict=False) for text in one["spec"].get("podCIDRs", ()) if ":" not in text]
-        if name not in settings.nodes:
-            problem = (
-                "is not in the inventory; add its host to the group ovn_kubernetes, check ovn_kubernetes_node, "
-                "and run northbound.ovn.deploy"
-            )
-        elif not networks:
-            problem = "has no IPv4 podCIDR yet; kube-controller-manager needs --allocate-node-cidrs and --cluster-cidr"
-        elif not networks[0].subnet_of(settings.pods) or networks[0].prefixlen > 29:
-            problem = (
-                f"podCIDR: {networks[0]} must be a part of ovn_kubernetes_pods, {settings.pods}, "
-                "with at least 8 addresses"
-            )
-        elif rivals := [other.name for other in found.values() if other.network.overlaps(networks[0])]:
-            problem = f"podCIDR: {networks[0]} overlaps that of the node {rivals[0]}; delete one of the two nodes"
-        else:
-            internal, external = _outside(one, "InternalIP", settings), _outside(one, "ExternalIP", settings)
-            found[name] = ClusterNode(
-                name, settings.nodes[name], networks[0], internal[0] if internal else "", frozenset(internal + external)
-            )
+    nodes: dict[str, ClusterNode] = {}
+    for node in oldest_first(objects["Node"]):
+        name = node["metadata"]["name"]
+        networks = [IPv4Network(text, strict=False) for text in node["spec"].get("podCIDRs", ()) if ":" not in text]
+        problem = _problem_of_node(name, networks, nodes, settings)
+        if problem:
+            refused.append((node, problem))
             continue
-        refused.append((one, problem))
-    return found
+        internal = _outside(node, "InternalIP", settings)
+        external = _outside(node, "ExternalIP", settings)
+        nodes[name] = ClusterNode(
+            name=name,
+            chassis=settings.nodes[name],
+            network=networks[0],
+            address=internal[0] if internal else "",
+            addresses=frozenset(internal + external),
+        )
+    return nodes
+
+
+def _problem_of_node(
+    name: str, networks: Sequence[IPv4Network], older_nodes: Mapping[str, ClusterNode], settings: Settings
+) -> Optional[str]:
+    """Return why a node with these IPv4 podCIDRs gets no switch, or `None`."""
+    if name not in settings.nodes:
+        return (
+            "is not in the inventory; add its host to the group ovn_kubernetes, check ovn_kubernetes_node, "
+            "and run northbound.ovn.deploy"
+        )
+    if not networks:
+        return "has no IPv4 podCIDR yet; kube-controller-manager needs --allocate-node-cidrs and --cluster-cidr"
+    network = networks[0]
+    if not network.subnet_of(settings.pods) or network.prefixlen > 29:
+        return f"podCIDR: {network} must be a part of ovn_kubernetes_pods, {settings.pods}, with at least 8 addresses"
+    for other in older_nodes.values():
+        if other.network.overlaps(network):
+            return f"podCIDR: {network} overlaps that of the node {other.name}; delete one of the two nodes"
+    return None
 
 
 def _outside(node: Object, kind: str, settings: Settings) -> list[str]:
@@ -91,10 +104,12 @@ def aliases_of(objects: Objects, nodes: Mapping[str, ClusterNode]) -> dict[str, 
     is, and if no other node has it.
     """
     backends = set()
-    for one in objects["EndpointSlice"]:
-        for endpoint in one["endpoints"]:
+    for endpoint_slice in objects["EndpointSlice"]:
+        for endpoint in endpoint_slice["endpoints"]:
             backends.update(endpoint["addresses"])
-    holders = Counter(address for node in nodes.values() for address in node.addresses)
+    holders: Counter[str] = Counter()
+    for node in nodes.values():
+        holders.update(node.addresses)
     aliases = {}
     for node in nodes.values():
         for address in sorted(node.addresses):
@@ -109,27 +124,37 @@ def lease(pods: Sequence[Object], nodes: Mapping[str, ClusterNode], before: Leas
     A running pod keeps the address that it reports, also if the Northbound was restored from an older backup.
     """
     pools = {name: _pool(node.network) for name, node in nodes.items()}
-    held: set[str] = set()
-    used: dict[str, str] = {}
-    reported = [(pod, pod["address"]) for pod in pods]
-    stored = [(pod, before.used.get(pod["port"])) for pod in pods]
-    agreed = [(pod, address) for pod, address in stored if address == pod["address"]]
-    for pod, address in (*agreed, *reported, *stored):
-        if address in pools[pod["node"]] and pod["port"] not in used and address not in held:
-            used[pod["port"]] = address
-            held.add(address)
+    used = _kept_addresses(pods, pools, before)
+    held = set(used.values())
     released = before.released.union(before.used.values()) - held
-    free = {
-        name: (address for address in pool if address not in held and address not in released)
-        for name, pool in pools.items()
-    }
+
+    unavailable = held | released
+    free = {name: filterfalse(unavailable.__contains__, pool) for name, pool in pools.items()}
     waiting = []
     for pod in oldest_first([pod for pod in pods if pod["port"] not in used]):
-        if address := next(free[pod["node"]], None):
+        address = next(free[pod["node"]], None)
+        if address:
             used[pod["port"]] = address
         else:
             waiting.append(pod)
     return Leases(used, released), waiting
+
+
+def _kept_addresses(pods: Sequence[Object], pools: Mapping[str, Container[str]], before: Leases) -> dict[str, str]:
+    """Return the addresses that pods already have, by port.
+
+    The strongest claim is an address that is both stored and reported, then a reported one, then a stored one.
+    """
+    reported = [(pod, pod["address"]) for pod in pods]
+    stored = [(pod, before.used.get(pod["port"])) for pod in pods]
+    agreed = [(pod, address) for pod, address in stored if address == pod["address"]]
+    held: set[str] = set()
+    used: dict[str, str] = {}
+    for pod, address in (*agreed, *reported, *stored):
+        if address and address in pools[pod["node"]] and pod["port"] not in used and address not in held:
+            used[pod["port"]] = address
+            held.add(address)
+    return used
 
 
 @lru_cache(maxsize=1024)
@@ -145,44 +170,68 @@ def balancer_addresses(
 
     A Service keeps the one in its status, unless it asks for another one.
     """
-    services = oldest_first([one for one in objects["Service"] if is_balancer(one)])
-    reserved = {text for one in objects["EgressIP"] for text in egress_ips(one)}
-    found: dict[str, Optional[str]] = {one["metadata"]["uid"]: None for one in services}
-    given: set[str] = set()
-    for is_new in (False, True):
-        for one in services:
-            text = one["spec"].get("loadBalancerIP") or published(one)
-            if (
-                text
-                and is_new != (text == published(one))
-                and is_in(text, settings.addresses)
-                and text not in taken
-                and text not in given
-            ):
-                found[one["metadata"]["uid"]] = text
-                given.add(text)
-    reserved.update(text for one in objects["Service"] for text in one["spec"].get("externalIPs", ()))
-    free = (
-        text
-        for network in settings.addresses
-        for text in map(str, network)
-        if text not in taken and text not in given and text not in reserved
-    )
-    for one in (one for one in services if not found[one["metadata"]["uid"]]):
-        if wanted := one["spec"].get("loadBalancerIP"):
-            why = (
-                "is used by the site or another Service"
-                if is_in(wanted, settings.addresses)
-                else "is not in ovn_kubernetes_addresses"
-            )
-            refused.append((one, f"loadBalancerIP: {wanted} {why}; choose another one, or remove it"))
-        elif address := next(free, None):
-            found[one["metadata"]["uid"]] = address
-        else:
+    services = oldest_first([service for service in objects["Service"] if is_balancer(service)])
+    addresses = _claimed_addresses(services, settings, taken)
+    unavailable = {*addresses.values(), *_reserved_addresses(objects)}
+    free = (address for address in _all_addresses(settings) if address not in taken and address not in unavailable)
+    for service in services:
+        uid = service["metadata"]["uid"]
+        if addresses[uid]:
+            continue
+        wanted = service["spec"].get("loadBalancerIP")
+        if wanted:
+            refused.append((service, _why_not_available(wanted, settings)))
+            continue
+        addresses[uid] = next(free, None)
+        if not addresses[uid]:
             refused.append(
-                (one, "ovn_kubernetes_addresses has no free address for this LoadBalancer; add a network to it")
+                (service, "ovn_kubernetes_addresses has no free address for this LoadBalancer; add a network to it")
             )
-    return found
+    return addresses
+
+
+def _claimed_addresses(
+    services: Sequence[Object], settings: Settings, taken: Container[str]
+) -> dict[str, Optional[str]]:
+    """Return the address that each LoadBalancer has or asks for, by its UID; `None` if it cannot have one of these."""
+    keeping = []
+    asking = []
+    for service in services:
+        current = published(service)
+        wanted = service["spec"].get("loadBalancerIP")
+        if wanted and wanted != current:
+            asking.append((service, wanted))
+        elif current:
+            keeping.append((service, current))
+
+    addresses: dict[str, Optional[str]] = {service["metadata"]["uid"]: None for service in services}
+    given: set[str] = set()
+    for service, address in keeping + asking:
+        if is_in(address, settings.addresses) and address not in taken and address not in given:
+            addresses[service["metadata"]["uid"]] = address
+            given.add(address)
+    return addresses
+
+
+def _reserved_addresses(objects: Objects) -> Iterator[str]:
+    """Return the addresses that objects name, and that a LoadBalancer therefore only gets if it asks for them."""
+    for egress_ip in objects["EgressIP"]:
+        yield from egress_ips(egress_ip)
+    for service in objects["Service"]:
+        yield from service["spec"].get("externalIPs", ())
+
+
+def _all_addresses(settings: Settings) -> Iterator[str]:
+    for network in settings.addresses:
+        yield from map(str, network)
+
+
+def _why_not_available(address: str, settings: Settings) -> str:
+    if is_in(address, settings.addresses):
+        problem = "is used by the site or another Service"
+    else:
+        problem = "is not in ovn_kubernetes_addresses"
+    return f"loadBalancerIP: {address} {problem}; choose another one, or remove it"
 
 
 def is_balancer(service: Object) -> bool:
@@ -192,15 +241,18 @@ def is_balancer(service: Object) -> bool:
 
 def published(service: Object) -> Optional[str]:
     """Return the address in the status of a Service."""
-    return next(
-        (str(one["ip"]) for one in service["status"].get("loadBalancer", {}).get("ingress", ()) if "ip" in one), None
-    )
+    for ingress in service["status"].get("loadBalancer", {}).get("ingress", ()):
+        if "ip" in ingress:
+            return str(ingress["ip"])
+    return None
 
 
-def egress_ips(one: Object) -> list[str]:
+def egress_ips(egress_ip: Object) -> list[str]:
     """Return the addresses of an EgressIP, whose definition may permit any content."""
-    given = one["spec"].get("egressIPs") if isinstance(one.get("spec"), dict) else None
-    return [str(text) for text in (given if isinstance(given, list) else [given])]
+    given = egress_ip["spec"].get("egressIPs") if isinstance(egress_ip.get("spec"), dict) else None
+    if not isinstance(given, list):
+        return [str(given)]
+    return [str(text) for text in given]
 
 
 def ip_of(text: Any) -> Optional[IPv4Address]:

@@ -21,7 +21,8 @@ from .objects import KINDS, OPTIONAL, Object, reduced
 from .settings import OWNER, Unusable
 
 WATCH = 60  # seconds of one watch; a server that is silent for much longer is lost
-RETRY, RETRY_MISSING = 2, 15  # seconds after an error, and until a missing definition is looked for again
+RETRY = 2  # seconds after an error
+RETRY_MISSING = 15  # seconds until a missing definition is looked for again
 
 
 class ApiError(Unusable):
@@ -49,7 +50,8 @@ class Api:
             raise Unusable(
                 f"ovn_kubernetes_kubeconfig: is not a valid kubeconfig ({type(error).__name__}); {remedy}"
             ) from None
-        configuration.retries, configuration.connection_pool_maxsize = False, len(KINDS) + 1
+        configuration.retries = False
+        configuration.connection_pool_maxsize = len(KINDS) + 1
         self._configuration = configuration
         self._pool = kubernetes.client.rest.RESTClientObject(configuration).pool_manager
         self._timeout = urllib3.Timeout
@@ -112,13 +114,14 @@ class Api:
         }
         self.call("PATCH", f"/api/v1/namespaces/{metadata['namespace']}/services/{metadata['name']}/status", body)
 
-    def create_event(self, one: Object, text: str) -> None:
+    def create_event(self, refused: Object, text: str) -> None:
         """Create an Event, which kubectl describe shows with the object."""
-        about = {key: value for key, value in one["metadata"].items() if key in ("name", "namespace", "uid")}
-        about |= {"apiVersion": KINDS[one["kind"]][0], "kind": one["kind"]}
+        about = {key: value for key, value in refused["metadata"].items() if key in ("name", "namespace", "uid")}
+        about |= {"apiVersion": KINDS[refused["kind"]][0], "kind": refused["kind"]}
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-        event: dict[str, Any] = {"metadata": {"generateName": f"{OWNER}-"}, "involvedObject": about}
-        event |= {
+        event = {
+            "metadata": {"generateName": f"{OWNER}-"},
+            "involvedObject": about,
             "type": "Warning",
             "reason": "Refused",
             "message": text[:1000],
@@ -140,7 +143,9 @@ class Store:
 
     def __init__(self, api: Api, kind: str, changed: threading.Event) -> None:
         version, resource = KINDS[kind]
-        self._api, self._kind, self._changed = api, kind, changed
+        self._api = api
+        self._kind = kind
+        self._changed = changed
         self._path = f"/{'apis' if '/' in version else 'api'}/{version}/{resource}"
         self._objects: dict[str, Object] = {}
         self._version = 0
@@ -161,10 +166,10 @@ class Store:
                 if error.status != 404 or self._kind not in OPTIONAL:
                     raise
                 answer = {"items": [], "metadata": {"resourceVersion": 0}}
-            found = {one["metadata"]["uid"]: reduced(self._kind, one) for one in answer["items"]}
+            objects = {item["metadata"]["uid"]: reduced(self._kind, item) for item in answer["items"]}
             self._version = int(answer["metadata"]["resourceVersion"])
-            if found != self._objects:
-                self._objects = found
+            if objects != self._objects:
+                self._objects = objects
                 self._changed.set()
             return self._version
 
@@ -172,18 +177,19 @@ class Store:
         """List and watch for ever."""
         while True:
             try:
-                version, self.problem = self.read(), ""
+                version = self.read()
+                self.problem = ""
                 pause = RETRY if version else RETRY_MISSING
                 while version:
                     version = self.note(self._api.watch(self._path, version), version)
             except ApiError as error:
-                self.problem, pause = "" if error.status == 404 and self._kind in OPTIONAL else str(error), RETRY
+                is_undefined = error.status == 404 and self._kind in OPTIONAL
+                self.problem = "" if is_undefined else str(error)
+                pause = RETRY
             time.sleep(pause)  # no event tells when the server is back
 
     def note(self, events: Iterable[Any], version: int) -> int:
-        """Apply the events of a watch, and return the version at which the next one begins; 0 if the server no longer
-        has it.
-        """
+        """Apply the events of a watch. Return the version at which the next one begins; 0 if that has expired."""
         for event in events:
             if event["type"] == "ERROR":
                 return 0
@@ -192,11 +198,11 @@ class Store:
             with self._lock:
                 if event["type"] == "BOOKMARK" or version <= self._version:
                     continue
-                one = None if event["type"] == "DELETED" else reduced(self._kind, event["object"])
-                if one == self._objects.get(metadata["uid"]):
+                current = None if event["type"] == "DELETED" else reduced(self._kind, event["object"])
+                if current == self._objects.get(metadata["uid"]):
                     continue
-                if one:
-                    self._objects[metadata["uid"]] = one
+                if current:
+                    self._objects[metadata["uid"]] = current
                 else:
                     del self._objects[metadata["uid"]]
                 self._changed.set()

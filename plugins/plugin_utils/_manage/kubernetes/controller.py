@@ -15,8 +15,9 @@ import socket
 import sys
 import threading
 import time
-from collections.abc import Iterable
-from typing import Optional
+from collections.abc import Iterable, Mapping
+from enum import Enum
+from typing import NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed, OvsdbError, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
@@ -31,9 +32,10 @@ from .objects import KINDS, RULES, Objects, Refusals, title
 from .settings import Settings, Unusable
 from .site import ExistingRows, read_site
 
-# Seconds between two checks of the lock, two readings of the site, two comparisons of all rows, and two Events with the
-# same text.
-TICK, SITE, WHOLE, REMIND = 1, 5, 60, 1800
+TICK = 1  # seconds between two checks of the lock
+SITE = 5  # seconds between two readings of the site
+WHOLE = 60  # seconds between two comparisons of all rows
+REMIND = 1800  # seconds between two Events with the same text
 RETRY = 3  # seconds after an error
 # seconds without a Northbound after which the process ends, so that systemd starts it with the current certificate
 PATIENCE = 30
@@ -43,59 +45,119 @@ EVENTS = 20  # in one step
 COLLECT = 1_000_000
 
 
+class Activity(Enum):
+    """What a controller does. The health check reads these words in the status of the service."""
+
+    STARTING = "starting"
+    STANDBY = "standby"
+    ACTIVE = "active"
+    FAILING = "failing"
+
+
+class ControllerState(NamedTuple):
+    """The activity of a controller, with details for people."""
+
+    activity: Activity
+    details: Optional[str] = None
+
+    def __str__(self) -> str:
+        if self.details is None:
+            return self.activity.value
+        return f"{self.activity.value}: {self.details}"
+
+    def is_news(self, before: Optional[ControllerState]) -> bool:
+        """Whether the journal gets a line: for each new activity, and for each new error."""
+        if before is None or self.activity is not before.activity:
+            return True
+        return self.activity is Activity.FAILING and self.details != before.details
+
+
+class _Barrier(NamedTuple):
+    """Released addresses that are free as soon as all chassis have reached `nb_cfg`."""
+
+    nb_cfg: int
+    addresses: frozenset[str]
+
+
 class Controller:
     """One controller. It only writes while it has the lock of the Northbound, and current objects of all kinds."""
 
     def __init__(self, settings: Settings, api: Api, northbound: LockedNorthbound) -> None:
-        self._settings, self._api, self._northbound = settings, api, northbound
+        self._settings = settings
+        self._api = api
+        self._northbound = northbound
         self.changed = threading.Event()
         self.stores = {kind: Store(api, kind, self.changed) for kind in KINDS}
         self._leases: Optional[Leases] = None  # unknown until this controller is active, and after an error
         self._site = ExistingRows()
-        self._site_due = self.whole_due = 0.0
-        self._barrier: Optional[tuple[int, frozenset[str]]] = (
-            None  # the released addresses that are free when the chassis have this nb_cfg
-        )
+        self._site_due = 0.0
+        self.whole_due = 0.0
+        self._barrier: Optional[_Barrier] = None
         self._refused: Refusals = []
         self._told: dict[tuple[str, str], float] = {}
 
-    def step(self) -> str:
+    def step(self) -> ControllerState:
         """Apply what has changed, and return the state of the controller."""
         self._northbound.deadline = time.monotonic() + 5
-        leases, self._leases = self._leases, None
-        for problem in filter(None, (store.problem for store in self.stores.values())):
-            self._northbound.close()  # a controller on another host may reach the API server
-            raise Unusable(problem)
+        leases = self._leases
+        self._leases = None
+        self._check_stores()
         is_starting = any(store.problem is None for store in self.stores.values())
         if is_starting or not self._northbound.is_active():
             self.changed.clear()
-            return "starting" if is_starting else "standby"
+            return ControllerState(Activity.STARTING if is_starting else Activity.STANDBY)
+
+        self._leases = leases = self._work(leases)
+        self._tell()
+        refused = {title(refused_object) for refused_object, _reason in self._refused}
+        details = f"{len(leases.used)} pods, {len(refused)} refused objects"
+        if self._site.missing:
+            details += f"; missing in the Northbound: {', '.join(self._site.missing)}"
+        return ControllerState(Activity.ACTIVE, details)
+
+    def _check_stores(self) -> None:
+        """Give up the lock if objects may be out of date: a controller on another host may reach the API server."""
+        for store in self.stores.values():
+            problem = store.problem
+            if problem:
+                self._northbound.close()
+                raise Unusable(problem)
+
+    def _work(self, leases: Optional[Leases]) -> Leases:
+        """Do what is due for the active controller, and return the leases afterwards."""
         now = time.monotonic()
         self._northbound.deadline = now + 60
         is_whole = now >= self.whole_due
         if leases is None or now >= self._site_due:
             site = read_site(self._northbound, self._settings)
             if leases is None or not self._northbound.is_known():
-                leases, self._barrier, is_whole = self._northbound.load(cluster_id(self._objects(KINDS))), None, True
-            self._site, self._site_due, is_whole = site, now + SITE, is_whole or site != self._site
-        if (
-            self._barrier
-            and self._northbound.select(Select("NB_Global", (("hv_cfg", ">=", self._barrier[0]),), ("_uuid",)))[0]
-        ):
-            leases, self._barrier = leases._replace(released=leases.released - self._barrier[1]), None
-            self.changed.set()
+                leases = self._northbound.load(cluster_id(self._objects(KINDS)))
+                self._barrier = None
+                is_whole = True
+            if site != self._site:
+                is_whole = True
+            self._site = site
+            self._site_due = now + SITE
+
+        leases = self._free_released(leases)
         if is_whole or self.changed.is_set():
             leases = self._reconcile(leases, is_whole)
         if is_whole:
             self.whole_due = now + WHOLE
             gc.collect()
-        self._leases = leases
-        self._tell()
-        missing = f"; missing in the Northbound: {', '.join(self._site.missing)}" if self._site.missing else ""
-        return (
-            f"active: {len(leases.used)} pods, {len({title(one) for one, dummy in self._refused})} refused "
-            f"objects{missing}"
-        )
+        return leases
+
+    def _free_released(self, leases: Leases) -> Leases:
+        """Return the leases without the released addresses that all chassis have forgotten."""
+        barrier = self._barrier
+        if barrier is None:
+            return leases
+        (reached,) = self._northbound.select(Select("NB_Global", (("hv_cfg", ">=", barrier.nb_cfg),), ("_uuid",)))
+        if not reached:
+            return leases
+        self._barrier = None
+        self.changed.set()
+        return leases._replace(released=leases.released - barrier.addresses)
 
     def _objects(self, listed: Iterable[str] = ()) -> Objects:
         """Return all objects, after listing those of some kinds again."""
@@ -109,49 +171,44 @@ class Controller:
         if any(pod["node"] in self._settings.nodes and pod["port"] not in leases.used for pod in objects["Pod"]):
             # watches have no common order, and a pod must not overtake an older policy
             objects = {**self._objects(RULES), "Pod": objects["Pod"]}
-        found = desired(objects, leases, self._site, self._settings)
-        counts = self._northbound.write(found.document, is_whole)
+        cluster = desired(objects, leases, self._site, self._settings)
+        counts = self._northbound.write(cluster.document, is_whole)
         if counts:
-            say(
-                "; ".join(
-                    f"{action} {', '.join(f'{number} {table}' for table, number in tables.items())}"
-                    for action, tables in counts.items()
-                    if tables
-                )
-            )
-        released, self._refused = found.leases.released, found.refused
-        if released and not self._barrier and (found.is_short or len(released) >= RELEASED):
-            self._barrier = (
-                incremented(self._northbound, self._northbound.transact(increment(self._northbound, "hv"))),
-                released,
-            )
-        self._publish(objects, found)
-        return found.leases
+            say(_changes(counts))
+        self._refused = cluster.refused
+        released = cluster.leases.released
+        if released and not self._barrier and (cluster.is_short or len(released) >= RELEASED):
+            results = self._northbound.transact(increment(self._northbound, "hv"))
+            self._barrier = _Barrier(incremented(self._northbound, results), released)
+        self._publish(objects, cluster)
+        return cluster.leases
 
-    def _publish(self, objects: Objects, found: ClusterDocument) -> None:
+    def _publish(self, objects: Objects, cluster: ClusterDocument) -> None:
         """Write the addresses of LoadBalancers, which now work."""
         outdated = [
-            one
-            for one in objects["Service"]
-            if is_balancer(one) and published(one) != found.balancers[one["metadata"]["uid"]]
+            service
+            for service in objects["Service"]
+            if is_balancer(service) and published(service) != cluster.balancers[service["metadata"]["uid"]]
         ]
-        for one in outdated:
+        for service in outdated:
             try:
-                self._api.publish(one, found.balancers[one["metadata"]["uid"]])
+                self._api.publish(service, cluster.balancers[service["metadata"]["uid"]])
             except ApiError as error:
-                self._refused.append((one, f"its status cannot be written: {error}"))
+                self._refused.append((service, f"its status cannot be written: {error}"))
         if outdated:
             self.stores["Service"].read()  # before the next Service gets an address
 
     def _tell(self) -> None:
         """Create the Events for refused objects. Kubernetes removes an Event after an hour."""
-        now, current = time.monotonic(), {(one["metadata"]["uid"], reason): one for one, reason in self._refused}
+        now = time.monotonic()
+        current = {(refused["metadata"]["uid"], reason): refused for refused, reason in self._refused}
         self._told = {key: due for key, due in self._told.items() if key in current and now < due}
-        for key in [key for key in current if key not in self._told][:EVENTS]:
-            self._told[key] = now + REMIND
-            say(f"refused {title(current[key])}: {key[1]}")
+        untold = [key for key in current if key not in self._told]
+        for uid, reason in untold[:EVENTS]:
+            self._told[uid, reason] = now + REMIND
+            say(f"refused {title(current[uid, reason])}: {reason}")
             try:
-                self._api.create_event(current[key], key[1])
+                self._api.create_event(current[uid, reason], reason)
             except ApiError as error:  # for instance in a namespace that is being deleted
                 say(str(error))
 
@@ -160,22 +217,42 @@ class Controller:
         threads = [threading.Thread(target=store.follow, daemon=True) for store in self.stores.values()]
         for thread in threads:
             thread.start()
-        state, reached = "", time.monotonic()
+        before = None
+        reached = time.monotonic()
         while all(thread.is_alive() for thread in threads) and time.monotonic() < reached + PATIENCE:
-            before, is_lost = state, False
+            is_lost = False
             try:
                 state = self.step()
             except (OvsdbError, Unusable) as error:
-                state, is_lost = f"failing: {error}", isinstance(error, ConnectFailed)
-            reached = reached if is_lost else time.monotonic()
+                state = ControllerState(Activity.FAILING, str(error))
+                is_lost = isinstance(error, ConnectFailed)
+            if not is_lost:
+                reached = time.monotonic()
             notify(state)
-            if state.partition(":")[0] != before.partition(":")[0] or (state != before and state.startswith("failing")):
-                say(state)
-            if state.startswith("failing"):
-                time.sleep(RETRY if before.startswith("failing") else 0.2)  # no event tells when an error has ended
-            else:
-                self.changed.wait(TICK)
+            if state.is_news(before):
+                say(str(state))
+            self._pause(state, before)
+            before = state
         return 1
+
+    def _pause(self, state: ControllerState, before: Optional[ControllerState]) -> None:
+        """Wait for the next step. No event tells when an error has ended."""
+        if state.activity is not Activity.FAILING:
+            self.changed.wait(TICK)
+        elif before and before.activity is Activity.FAILING:
+            time.sleep(RETRY)
+        else:
+            time.sleep(0.2)
+
+
+def _changes(counts: Mapping[str, Mapping[str, int]]) -> str:
+    """Describe the numbers of changed rows, which are given by action and table."""
+    parts = []
+    for action, tables in counts.items():
+        if tables:
+            rows = ", ".join(f"{number} {table}" for table, number in tables.items())
+            parts.append(f"{action} {rows}")
+    return "; ".join(parts)
 
 
 def say(text: str) -> None:
@@ -183,13 +260,14 @@ def say(text: str) -> None:
     print(printable(text)[:2000], flush=True)
 
 
-def notify(state: str) -> None:
+def notify(state: ControllerState) -> None:
     """Tell systemd that the controller is alive, and its state for `systemctl status`."""
-    if path := os.environ.get("NOTIFY_SOCKET"):
-        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
-            systemd.sendto(
-                f"WATCHDOG=1\nSTATUS={' '.join(printable(state).split())[:1000]}".encode(), path.replace("@", "\0", 1)
-            )
+    path = os.environ.get("NOTIFY_SOCKET")
+    if not path:
+        return
+    status = " ".join(printable(str(state)).split())[:1000]
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
+        systemd.sendto(f"WATCHDOG=1\nSTATUS={status}".encode(), path.replace("@", "\0", 1))
 
 
 def main(directory: str) -> int:
@@ -197,11 +275,9 @@ def main(directory: str) -> int:
     gc.set_threshold(COLLECT)
     with open(f"{directory}/settings.json", encoding="utf-8") as file:
         given = json.load(file)
-    tls = (
-        Tls(*(f"{directory}/{name}.pem" for name in ("key", "cert", "ca")))
-        if os.path.exists(f"{directory}/key.pem")
-        else None
-    )
+    tls = None
+    if os.path.exists(f"{directory}/key.pem"):
+        tls = Tls(f"{directory}/key.pem", f"{directory}/cert.pem", f"{directory}/ca.pem")
     try:
         controller = Controller(
             Settings.of(given),
@@ -209,7 +285,7 @@ def main(directory: str) -> int:
             LockedNorthbound(given["remotes"], tls, given.get("local", "")),
         )
     except (OvsdbError, Unusable) as error:
-        notify(f"failing: {error}")
+        notify(ControllerState(Activity.FAILING, str(error)))
         print(error, file=sys.stderr)
         return 1
     return controller.run()

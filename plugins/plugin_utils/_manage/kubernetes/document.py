@@ -10,7 +10,7 @@ others.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from ipaddress import IPv4Address
 from typing import NamedTuple, Optional
 
@@ -49,9 +49,10 @@ class ClusterDocument(NamedTuple):
 
 def cluster_id(objects: Objects) -> str:
     """Return what tells a cluster from all others."""
-    return next(
-        (str(one["metadata"]["uid"]) for one in objects["Namespace"] if one["metadata"]["name"] == "kube-system"), ""
-    )
+    for namespace in objects["Namespace"]:
+        if namespace["metadata"]["name"] == "kube-system":
+            return str(namespace["metadata"]["uid"])
+    return ""
 
 
 def desired(objects: Objects, before: Leases, site: ExistingRows, settings: Settings) -> ClusterDocument:
@@ -61,55 +62,70 @@ def desired(objects: Objects, before: Leases, site: ExistingRows, settings: Sett
     pods = [pod for pod in objects["Pod"] if pod["node"] in nodes]
     leases, waiting = lease(pods, nodes, before)
     refused += [(pod, _FULL) for pod in waiting]
-    ports, workloads = defaultdict(list), [*site.workloads]
-    for pod in pods:
-        if address := leases.used.get(pod["port"]):
-            ports[pod["node"]].append(network.pod_port(pod, address, nodes[pod["node"]]))
-            namespace, labels = pod["metadata"]["namespace"], pod["metadata"].get("labels")
-            workloads.append(
-                {
-                    "port": pod["port"],
-                    "addresses": address,
-                    "namespace": namespace,
-                    "labels": labels,
-                    "ports": pod["ports"],
-                }
-            )
+    ports, pod_workloads = _of_pods(pods, leases, nodes)
+
     balancers = balancer_addresses(objects, settings, site.taken, refused)
-    services = [_service(one, balancers, site, settings, refused) for one in objects["Service"]]
     aliases = aliases_of(objects, nodes)
-    slices = [*_slices(objects, aliases, site, settings, refused)]
-    given = [*services, *slices, *_others(objects, site, refused)]
+    manifests = [_service(service, balancers, site, settings, refused) for service in objects["Service"]]
+    manifests += _slices(objects, aliases, site, settings, refused)
+    manifests += _others(objects, site, refused)
+
     places = _places(nodes, aliases, site, settings)
     gateway = {"router": settings.router, "port": site.uplinks[0].port} if site.uplinks else {}
-    found = translate(given, workloads, {}, PREFIX, places, gateway)
-    by_uid = {one["metadata"]["uid"]: one for one in given} if found.refused else {}
-    refused += [(by_uid[one.uid], one.reason) for one in found.refused]
+    translation = translate(manifests, [*site.workloads, *pod_workloads], {}, PREFIX, places, gateway)
+    if translation.refused:
+        by_uid = {manifest["metadata"]["uid"]: manifest for manifest in manifests}
+        refused += [(by_uid[refusal.uid], refusal.reason) for refusal in translation.refused]
 
-    rows = [one for row in found.document.get("load_balancers", ()) for one in node_ports.divided(row, nodes, settings)]
-    served = _served(rows, nodes)
-    switches = {
-        node.switch: network.node_switch(node, ports[name], served[name], settings) for name, node in nodes.items()
-    }
-    document = _joined(
-        {**found.document, "load_balancers": rows}, switches, network.router(nodes, site, settings), site, settings
-    )
+    balancer_rows: list[Row] = []
+    for row in translation.document.get("load_balancers", ()):
+        balancer_rows += node_ports.divided(row, nodes, settings)
+    served = _served(balancer_rows, nodes)
+    switches = {}
+    for name, node in nodes.items():
+        switches[node.switch] = network.node_switch(node, ports[name], served[name], settings)
+    translated = {**translation.document, "load_balancers": balancer_rows}
+    document = _joined(translated, switches, network.router(nodes, site, settings), site, settings)
     document["address_sets"] = [
         {"name": RELEASED, "addresses": sorted(leases.released), "external_ids": {"cluster": cluster_id(objects)}}
     ]
     return ClusterDocument(document, leases, balancers, refused, bool(waiting))
 
 
+def _of_pods(
+    pods: Sequence[Object], leases: Leases, nodes: Mapping[str, ClusterNode]
+) -> tuple[Mapping[str, list[Row]], list[Row]]:
+    """Return the switch ports of the pods that have an address by node, and these pods as workloads of policies."""
+    ports = defaultdict(list)
+    workloads = []
+    for pod in pods:
+        address = leases.used.get(pod["port"])
+        if not address:
+            continue
+        ports[pod["node"]].append(network.pod_port(pod, address, nodes[pod["node"]]))
+        workloads.append(
+            {
+                "port": pod["port"],
+                "addresses": address,
+                "namespace": pod["metadata"]["namespace"],
+                "labels": pod["metadata"].get("labels"),
+                "ports": pod["ports"],
+            }
+        )
+    return ports, workloads
+
+
 def _places(
     nodes: Mapping[str, ClusterNode], aliases: Mapping[str, str], site: ExistingRows, settings: Settings
 ) -> UsableSite:
     """Return where Services are available."""
-    switches, addresses = {name: node.switch for name, node in nodes.items()}, [*map(str, settings.addresses)]
+    switches = {name: node.switch for name, node in nodes.items()}
+    addresses = list(map(str, settings.addresses))
     return UsableSite(
         switches=[*switches.values(), *site.switches],
         routers=[settings.router],
-        nodes=[node_ports.target(settings), *(str(one.address.ip) for one in site.uplinks)],
-        outside=[one.switch for one in site.uplinks],
+        nodes=[node_ports.target(settings), *(str(uplink.address.ip) for uplink in site.uplinks)],
+        outside=[uplink.switch for uplink in site.uplinks],
         cluster_ips_on_routers=False,
         ranges=Ranges.of({"cluster_ips": [str(settings.services)], "external_ips": addresses, "egress_ips": addresses}),
         node_switches=switches,
@@ -118,34 +134,37 @@ def _places(
 
 
 def _service(
-    one: Object, balancers: Mapping[str, Optional[str]], site: ExistingRows, settings: Settings, refused: Refusals
+    service: Object, balancers: Mapping[str, Optional[str]], site: ExistingRows, settings: Settings, refused: Refusals
 ) -> Object:
     """Return a Service without the addresses and node ports that it may not have. Its cluster IP still works."""
     spec = {
         key: value
-        for key, value in one["spec"].items()
+        for key, value in service["spec"].items()
         if key not in ("loadBalancerIP", "clusterIPs", "externalIPs", "ports")
     }
-    spec["externalIPs"], spec["ports"] = [], []
-    for text in one["spec"].get("externalIPs", ()):
+    spec["externalIPs"] = []
+    spec["ports"] = []
+    for text in service["spec"].get("externalIPs", ()):
         if is_in(text, settings.addresses) and text not in site.taken and text not in balancers.values():
             spec["externalIPs"].append(text)
         else:
             refused.append(
-                (one, f"externalIPs: {text} is not a free address of ovn_kubernetes_addresses, and is ignored")
+                (service, f"externalIPs: {text} is not a free address of ovn_kubernetes_addresses, and is ignored")
             )
-    for port in one["spec"]["ports"]:
-        is_taken = "nodePort" in port and any(
-            f"{uplink.address.ip}:{port['nodePort']}" in site.taken for uplink in site.uplinks
-        )
-        refused += (
-            [(one, f"nodePort: the site already forwards the port {port['nodePort']}; choose another one")]
-            if is_taken
-            else []
-        )
-        spec["ports"].append({**port, "nodePort": None} if is_taken else port)
-    address = balancers.get(one["metadata"]["uid"])
-    return {**one, "spec": spec, "status": {"loadBalancer": {"ingress": [{"ip": address}] if address else []}}}
+    for port in service["spec"]["ports"]:
+        if "nodePort" in port and _is_forwarded(site, port["nodePort"]):
+            refused.append(
+                (service, f"nodePort: the site already forwards the port {port['nodePort']}; choose another one")
+            )
+            spec["ports"].append({**port, "nodePort": None})
+        else:
+            spec["ports"].append(port)
+    address = balancers.get(service["metadata"]["uid"])
+    return {**service, "spec": spec, "status": {"loadBalancer": {"ingress": [{"ip": address}] if address else []}}}
+
+
+def _is_forwarded(site: ExistingRows, port: int) -> bool:
+    return any(f"{uplink.address.ip}:{port}" in site.taken for uplink in site.uplinks)
 
 
 def _slices(
@@ -155,63 +174,70 @@ def _slices(
 
     A backend in the network of a node gets the node's address in OVN, so that the node also reaches itself.
     """
-    members = {*aliases, *(address for one in site.workloads for address in one["addresses"])}
-    exposed = {
-        title(one)
-        for one in objects["Service"]
-        if one["spec"].get("type") in ("NodePort", "LoadBalancer") or one["spec"].get("externalIPs")
-    }
-    for one in (one for one in objects["EndpointSlice"] if one["addressType"] == "IPv4"):
-        metadata, ends = one["metadata"], one["endpoints"]
-        if f"Service {metadata['namespace']}/{metadata.get('labels', {}).get('kubernetes.io/service-name')}" in exposed:
-            strangers = [
-                text
-                for end in ends
-                for text in end["addresses"]
-                if text not in members and not is_in(text, [settings.pods])
-            ]
-            if strangers:
-                refused.append(
-                    (
-                        one,
-                        (
-                            f"{strangers[0]} is not a pod, a node or one of ovn_kubernetes_workloads, so its Service, "
-                            "which hosts outside reach, ignores it"
-                        ),
-                    )
+    members = set(aliases)
+    for workload in site.workloads:
+        members.update(workload["addresses"])
+    exposed = {title(service) for service in objects["Service"] if _is_exposed(service)}
+
+    for endpoint_slice in objects["EndpointSlice"]:
+        if endpoint_slice["addressType"] != "IPv4":
+            continue
+        metadata = endpoint_slice["metadata"]
+        service = metadata.get("labels", {}).get("kubernetes.io/service-name")
+        if f"Service {metadata['namespace']}/{service}" in exposed:
+            foreign = _foreign_backend(endpoint_slice, members, settings)
+            if foreign is not None:
+                reason = (
+                    f"{foreign} is not a pod, a node or one of ovn_kubernetes_workloads, so its Service, "
+                    "which hosts outside reach, ignores it"
                 )
+                refused.append((endpoint_slice, reason))
                 continue
-        yield {
-            **one,
-            "endpoints": [{**end, "addresses": [aliases.get(text, text) for text in end["addresses"]]} for end in ends],
-        }
+        endpoints = []
+        for endpoint in endpoint_slice["endpoints"]:
+            endpoints.append({**endpoint, "addresses": [aliases.get(text, text) for text in endpoint["addresses"]]})
+        yield {**endpoint_slice, "endpoints": endpoints}
+
+
+def _is_exposed(service: Object) -> bool:
+    """Whether hosts outside reach a Service."""
+    return service["spec"].get("type") in ("NodePort", "LoadBalancer") or bool(service["spec"].get("externalIPs"))
+
+
+def _foreign_backend(endpoint_slice: Object, members: Container[str], settings: Settings) -> Optional[str]:
+    """Return the first address of an EndpointSlice that belongs neither to a pod nor to one of `members`."""
+    for endpoint in endpoint_slice["endpoints"]:
+        for address in endpoint["addresses"]:
+            if address not in members and not is_in(address, [settings.pods]):
+                return str(address)
+    return None
 
 
 def _others(objects: Objects, site: ExistingRows, refused: Refusals) -> Iterator[Object]:
     """Return the objects of the other kinds."""
     yield from (*objects["Namespace"], *objects["NetworkPolicy"], *objects["Node"])
-    for one in objects["EgressIP"]:
-        if taken := site.taken.intersection(egress_ips(one)):
-            refused.append((one, f"egressIPs: the site already uses {min(taken)}; choose another address"))
+    for egress_ip in objects["EgressIP"]:
+        if taken := site.taken.intersection(egress_ips(egress_ip)):
+            refused.append((egress_ip, f"egressIPs: the site already uses {min(taken)}; choose another address"))
         else:
-            yield one
-    for one in (one for kind in ADMIN for one in objects[kind]):
+            yield egress_ip
+    for kind in ADMIN:
         if site.has_tiers:
-            yield one
+            yield from objects[kind]
         else:
-            refused.append((one, "has no effect, since it needs OVN 23.06 or later"))
+            refused += [(policy, "has no effect, since it needs OVN 23.06 or later") for policy in objects[kind]]
 
 
 def _served(balancers: list[Row], nodes: Mapping[str, ClusterNode]) -> Mapping[str, set[tuple[str, int]]]:
     """Return the protocols and ports at which each node is a backend."""
     names = {node.host(2): name for name, node in nodes.items()}
-    found = defaultdict(set)
+    served = defaultdict(set)
     for row in balancers:
         for backend in ",".join(filter(None, row["vips"].values())).split(","):
-            address, dummy, port = backend.partition(":")
+            address, _colon, port = backend.partition(":")
             if address in names:
-                found[names[address]].add((row["protocol"], int(port)))
-    return found
+                served[names[address]].add((row["protocol"], int(port)))
+    return served
 
 
 def _joined(
@@ -221,26 +247,27 @@ def _joined(
 
     The switches of the nodes share one group of load balancers, which ovn-northd compiles once.
     """
-    balancers, group = [], []
+    balancers = []
+    group = []
     for row in translated["load_balancers"]:
-        own = switches.keys() & row["switches"]
-        if len(own) == len(switches):
+        node_switches = switches.keys() & row["switches"]
+        if len(node_switches) == len(switches):
             group.append(row["name"])
         else:
-            for name in own:
+            for name in node_switches:
                 switches[name]["load_balancer"].append(row["name"])
         balancers.append({**row, "switches": [name for name in site.switches if name in row["switches"]]})
-    rows = {
-        **switches,
-        **{name: {"name": name, "acls": [network.unknown_services(settings)]} for name in site.switches},
-    }
+    rows = dict(switches)
+    for name in site.switches:
+        rows[name] = {"name": name, "acls": [network.unknown_services(settings)]}
     for uplink in site.uplinks:
-        rows.setdefault(uplink.switch, {"name": uplink.switch, "acls": []})["acls"].append(
-            network.closed_uplink(uplink, settings)
-        )
+        switch = rows.setdefault(uplink.switch, {"name": uplink.switch, "acls": []})
+        switch["acls"].append(network.closed_uplink(uplink, settings))
     for row in translated.get("logical_switches", ()):
         rows[row["name"]]["acls"] += row["acls"]
-    router["nat"] += [rule for row in translated.get("logical_routers", ()) for rule in row["nat"]]
+
+    for row in translated.get("logical_routers", ()):
+        router["nat"] += row["nat"]
     if not site.has_gateway_port and len(site.uplinks) == 1:  # the rules then apply to the only one
         for rule in router["nat"]:
             del rule["gateway_port"]

@@ -48,7 +48,8 @@ def node_switch(node: ClusterNode, pods: Sequence[Row], served: Iterable[tuple[s
 
     :param served: the protocols and ports at which the node itself is a backend of Services.
     """
-    own, host = node.host(2), f"{node.switch}_node"
+    address = node.host(2)
+    host = f"{node.switch}_node"
     # The program ovn-kubernetes-node reads these keys in the Southbound.
     marks = {
         "kubernetes": f"Node {node.name}",
@@ -65,42 +66,36 @@ def node_switch(node: ClusterNode, pods: Sequence[Row], served: Iterable[tuple[s
         },
         {
             "name": host,
-            "addresses": [f"{mac(own)} {own} {node.host(3)}"],
+            "addresses": [f"{mac(address)} {address} {node.host(3)}"],
             "options": {"requested-chassis": node.chassis},
             "external_ids": marks,
         },
-    ]
-    to_host = f'outport == "{host}"'
-    acls = [
-        # Only the pod's own node passes all policies, for the probes of kubelet. To a Service, its packets pass the
-        # router.
-        _acl("to-lport", 1, f'inport == {{"{host}", "{node.switch}_router"}} && ip4.src == {own}', "allow-related"),
-        # Pods reach the node, but no network behind it. All others only reach its backends.
-        _acl(
-            "to-lport",
-            1,
-            f"{to_host} && ip4.src == {settings.pods} && {one_of('ip4.dst', [*filter(None, (own, node.address))])}",
-            "allow-related",
-        ),
-        *(
-            _acl(
-                "to-lport",
-                1,
-                f"{to_host} && ip4.dst == {{{own}, {node.host(3)}}} && {protocol}.dst == {port}",
-                "allow-related",
-            )
-            for protocol, port in sorted(served)
-        ),
-        _acl("to-lport", 0, f"{to_host} && ip", "drop", CLOSED_NODE),
-        unknown_services(settings),
     ]
     return {
         "name": node.switch,
         "load_balancer_group": [PREFIX],
         "load_balancer": [],
         "ports": [*ports, *pods],
-        "acls": acls,
+        "acls": [*_acls_of_node(node, host, served, settings), unknown_services(settings)],
     }
+
+
+def _acls_of_node(node: ClusterNode, host: str, served: Iterable[tuple[str, int]], settings: Settings) -> list[Row]:
+    """Return the ACLs for the packets from and to a node, whose switch port is `host`."""
+    address = node.host(2)
+    to_host = f'outport == "{host}"'
+    # Only the pod's own node passes all policies, for the probes of kubelet. To a Service, its packets pass the router.
+    allowed = [f'inport == {{"{host}", "{node.switch}_router"}} && ip4.src == {address}']
+    # Pods reach the node, but no network behind it.
+    of_node = [address, node.address] if node.address else [address]
+    allowed.append(f"{to_host} && ip4.src == {settings.pods} && {one_of('ip4.dst', of_node)}")
+    # All others only reach its backends.
+    for protocol, port in sorted(served):
+        allowed.append(f"{to_host} && ip4.dst == {{{address}, {node.host(3)}}} && {protocol}.dst == {port}")
+
+    acls = [_acl("to-lport", 1, match, "allow-related") for match in allowed]
+    acls.append(_acl("to-lport", 0, f"{to_host} && ip", "drop", CLOSED_NODE))
+    return acls
 
 
 def unknown_services(settings: Settings) -> Row:
@@ -109,21 +104,15 @@ def unknown_services(settings: Settings) -> Row:
 
 
 def closed_uplink(uplink: GatewayPort, settings: Settings) -> Row:
-    """Return the ACL that keeps hosts outside from pods and cluster IPs, to which the router would forward their
-    packets.
-    """
-    return _acl(
-        "to-lport",
-        0,
-        f'outport == "{uplink.peer}" && ip4.dst == {{{settings.pods}, {settings.services}}}',
-        "drop",
-        CLOSED_UPLINK,
-    )
+    """Return the ACL that keeps hosts outside from pods and cluster IPs, which the router would let them reach."""
+    match = f'outport == "{uplink.peer}" && ip4.dst == {{{settings.pods}, {settings.services}}}'
+    return _acl("to-lport", 0, match, "drop", CLOSED_UPLINK)
 
 
 def router(nodes: Mapping[str, ClusterNode], site: ExistingRows, settings: Settings) -> Row:
     """Return the rows that the cluster adds to the router of the site."""
-    ports, policies = [], []
+    ports = []
+    policies = []
     # their packets must not follow the default route
     unused = ((settings.pods, NO_POD), (settings.services, NO_SERVICE))
     routes: list[Row] = [
@@ -141,7 +130,9 @@ def router(nodes: Mapping[str, ClusterNode], site: ExistingRows, settings: Setti
     if site.ports:  # no host of the site may use the addresses that policies admit
         terms = one_of("inport", [*map(json.dumps, site.ports)]), f"ip4.src == {settings.pods}"
         policies.append({"priority": _FIRST + 1, "match": " && ".join(terms), "action": "drop"})
-    for address, node in {node.address: node for node in reversed([*nodes.values()]) if node.address}.items():
+    # if nodes share an address, the oldest one gets it
+    by_address = {node.address: node for node in reversed(list(nodes.values())) if node.address}
+    for address, node in by_address.items():
         # A policy, so that the other workloads of the site keep their path to the host. It only applies to packets that
         # have a route.
         policies.append(
@@ -152,20 +143,23 @@ def router(nodes: Mapping[str, ClusterNode], site: ExistingRows, settings: Setti
                 "nexthops": [node.host(2)],
             }
         )
-        routes += [] if is_in(address, site.routed) else [{"ip_prefix": f"{address}/32", "nexthop": node.host(2)}]
+        if not is_in(address, site.routed):
+            routes.append({"ip_prefix": f"{address}/32", "nexthop": node.host(2)})
     nat = [
-        {"type": "snat", "logical_ip": str(settings.pods), "external_ip": str(one.address.ip), "gateway_port": one.port}
-        for one in site.uplinks
+        {
+            "type": "snat",
+            "logical_ip": str(settings.pods),
+            "external_ip": str(uplink.address.ip),
+            "gateway_port": uplink.port,
+        }
+        for uplink in site.uplinks
     ]
     return {"name": settings.router, "ports": ports, "static_routes": routes, "policies": policies, "nat": nat}
 
 
 def _acl(direction: str, rank: int, match: str, action: str, mark: str = "") -> dict[str, Any]:
     """Return an ACL. By its mark, the playbook explain tells why it stops a packet."""
-    return {
-        "direction": direction,
-        "priority": _FIRST + rank,
-        "match": match,
-        "action": action,
-        **({"external_ids": {"kubernetes": mark}} if mark else {}),
-    }
+    acl: Row = {"direction": direction, "priority": _FIRST + rank, "match": match, "action": action}
+    if mark:
+        acl["external_ids"] = {"kubernetes": mark}
+    return acl

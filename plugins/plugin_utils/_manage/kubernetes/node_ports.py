@@ -14,15 +14,14 @@ from .settings import Settings
 
 
 def target(settings: Settings) -> str:
-    """Return where nodes forward their node ports: the first address of the Services, which Kubernetes never
-    assigns.
-    """
+    """Return where nodes forward their node ports: the first Service address, which Kubernetes never assigns."""
     return str(settings.services[0])
 
 
 def divided(row: Row, nodes: Mapping[str, ClusterNode], settings: Settings) -> Iterator[Row]:
-    """Return a load balancer without the entries for `target`, and one with them that no router has, since it could
-    answer ARP for a node.
+    """Divide a load balancer into one without the entries for `target`, and one with them.
+
+    No router has the second one, since it could answer ARP for a node.
 
     Clients in OVN meet it before the node, so policies see their own addresses. For the forwarded ones, a backend in
     the network of a node has the address that is also their source: only then OVN sends a packet back to the port from
@@ -35,15 +34,15 @@ def divided(row: Row, nodes: Mapping[str, ClusterNode], settings: Settings) -> I
         return
     yield {**row, "vips": {vip: backends for vip, backends in row["vips"].items() if not vip.startswith(prefix)}}
     sources = {node.host(2): node.host(3) for node in nodes.values()}
-    vips = {
-        f"{node.address}:{port}": backends
-        for node in nodes.values()
-        if node.address
-        for port, backends in ports.items()
-    }
+    vips = {}
+    for node in nodes.values():
+        if node.address:
+            for port, backends in ports.items():
+                vips[f"{node.address}:{port}"] = backends
     for port, backends in ports.items():
-        ends = (backend.partition(":") for backend in backends.split(","))
-        vips[prefix + port] = ",".join(
-            sources.get(address, address) + colon + number for address, colon, number in ends
-        )
+        forwarded = []
+        for backend in backends.split(","):
+            address, colon, number = backend.partition(":")
+            forwarded.append(sources.get(address, address) + colon + number)
+        vips[prefix + port] = ",".join(forwarded)
     yield {**row, "name": f"{row['name']}.nodes", "vips": {"*": None, **vips}, "routers": []}

@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.jo
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.options import Ownership
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.record import Record
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import native_rows
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import all_rows, native_rows
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 
 from .addresses import Leases, ip_of
@@ -77,19 +77,18 @@ class LockedNorthbound(Client):
 
     def load(self, cluster: str) -> Leases:
         """Return the stored leases, unless they are those of another cluster."""
-        self._latest, self._written = Journal(self).latest(OWNER), None
+        self._latest = Journal(self).latest(OWNER)
+        self._written = None
         ports, sets = native_rows(
             self,
             Select("Logical_Switch_Port", (_OWN,), ("name", "port_security")),
             Select("Address_Set", (_OWN, ("name", "==", RELEASED)), ("addresses", "external_ids")),
         )
-        used = {
-            port["name"]: word
-            for port in ports
-            for text in port["port_security"]
-            for word in text.split()
-            if ip_of(word)
-        }
+        used = {}
+        for port in ports:
+            for word in " ".join(port["port_security"]).split():
+                if ip_of(word):
+                    used[port["name"]] = word
         if used and sets and sets[0]["external_ids"].get("cluster", cluster) != cluster:
             remedy = (
                 "check ovn_kubernetes_kubeconfig. If that cluster is gone, run: "
@@ -104,13 +103,15 @@ class LockedNorthbound(Client):
         :param whole: compare all rows, which repairs the changes of others.
         """
         if whole or self._written is None:
-            part, ownership = document, Ownership(OWNER, prune=True, limit="100%", exact=True, derived=True)
+            part = document
+            ownership = Ownership(OWNER, prune=True, limit="100%", exact=True, derived=True)
         else:
             part, reduced = difference(self._written, document)
             ownership = Ownership(OWNER, prune=bool(reduced), derived=True, among=self._below(reduced))
         if not part and not ownership.prune:
             return {}
-        problems, record = Problems(), Record(OWNER, OWNER)
+        problems = Problems()
+        record = Record(OWNER, OWNER)
         rows = nodes(part, problems)
         problems.raise_if_any()
 
@@ -125,23 +126,20 @@ class LockedNorthbound(Client):
             )
 
         changes = apply_source(self, source, record=record).changes
-        self._latest, self._written = record.id if changes else self._latest, document
+        if changes:
+            self._latest = record.id
+        self._written = document
         return count(changes)
 
     def _below(self, roots: Sequence[tuple[str, str]]) -> frozenset[str]:
         """Return the uuids of some rows of root tables, and of the rows below them."""
-        selects = [
-            Select(
-                ROOTS[table].entity.table,
-                (("name", "==", name),),
-                ("_uuid", *(one.column for one in ROOTS[table].branches.values() if one.parent)),
-            )
-            for table, name in roots
-        ]
-        return frozenset(
-            uuid
-            for rows in native_rows(self, *selects)
-            for row in rows
-            for value in row.values()
-            for uuid in uuids_in(value)
-        )
+        selects = []
+        for table, name in roots:
+            kind = ROOTS[table]
+            columns = [branch.column for branch in kind.branches.values() if branch.parent]
+            selects.append(Select(kind.entity.table, (("name", "==", name),), ("_uuid", *columns)))
+        uuids: set[str] = set()
+        for row in all_rows(self, *selects):
+            for value in row.values():
+                uuids.update(uuids_in(value))
+        return frozenset(uuids)

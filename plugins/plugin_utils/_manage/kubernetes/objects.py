@@ -39,60 +39,69 @@ _MIRROR = "kubernetes.io/config.mirror"  # the UID by which kubelet knows a stat
 _ANNOTATIONS = (_MIRROR, "service.beta.kubernetes.io/load-balancer-source-ranges")
 
 
-def reduced(kind: str, one: Mapping[str, Any]) -> Object:
+def reduced(kind: str, whole: Mapping[str, Any]) -> Object:
     """Return what matters of an object. Most updates, such as those of a pod's conditions, then change nothing.
 
     A field that a newer Kubernetes adds must not refuse all Services. Policies keep theirs, and fail closed.
     """
-    metadata = _some(one["metadata"], "name", "namespace", "uid", "labels", "creationTimestamp")
-    metadata["annotations"] = _some(one["metadata"].get("annotations") or {}, *_ANNOTATIONS)
-    spec, status = one.get("spec") or {}, one.get("status") or {}
+    metadata = _only(whole["metadata"], "name", "namespace", "uid", "labels", "creationTimestamp")
+    metadata["annotations"] = _only(whole["metadata"].get("annotations") or {}, *_ANNOTATIONS)
+    spec = whole.get("spec") or {}
+    status = whole.get("status") or {}
     if kind == "Pod":
-        containers = [
-            *spec["containers"],
-            *(sidecar for sidecar in spec.get("initContainers", ()) if sidecar.get("restartPolicy") == "Always"),
-        ]
-        ports = [port for container in containers for port in container.get("ports", ()) if "name" in port]
-        has_port = not spec.get("hostNetwork") and status.get("phase") not in ("Succeeded", "Failed")
-        rest = {
-            "node": spec.get("nodeName") if has_port else None,
-            "ports": ports,
-            "address": status.get("podIP"),
-            "port": _port(metadata),
-        }
+        rest = _of_pod(metadata, spec, status)
     elif kind == "Node":
-        rest = {"spec": _some(spec, "podCIDR", "podCIDRs"), "status": _some(status, "addresses")}
+        rest = {"spec": _only(spec, "podCIDR", "podCIDRs"), "status": _only(status, "addresses")}
     elif kind == "Service":
-        rest = {
-            "spec": {**_some(spec, *SPEC), "ports": [_some(port, *PORT) for port in spec.get("ports") or ()]},
-            "status": _some(status, "loadBalancer"),
-        }
+        rest = _of_service(spec, status)
     elif kind == "EndpointSlice":
-        ports, ends = (
-            [_some(port, "name", "port", "protocol") for port in one.get("ports") or ()],
-            one.get("endpoints") or (),
-        )
-        rest = {"addressType": one["addressType"], "ports": ports, "endpoints": [_some(end, *ENDPOINT) for end in ends]}
+        rest = _of_endpoint_slice(whole)
     elif kind in OPTIONAL:  # the API server hardly checks them, and OVSDB cannot store a null character
         rest = {"spec": json.loads(json.dumps(spec).replace("\\u0000", "\\ufffd"))}
     else:
-        rest = _some(one, "spec")
+        rest = _only(whole, "spec")
     return {"kind": kind, "metadata": metadata, **rest}
 
 
-def title(one: Object) -> str:
+def _of_pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], status: Mapping[str, Any]) -> Object:
+    """Return the node, the named ports, the address and the switch port of a pod. One without a port has no node."""
+    sidecars = [container for container in spec.get("initContainers", ()) if container.get("restartPolicy") == "Always"]
+    named_ports = []
+    for container in (*spec["containers"], *sidecars):
+        named_ports += [port for port in container.get("ports", ()) if "name" in port]
+    has_port = not spec.get("hostNetwork") and status.get("phase") not in ("Succeeded", "Failed")
+    return {
+        "node": spec.get("nodeName") if has_port else None,
+        "ports": named_ports,
+        "address": status.get("podIP"),
+        "port": _port(metadata),
+    }
+
+
+def _of_service(spec: Mapping[str, Any], status: Mapping[str, Any]) -> Object:
+    ports = [_only(port, *PORT) for port in spec.get("ports") or ()]
+    return {"spec": {**_only(spec, *SPEC), "ports": ports}, "status": _only(status, "loadBalancer")}
+
+
+def _of_endpoint_slice(whole: Mapping[str, Any]) -> Object:
+    return {
+        "addressType": whole["addressType"],
+        "ports": [_only(port, "name", "port", "protocol") for port in whole.get("ports") or ()],
+        "endpoints": [_only(endpoint, *ENDPOINT) for endpoint in whole.get("endpoints") or ()],
+    }
+
+
+def title(kept: Object) -> str:
     """Return an object's kind and name, as the rows have them in `external_ids`."""
-    metadata = one["metadata"]
-    return (
-        f"{one['kind']} {metadata['namespace']}/{metadata['name']}"
-        if "namespace" in metadata
-        else f"{one['kind']} {metadata['name']}"
-    )
+    metadata = kept["metadata"]
+    if "namespace" in metadata:
+        return f"{kept['kind']} {metadata['namespace']}/{metadata['name']}"
+    return f"{kept['kind']} {metadata['name']}"
 
 
-def oldest_first(some: Sequence[Object]) -> list[Object]:
+def oldest_first(objects: Sequence[Object]) -> list[Object]:
     """Return objects in the order in which they get what several claim."""
-    return sorted(some, key=lambda one: (one["metadata"].get("creationTimestamp", ""), title(one)))
+    return sorted(objects, key=lambda kept: (kept["metadata"].get("creationTimestamp", ""), title(kept)))
 
 
 def _port(metadata: Mapping[str, Any]) -> str:
@@ -101,8 +110,9 @@ def _port(metadata: Mapping[str, Any]) -> str:
     It has the UID, so that a successor with the same name cannot start on the port of its predecessor.
     """
     static = metadata["annotations"].get(_MIRROR, "")
-    return f"{metadata['namespace']}_{metadata['name']}_{static if re.fullmatch('[0-9a-f-]{32,36}', static) else metadata['uid']}"
+    uid = static if re.fullmatch("[0-9a-f-]{32,36}", static) else metadata["uid"]
+    return f"{metadata['namespace']}_{metadata['name']}_{uid}"
 
 
-def _some(mapping: Mapping[str, Any], *keys: str) -> dict[str, Any]:
+def _only(mapping: Mapping[str, Any], *keys: str) -> dict[str, Any]:
     return {key: mapping[key] for key in keys if key in mapping}

@@ -45,25 +45,35 @@ class Settings(NamedTuple):
                 "ovn_kubernetes_router: is not set for the central hosts; "
                 "set it to the logical router that the cluster joins"
             )
-        pods, services = (_network(name, given[name]) for name in ("pods", "services"))
+        pods = _network("pods", given["pods"])
+        services = _network("services", given["services"])
         addresses = [_network("addresses", text) for text in given.get("addresses", ())]
-        named = [("pods", pods), ("services", services), *(("addresses", one) for one in addresses)]
-        for index, (name, network) in enumerate(named):
-            for other, earlier in named[:index]:
-                if network.overlaps(earlier):
-                    raise Unusable(
-                        f"ovn_kubernetes_{name}: {network} overlaps {earlier} of ovn_kubernetes_{other}; "
-                        "choose separate networks"
-                    )
-        switches, workloads = given.get("switches", ()), given.get("workloads", ())
-        for name, some in (
-            ("node", [pair[0] for pair in given["nodes"]]),
-            ("switches", switches),
-            ("workloads", [str(one.get("port")) for one in workloads]),
-        ):
-            for text in (text for text, number in Counter(some).items() if number > 1):
-                raise Unusable(f"ovn_kubernetes_{name}: {text} is given twice; remove or rename one of them")
+        _refuse_overlaps([("pods", pods), ("services", services), *(("addresses", network) for network in addresses)])
+
+        switches = given.get("switches", ())
+        workloads = given.get("workloads", ())
+        ports = [str(workload.get("port")) for workload in workloads]
+        _refuse_duplicates("node", [node for node, _chassis in given["nodes"]])
+        _refuse_duplicates("switches", switches)
+        _refuse_duplicates("workloads", ports)
         return cls(given["router"], pods, services, dict(given["nodes"]), addresses, switches, workloads)
+
+
+def _refuse_overlaps(networks: Sequence[tuple[str, IPv4Network]]) -> None:
+    """Refuse networks that overlap. Each has the name of its setting."""
+    for index, (name, network) in enumerate(networks):
+        for other, earlier in networks[:index]:
+            if network.overlaps(earlier):
+                raise Unusable(
+                    f"ovn_kubernetes_{name}: {network} overlaps {earlier} of ovn_kubernetes_{other}; "
+                    "choose separate networks"
+                )
+
+
+def _refuse_duplicates(name: str, texts: Sequence[str]) -> None:
+    for text, number in Counter(texts).items():
+        if number > 1:
+            raise Unusable(f"ovn_kubernetes_{name}: {text} is given twice; remove or rename one of them")
 
 
 def _network(name: str, text: Any) -> IPv4Network:

@@ -11,7 +11,7 @@ from ipaddress import IPv4Interface, IPv4Network
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import native_rows
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import Row, native_rows
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 
 from .settings import OWNER, PREFIX, Settings, Unusable
@@ -56,26 +56,86 @@ class ExistingRows(NamedTuple):
     has_gateway_port: bool = True
 
 
+class _Rows(NamedTuple):
+    """The rows of one transaction. `switches` and `workloads` have the rows with each name of the settings."""
+
+    routers: list[Row]
+    router_ports: list[Row]
+    routes: list[Row]
+    nat: list[Row]
+    balancers: list[Row]
+    switches: list[list[Row]]
+    workloads: list[list[Row]]
+
+
 def read_site(client: Client, settings: Settings) -> ExistingRows:
     """Read the site, and raise `Unusable` if the cluster cannot join it."""
     _check_names(client)
-    routers, all_ports, routes, rules, balancers, *named = native_rows(
+    rows = _read(client, settings)
+    router = _router(rows.routers, settings)
+    ports = [port for port in rows.router_ports if port["_uuid"] in router["ports"]]
+    ports.sort(key=lambda port: str(port["name"]))
+    networks = []
+    for port in ports:
+        networks += [address.network for address in _addresses(port["networks"])]
+    uplinks = _uplinks(client, ports, settings)
+    _check(settings, networks, uplinks)
+
+    switches = []
+    workloads = []
+    missing = []
+    uuids: set[str] = set()
+    for name, named in zip(settings.switches, rows.switches):
+        uuids.update(row["_uuid"] for row in named)
+        if len(named) == 1:
+            switches.append(named[0]["name"])
+        else:
+            missing.append(name)
+    for workload, named in zip(settings.workloads, rows.workloads):
+        if named:  # the names of ports are unique
+            uuids.add(named[0]["_uuid"])
+            workloads.append({**workload, "addresses": _of_port(named[0])})
+        else:
+            missing.append(workload["port"])
+
+    return ExistingRows(
+        uplinks=uplinks,
+        routed=sorted({*networks, *_routed_networks(router, rows.routes)}),
+        taken=_taken(rows),
+        switches=switches,
+        workloads=workloads,
+        uuids=frozenset(uuids),
+        missing=missing,
+        has_tiers=client.schema.has("ACL", "tier"),
+        ports=[port["name"] for port in ports],
+        has_gateway_port=client.schema.has("NAT", "gateway_port"),
+    )
+
+
+def _read(client: Client, settings: Settings) -> _Rows:
+    of_switches = [Select("Logical_Switch", (("name", "==", name),), ("_uuid", "name")) for name in settings.switches]
+    port_columns = ("_uuid", "name", "addresses", "dynamic_addresses")
+    of_workloads = [
+        Select("Logical_Switch_Port", (("name", "==", workload["port"]),), port_columns)
+        for workload in settings.workloads
+    ]
+    routers, router_ports, routes, nat, balancers, *named = native_rows(
         client,
         Select("Logical_Router", (("name", "==", settings.router),), ("ports", "static_routes", "options")),
         Select("Logical_Router_Port", _OF_OTHERS, ("_uuid", "name", "networks", "gateway_chassis", "ha_chassis_group")),
         Select("Logical_Router_Static_Route", _OF_OTHERS, ("_uuid", "ip_prefix", "policy", "route_table", "nexthop")),
         Select("NAT", _OF_OTHERS, ("external_ip",)),
         Select("Load_Balancer", _OF_OTHERS, ("vips",)),
-        *(Select("Logical_Switch", (("name", "==", name),), ("_uuid", "name")) for name in settings.switches),
-        *(
-            Select(
-                "Logical_Switch_Port",
-                (("name", "==", one["port"]),),
-                ("_uuid", "name", "addresses", "dynamic_addresses"),
-            )
-            for one in settings.workloads
-        ),
+        *of_switches,
+        *of_workloads,
     )
+    switches = named[: len(of_switches)]
+    workloads = named[len(of_switches) :]
+    return _Rows(routers, router_ports, routes, nat, balancers, switches, workloads)
+
+
+def _router(routers: list[Row], settings: Settings) -> Row:
+    """Return the only router with the name of the settings, if it is distributed."""
     if len(routers) != 1:
         raise Unusable(
             f'ovn_kubernetes_router: {len(routers) or "no"} logical routers are named "{settings.router}"; '
@@ -83,110 +143,101 @@ def read_site(client: Client, settings: Settings) -> ExistingRows:
         )
     if "chassis" in routers[0]["options"]:
         raise Unusable(f"ovn_kubernetes_router: {settings.router} is bound to a chassis; choose a distributed router")
-    ports = sorted(
-        (port for port in all_ports if port["_uuid"] in routers[0]["ports"]), key=lambda port: str(port["name"])
-    )
-    networks = [address.network for port in ports for address in _addresses(port["networks"])]
-    uplinks = [
-        one for port in ports if port["gateway_chassis"] or port["ha_chassis_group"] for one in _uplink(client, port)
-    ]
-    uplinks.sort(key=lambda uplink: not all(one.subnet_of(uplink.address.network) for one in settings.addresses))
-    _check(settings, networks, uplinks)
-    routes = [
-        one
-        for one in routes
-        if one["_uuid"] in routers[0]["static_routes"] and one["policy"] != "src-ip" and not one["route_table"]
-    ]
-    vips = [vip for one in balancers for vip in one["vips"]]
-    used = [*(text for port in all_ports for text in port["networks"]), *(rule["external_ip"] for rule in rules), *vips]
-    switches, members = named[: len(settings.switches)], named[len(settings.switches) :]
-    return ExistingRows(
-        uplinks,
-        sorted(
-            {
-                *networks,
-                *(
-                    address.network
-                    for address in _addresses(one["ip_prefix"] for one in routes if one["nexthop"] != "discard")
-                ),
-            }
-        ),
-        frozenset([*(str(address.ip) for address in _addresses(used)), *vips]),
-        [rows[0]["name"] for rows in switches if len(rows) == 1],
-        [{**one, "addresses": _of_port(rows[0])} for one, rows in zip(settings.workloads, members) if rows],
-        frozenset(row["_uuid"] for rows in named for row in rows),
-        [
-            name
-            for name, rows in zip([*settings.switches, *(one["port"] for one in settings.workloads)], named)
-            if len(rows) != 1
-        ],
-        client.schema.has("ACL", "tier"),
-        [port["name"] for port in ports],
-        client.schema.has("NAT", "gateway_port"),
-    )
+    return routers[0]
+
+
+def _uplinks(client: Client, ports: list[Row], settings: Settings) -> list[GatewayPort]:
+    """Return the uplinks among the ports of the router, first those that have all addresses of the settings."""
+    uplinks: list[GatewayPort] = []
+    for port in ports:
+        if port["gateway_chassis"] or port["ha_chassis_group"]:
+            uplinks += _uplink(client, port)
+
+    def lacks_addresses(uplink: GatewayPort) -> bool:
+        return not all(network.subnet_of(uplink.address.network) for network in settings.addresses)
+
+    return sorted(uplinks, key=lacks_addresses)
+
+
+def _routed_networks(router: Row, routes: list[Row]) -> Iterator[IPv4Network]:
+    """Return the destinations of the static routes in the router's main table."""
+    for route in routes:
+        if route["_uuid"] not in router["static_routes"] or route["route_table"]:
+            continue
+        if route["policy"] != "src-ip" and route["nexthop"] != "discard":
+            for address in _addresses([route["ip_prefix"]]):
+                yield address.network
+
+
+def _taken(rows: _Rows) -> frozenset[str]:
+    """Return the addresses of all routers, NAT rules and load balancers; the last also with their ports."""
+    vips = []
+    for balancer in rows.balancers:
+        vips += balancer["vips"]
+    texts = vips + [rule["external_ip"] for rule in rows.nat]
+    for port in rows.router_ports:
+        texts += port["networks"]
+    return frozenset(vips + [str(address.ip) for address in _addresses(texts)])
 
 
 def _addresses(texts: Iterable[str]) -> Iterator[IPv4Interface]:
     """Return the IPv4 addresses in values of the database, which does not check them."""
-    for word in (word for text in texts for word in _IPV4.findall(text)):
-        try:
-            yield IPv4Interface(word)
-        except ValueError:
-            continue
+    for text in texts:
+        for word in _IPV4.findall(text):
+            try:
+                yield IPv4Interface(word)
+            except ValueError:
+                continue
 
 
 def _of_port(row: Mapping[str, Any]) -> list[str]:
-    return [
-        *dict.fromkeys(
-            str(address.ip) for address in _addresses([*sorted(row["addresses"]), row["dynamic_addresses"] or ""])
-        )
-    ]
+    """Return the IPv4 addresses of a switch port."""
+    texts = [*sorted(row["addresses"]), row["dynamic_addresses"] or ""]
+    return list(dict.fromkeys(str(address.ip) for address in _addresses(texts)))
 
 
 def _uplink(client: Client, port: Mapping[str, Any]) -> Iterator[GatewayPort]:
     """Return a gateway port as an uplink, if it has an IPv4 address and a switch."""
-    peers = client.select(
-        Select(
-            "Logical_Switch_Port",
-            (("options", "includes", ["map", [["router-port", port["name"]]]]),),
-            ("_uuid", "name"),
-        )
-    )[0]
-    for peer, address in zip(peers[:1], _addresses(sorted(port["networks"]))):
-        for switch in client.select(Select("Logical_Switch", (("ports", "includes", peer["_uuid"]),), ("name",)))[0]:
-            yield GatewayPort(port["name"], address, switch["name"], peer["name"])
+    is_peer = ("options", "includes", ["map", [["router-port", port["name"]]]])
+    (peers,) = client.select(Select("Logical_Switch_Port", (is_peer,), ("_uuid", "name")))
+    addresses = list(_addresses(sorted(port["networks"])))
+    if not peers or not addresses:
+        return
+    (switches,) = client.select(Select("Logical_Switch", (("ports", "includes", peers[0]["_uuid"]),), ("name",)))
+    for switch in switches:
+        yield GatewayPort(port["name"], addresses[0], switch["name"], peers[0]["name"])
 
 
 def _check_names(client: Client) -> None:
     """Refuse rows of others that the document of the cluster could name, and would then change."""
     tables = ("Logical_Switch", "Load_Balancer", "Port_Group", "Address_Set")
     for table, rows in zip(tables, client.select(*(Select(table, _OF_OTHERS, ("name",)) for table in tables))):
-        for row in (row for row in rows if row["name"].startswith((f"{PREFIX}.", f"{PREFIX}-"))):
-            raise Unusable(
-                f"{table} {row['name']}: names that begin with {PREFIX} are reserved for the cluster; "
-                "rename or remove this row"
-            )
+        for row in rows:
+            if row["name"].startswith((f"{PREFIX}.", f"{PREFIX}-")):
+                raise Unusable(
+                    f"{table} {row['name']}: names that begin with {PREFIX} are reserved for the cluster; "
+                    "rename or remove this row"
+                )
 
 
 def _check(settings: Settings, networks: Sequence[IPv4Network], uplinks: Sequence[GatewayPort]) -> None:
-    for name, own in (("pods", settings.pods), ("services", settings.services)):
-        for network in filter(own.overlaps, networks):
+    """Refuse settings that do not fit the networks and the uplinks of the router."""
+    for name, of_cluster in (("pods", settings.pods), ("services", settings.services)):
+        for network in networks:
+            if of_cluster.overlaps(network):
+                raise Unusable(
+                    f"ovn_kubernetes_{name}: {of_cluster} overlaps {network} of the router {settings.router}; "
+                    "give the cluster another network"
+                )
+    for network in settings.addresses:
+        problem = f"ovn_kubernetes_addresses: {network} is not in the uplink of the router {settings.router}"
+        if not uplinks:
+            raise Unusable(f"{problem}; give the router a port with gateway chassis")
+        if not network.subnet_of(uplinks[0].address.network):
+            raise Unusable(f"{problem}; choose a part of {uplinks[0].address.network}")
+    for uplink in uplinks:
+        if uplink.switch in settings.switches:
             raise Unusable(
-                f"ovn_kubernetes_{name}: {own} overlaps {network} of the router {settings.router}; "
-                "give the cluster another network"
+                f"ovn_kubernetes_switches: {uplink.switch} is an uplink, which must not reach cluster IPs; "
+                "remove it from the list"
             )
-    for own in settings.addresses:
-        if not uplinks or not own.subnet_of(uplinks[0].address.network):
-            found = (
-                f"choose a part of {uplinks[0].address.network}"
-                if uplinks
-                else "give the router a port with gateway chassis"
-            )
-            raise Unusable(
-                f"ovn_kubernetes_addresses: {own} is not in the uplink of the router {settings.router}; {found}"
-            )
-    for uplink in (one for one in uplinks if one.switch in settings.switches):
-        raise Unusable(
-            f"ovn_kubernetes_switches: {uplink.switch} is an uplink, which must not reach cluster IPs; "
-            "remove it from the list"
-        )

@@ -2,10 +2,9 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Turn ClusterNetworkPolicies of Kubernetes, and the older AdminNetworkPolicies and BaselineAdminNetworkPolicy, into
-port groups with ACLs.
+"""Turn the policies of administrators into port groups with ACLs. Pure.
 
-Pure.
+These are ClusterNetworkPolicies, and the older AdminNetworkPolicies and BaselineAdminNetworkPolicy.
 
 Their rules are ordered, and decide before or after all NetworkPolicies. So each of the three has its own tier of ACLs.
 
@@ -52,12 +51,13 @@ class _Form(NamedTuple):
     actions: tuple[str, ...]
     rules: int  # in each direction, as Kubernetes limits them
     ports: str  # the field of a rule
+    order: tuple[str, ...]  # the fields that tell when a policy decides
 
 
 _FORMS = {
-    "AdminNetworkPolicy": _Form(("Allow", "Deny", "Pass"), 100, "ports"),
-    "BaselineAdminNetworkPolicy": _Form(("Allow", "Deny"), 100, "ports"),
-    "ClusterNetworkPolicy": _Form(("Accept", "Deny", "Pass"), 25, "protocols"),
+    "AdminNetworkPolicy": _Form(("Allow", "Deny", "Pass"), 100, "ports", ("priority",)),
+    "BaselineAdminNetworkPolicy": _Form(("Allow", "Deny"), 100, "ports", ()),
+    "ClusterNetworkPolicy": _Form(("Accept", "Deny", "Pass"), 25, "protocols", ("tier", "priority")),
 }
 
 
@@ -95,32 +95,47 @@ def add(
     for policy, first in _ordered(policies):
         if not policy.selected.workloads:
             notices.add("select no workload", policy.manifest.title)
-        own = groups if policy.selected.workloads else groups.unused
-        for direction in filter(policy.rules, (INGRESS, EGRESS)):
-            group, rules = own.name(policy.selected), PolicyRules(cluster, own, direction, "", policy.selected)
-            for acl in (
-                text.needed(direction.acl, group),
-                *(from_addresses(group, probes) if direction is INGRESS else ()),
-            ):
-                own.add(group, {**acl, "priority": _FIRST + 1, "tier": policy.tier}, policy.manifest.title)
-            for index, rule in enumerate(policy.rules(direction)):
-                place = f"{policy.manifest.place}.{direction.key}[{index}]"
-                action, acls = "drop", [] if _allows(rule) else [(group, text.rule(direction.acl, group, ["ip"]))]
-                with refusals.of(policy.manifest):
-                    expect(index <= first, place, f"the policies of a tier can have at most {_FIRST} rules together")
-                    wanted, plain = _rule(rule, policy.form, direction, nodes, place)
-                    action, acls = wanted, rules.acls(plain, place) if plain[direction.peers] else []
-                for name, acl in acls:
-                    own.add(
-                        name,
-                        {**acl, "action": action, "priority": max(first - index, 0), "tier": policy.tier},
-                        policy.manifest.title,
-                    )
-                # without an ACL in a later tier, OVN 25.03 does not track the connection, and drops its replies
-                if action == "pass":
-                    own.add(
-                        group, {**text.needed(direction.acl, group), "tier": policy.tier + 1}, policy.manifest.title
-                    )
+        used_groups = groups if policy.selected.workloads else groups.unused
+        for direction in (INGRESS, EGRESS):
+            if not policy.rules(direction):
+                continue
+            group = used_groups.name(policy.selected)
+            acls = [text.needed(direction.acl, group)]
+            if direction is INGRESS:
+                acls += from_addresses(group, probes)
+            for acl in acls:
+                used_groups.add(group, {**acl, "priority": _FIRST + 1, "tier": policy.tier}, policy.manifest.title)
+            _add_rules(policy, first, direction, nodes, cluster, used_groups, refusals)
+
+
+def _add_rules(
+    policy: _Policy,
+    first: int,
+    direction: Direction,
+    nodes: Sequence[Manifest],
+    cluster: Cluster,
+    groups: PolicyGroups,
+    refusals: Refusals,
+) -> None:
+    """Add the ACLs for the rules of one direction. `first` is the priority of the first one."""
+    title = policy.manifest.title
+    group = groups.name(policy.selected)
+    rules = PolicyRules(cluster, groups, direction, "", policy.selected)
+    for index, rule in enumerate(policy.rules(direction)):
+        place = f"{policy.manifest.place}.{direction.key}[{index}]"
+        # these remain if the rule is refused
+        action = "drop"
+        acls = [] if _allows(rule) else [(group, text.rule(direction.acl, group, ["ip"]))]
+        with refusals.of(policy.manifest):
+            expect(index <= first, place, f"the policies of a tier can have at most {_FIRST} rules together")
+            wanted, plain = _rule(rule, policy.form, direction, nodes, place)
+            acls = rules.acls(plain, place) if plain[direction.peers] else []
+            action = wanted
+        for name, acl in acls:
+            groups.add(name, {**acl, "action": action, "priority": max(first - index, 0), "tier": policy.tier}, title)
+        # without an ACL in a later tier, OVN 25.03 does not track the connection, and drops its replies
+        if action == "pass":
+            groups.add(group, {**text.needed(direction.acl, group), "tier": policy.tier + 1}, title)
 
 
 def _allows(rule: Any) -> bool:
@@ -129,32 +144,28 @@ def _allows(rule: Any) -> bool:
 
 def _policy(manifest: Manifest, cluster: Cluster, refusals: Refusals) -> _Policy:
     """Return a policy. If its tier, priority and subject are readable, its rules apply despite other errors."""
-    place, spec, form, tiered = (
-        manifest.place,
-        manifest.spec,
-        _FORMS[manifest.kind],
-        manifest.kind == "ClusterNetworkPolicy",
-    )
-    own = ("tier", "priority") if tiered else ("priority",) * (manifest.kind == "AdminNetworkPolicy")
+    place = manifest.place
+    spec = manifest.spec
+    form = _FORMS[manifest.kind]
     with refusals.of(manifest):
-        fields(spec, ("subject", "ingress", "egress", *own), place)
+        fields(spec, ("subject", "ingress", "egress", *form.order), place)
         for direction in (INGRESS, EGRESS):
             expect(
                 len(listed(spec.get(direction.key))) <= form.rules,
                 f"{place}.{direction.key}",
                 f"must have at most {form.rules} rules",
             )
-    tier = needed_field(spec, "tier", place) if tiered else "Admin" if own else "Baseline"
-    expect(tier in ("Admin", "Baseline"), f"{place}.tier", f"{excerpt(tier)} must be Admin or Baseline")
-    priority = number(needed_field(spec, "priority", place), 0, _LAST, f"{place}.priority") if own else 0
+    if "tier" in form.order:
+        tier = needed_field(spec, "tier", place)
+        expect(tier in ("Admin", "Baseline"), f"{place}.tier", f"{excerpt(tier)} must be Admin or Baseline")
+    else:
+        tier = "Admin" if manifest.kind == "AdminNetworkPolicy" else "Baseline"
+    priority = 0
+    if "priority" in form.order:
+        priority = number(needed_field(spec, "priority", place), 0, _LAST, f"{place}.priority")
     (peer,) = _peer(needed_field(spec, "subject", place), ("namespaces", "pods"), (), f"{place}.subject")
-    return _Policy(
-        manifest,
-        form,
-        TIERS[tier],
-        priority,
-        cluster.select(peer.get("podSelector", {}), peer["namespaceSelector"], f"{place}.subject"),
-    )
+    selected = cluster.select(peer.get("podSelector", {}), peer["namespaceSelector"], f"{place}.subject")
+    return _Policy(manifest, form, TIERS[tier], priority, selected)
 
 
 def _ordered(policies: Sequence[_Policy]) -> Iterator[tuple[_Policy, int]]:
@@ -163,12 +174,14 @@ def _ordered(policies: Sequence[_Policy]) -> Iterator[tuple[_Policy, int]]:
     If possible, it only depends on the policy, so that others do not change it. If OVN has too few priorities for that,
     the rules get consecutive ones.
     """
-    fixed = len({policy.form.rules for policy in policies}) == 1 and all(
-        (policy.priority + 1) * policy.form.rules <= _FIRST for policy in policies
-    )
+    has_one_limit = len({policy.form.rules for policy in policies}) == 1
+    fixed = has_one_limit and all((policy.priority + 1) * policy.form.rules <= _FIRST for policy in policies)
     first = dict.fromkeys(TIERS.values(), _FIRST)
-    for policy in sorted(policies, key=lambda one: (one.priority, one.manifest.title)):
-        yield policy, _FIRST - policy.priority * policy.form.rules if fixed else first[policy.tier]
+    for policy in sorted(policies, key=lambda policy: (policy.priority, policy.manifest.title)):
+        if fixed:
+            yield policy, _FIRST - policy.priority * policy.form.rules
+        else:
+            yield policy, first[policy.tier]
         first[policy.tier] -= max(len(policy.rules(INGRESS)), len(policy.rules(EGRESS)))
 
 
@@ -183,29 +196,24 @@ def _rule(given: Any, form: _Form, direction: Direction, nodes: Sequence[Manifes
         f"{place}.action",
         f"{excerpt(rule.get('action'))} must be one of {', '.join(form.actions)}",
     )
-    kinds = ("namespaces", "pods", *["networks", "nodes"] * (direction is EGRESS))
-    others = listed(rule.get(direction.peers))
-    expect(bool(others), f"{place}.{direction.peers}", "must not be empty")
-    peers = [
-        one
-        for index, peer in enumerate(others)
-        for one in _peer(peer, kinds, nodes, f"{place}.{direction.peers}[{index}]")
-    ]
+    kinds = ["namespaces", "pods"]
+    if direction is EGRESS:
+        kinds += ["networks", "nodes"]
+    given_peers = listed(rule.get(direction.peers))
+    expect(bool(given_peers), f"{place}.{direction.peers}", "must not be empty")
+    peers = []
+    for index, peer in enumerate(given_peers):
+        peers += _peer(peer, kinds, nodes, f"{place}.{direction.peers}[{index}]")
+
+    of_ports = f"{place}.{form.ports}"
     convert = _protocol if form.ports == "protocols" else _port
-    ports = [
-        one
-        for index, content in enumerate(listed(rule.get(form.ports)))
-        for one in convert(content, f"{place}.{form.ports}[{index}]")
-    ]
-    expect(
-        bool(ports) or form.ports not in rule, f"{place}.{form.ports}", "must not be empty; omit it to match all ports"
-    )
-    named = any(isinstance(one.get("port"), str) for one in ports)
-    expect(
-        not (named and any("ipBlock" in peer for peer in peers)),
-        f"{place}.{form.ports}",
-        "nodes and networks have no named ports; use a number",
-    )
+    ports = []
+    for index, content in enumerate(listed(rule.get(form.ports))):
+        ports += convert(content, f"{of_ports}[{index}]")
+    expect(bool(ports) or form.ports not in rule, of_ports, "must not be empty", "omit it to match all ports")
+    if any("ipBlock" in peer for peer in peers):
+        has_names = any(isinstance(converted.get("port"), str) for converted in ports)
+        expect(not has_names, of_ports, "nodes and networks have no named ports", "use a number")
     return _ACTIONS[rule["action"]], {direction.peers: peers, "ports": ports}
 
 
@@ -235,9 +243,9 @@ def _node_addresses(given: Any, nodes: Sequence[Manifest], place: str) -> Iterat
     for node in nodes:
         if matches(conditions, inner(node.whole, node.title, "metadata", "labels"), "node", node.name):
             at = f"{node.title}: status.addresses"
-            for one in listed(inner(node.whole, node.title, "status").get("addresses")):
-                if mapping(one, at).get("type") in ("InternalIP", "ExternalIP"):
-                    yield address(one.get("address"), at)
+            for entry in listed(inner(node.whole, node.title, "status").get("addresses")):
+                if mapping(entry, at).get("type") in ("InternalIP", "ExternalIP"):
+                    yield address(entry.get("address"), at)
 
 
 def _port(given: Any, place: str) -> list[Row]:
@@ -260,17 +268,17 @@ def _protocol(given: Any, place: str) -> list[Row]:
         return [{"protocol": kind.upper()}]
     at = f"{place}.{kind}.destinationPort"
     form, numbers = _only(content["destinationPort"], ("number", "range"), at)
-    names = ("number",) if form == "number" else ("start", "end")
-    found = {"number": numbers} if form == "number" else fields(numbers, names, f"{at}.range")
-    return [{"protocol": kind.upper(), **_numbers(found, names, at)}]
+    if form == "number":
+        return [{"protocol": kind.upper(), **_numbers({"number": numbers}, ("number",), at)}]
+    ends = fields(numbers, ("start", "end"), f"{at}.range")
+    return [{"protocol": kind.upper(), **_numbers(ends, ("start", "end"), at)}]
 
 
 def _named(name: Any) -> list[Row]:
-    return [{"protocol": one, "port": str(name)} for one in ("TCP", "UDP", "SCTP")]
+    return [{"protocol": kind, "port": str(name)} for kind in ("TCP", "UDP", "SCTP")]
 
 
 def _numbers(content: Mapping[str, Any], names: Sequence[str], place: str) -> Row:
     """Return a port, or the two ends of a range, as a NetworkPolicy has them."""
-    return dict(
-        zip(("port", "endPort"), (port(needed_field(content, name, place), f"{place}.{name}") for name in names))
-    )
+    numbers = [port(needed_field(content, name, place), f"{place}.{name}") for name in names]
+    return dict(zip(("port", "endPort"), numbers))

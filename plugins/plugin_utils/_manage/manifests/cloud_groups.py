@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import expect, listed
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy, expect, listed
 
 # The columns of `openstack security group rule list`, by their names in the other commands.
 _COLUMNS = {
@@ -25,6 +25,7 @@ _COLUMNS = {
     "remote_address_group_id": "Remote Address Group",
     "security_group_id": "Security Group",
 }
+_PEERS = {"ingress": "from", "egress": "to"}  # the key of a rule that has its peers
 _ICMP = ("icmp", "icmp6", "icmpv6", "ipv6-icmp", "1", "58")
 
 
@@ -34,32 +35,33 @@ def read_groups(given: Any, ports: Mapping[str, Any], notices: Notices) -> Any:
     :param given: the groups in the collection's own format, or the output of a command.
     :param ports: more ports of groups, by name or id.
     """
-    rows = (
-        _from_aws(given, notices)
-        if isinstance(given, Mapping) and "SecurityGroups" in given
-        else _from_openstack(given, notices)
-    )
-    ids, groups = ({}, given) if rows is None else _named(rows)
+    rows: list[Row] | None
+    if isinstance(given, Mapping) and "SecurityGroups" in given:
+        rows = _from_aws(given, notices)
+    else:
+        rows = _from_openstack(given, notices)
+    names_by_id: dict[str, str] = {}
+    groups = given
+    if rows is not None:
+        names_by_id, groups = _named(rows)
     if not ports or not isinstance(groups, Mapping):
         return groups
-    added = {ids.get(name, name): listed(some) for name, some in ports.items()}
-    for name in added:
+
+    added = {names_by_id.get(name, name): listed(more) for name, more in ports.items()}
+    extended = dict(groups)
+    for name, more in added.items():
         expect(
             isinstance(groups.get(name), Mapping),
             f"ports: {name}",
             f"there is no such security group; there are {', '.join(map(str, groups)) or 'none'}",
         )
-    return {
-        **groups,
-        **{
-            name: {**groups[name], "ports": [*listed(groups[name].get("ports")), *some]} for name, some in added.items()
-        },
-    }
+        extended[name] = {**groups[name], "ports": listed(groups[name].get("ports")) + more}
+    return extended
 
 
 def _objects(given: Any, place: str) -> list[Mapping[str, Any]]:
-    for number, one in enumerate(listed(given)):
-        expect(isinstance(one, Mapping), f"{place}[{number}]", f"{one!r:.40} must be an OpenStack or AWS object")
+    for number, item in enumerate(listed(given)):
+        expect(isinstance(item, Mapping), f"{place}[{number}]", f"{item!r:.40} must be an OpenStack or AWS object")
     return listed(given)
 
 
@@ -67,12 +69,16 @@ def _named(groups: list[Row]) -> tuple[dict[str, str], dict[str, Row]]:
     """The names by id, and the groups by name, or by id if several have the same name. Rules refer to groups by id."""
     seen = Counter(group["name"] for group in groups)
     names = {group["id"]: group["name"] if seen[group["name"]] == 1 else group["id"] for group in groups}
-    for rule in (rule for group in groups for rule in group["rules"]):
-        for key in {"from", "to"} & set(rule):
-            rule[key] = [
-                {"group": names.get(peer["group"], peer["group"])} if isinstance(peer, Mapping) else peer
-                for peer in rule[key]
-            ]
+
+    def by_name(peer: Any) -> Any:
+        if isinstance(peer, Mapping):
+            return {"group": names.get(peer["group"], peer["group"])}
+        return peer
+
+    for group in groups:
+        for rule in group["rules"]:
+            for key in {"from", "to"} & set(rule):
+                rule[key] = [by_name(peer) for peer in rule[key]]
     return names, {names[group["id"]]: {"rules": group["rules"]} for group in groups}
 
 
@@ -85,7 +91,7 @@ def _from_openstack(given: Any, notices: Notices) -> list[Row] | None:
     if not isinstance(given, list) or not given:
         return None
     objects = _objects(given, "security groups")
-    if all("rules" in one or "security_group_rules" in one for one in objects):
+    if all("rules" in item or "security_group_rules" in item for item in objects):
         return [_of_openstack(group, notices) for group in objects]
     return _of_rules(objects, notices)
 
@@ -94,13 +100,12 @@ def _of_openstack(group: Mapping[str, Any], notices: Notices) -> Row:
     """A group as `openstack security group show` writes it."""
     identity = str(group.get("id"))
     name = str(group.get("name") or identity)
-    rules = _objects(group.get("rules", group.get("security_group_rules")), f"security group {name}: rules")
-    stateful = {} if group.get("stateful", True) else {"stateful": False}
-    return {
-        "id": identity,
-        "name": name,
-        "rules": [{**rule, **stateful} for one in rules for rule in _openstack_rule(one, name, notices)],
-    }
+    rules = []
+    for rule in _objects(group.get("rules", group.get("security_group_rules")), f"security group {name}: rules"):
+        rules += _openstack_rule(rule, name, notices)
+    if not group.get("stateful", True):
+        rules = [{**rule, "stateful": False} for rule in rules]
+    return {"id": identity, "name": name, "rules": rules}
 
 
 def _of_rules(rules: Iterable[Mapping[str, Any]], notices: Notices) -> list[Row]:
@@ -113,7 +118,8 @@ def _of_rules(rules: Iterable[Mapping[str, Any]], notices: Notices) -> list[Row]
         expect(
             bool(owner),
             place,
-            "does not name its security group; list the rules of all groups, or use 'openstack security group show'",
+            "does not name its security group",
+            "list the rules of all groups, or use 'openstack security group show'",
         )
         group = groups.setdefault(str(owner), {"id": str(owner), "name": str(owner), "rules": []})
         group["rules"] += _openstack_rule(rule, str(owner), notices)
@@ -122,26 +128,36 @@ def _of_rules(rules: Iterable[Mapping[str, Any]], notices: Notices) -> list[Row]
 
 def _openstack_rule(rule: Mapping[str, Any], group: str, notices: Notices) -> list[Row]:
     place = f"security group {group}"
-    direction = rule.get("direction")
+    direction = str(rule.get("direction"))
     expect(
         direction in ("ingress", "egress"),
         place,
-        "a rule has no direction; add --long to 'openstack security group rule list'",
+        "a rule has no direction",
+        "add --long to 'openstack security group rule list'",
     )
     if rule.get("remote_address_group_id"):
         notices.add("rules for an address group are left out; write them with an address_set", group)
         return []
     family = str(rule.get("ethertype") or rule.get("ether_type") or "IPv4").lower()
     made: Row = {"direction": direction, "family": family, "protocol": str(rule.get("protocol") or "any").lower()}
-    first, last = rule.get("port_range_min"), rule.get("port_range_max")
+    made.update(_openstack_numbers(rule, made["protocol"], place))
+    if rule.get("remote_group_id"):
+        made[_PEERS[direction]] = [{"group": str(rule["remote_group_id"])}]
+    elif rule.get("remote_ip_prefix"):
+        made[_PEERS[direction]] = [rule["remote_ip_prefix"]]
+    return [made]
+
+
+def _openstack_numbers(rule: Mapping[str, Any], protocol: str, place: str) -> Row:
+    """Return the ports of a rule, or for ICMP its type and code, which OpenStack has in the same fields."""
+    first = rule.get("port_range_min")
+    last = rule.get("port_range_max")
     if "Port Range" in rule:
         first, last = _port_range(str(rule["Port Range"] or ""), place)
-    if made["protocol"] in _ICMP:
-        made.update({name: number for name, number in (("type", first), ("code", last)) if number is not None})
-    elif first is not None or last is not None:
-        made["ports"] = [_ports(last if first is None else first, first if last is None else last)]
-    peer = {"group": str(rule["remote_group_id"])} if rule.get("remote_group_id") else rule.get("remote_ip_prefix")
-    return [{**made, **({"from" if direction == "ingress" else "to": [peer]} if peer else {})}]
+    if protocol in _ICMP:
+        return {name: number for name, number in (("type", first), ("code", last)) if number is not None}
+    given = [number for number in (first, last) if number is not None]
+    return {"ports": [_ports(given[0], given[-1])]} if given else {}
 
 
 def _ports(first: Any, last: Any) -> str:
@@ -150,9 +166,10 @@ def _ports(first: Any, last: Any) -> str:
 
 def _port_range(text: str, place: str) -> tuple[str | None, str | None]:
     """The column Port Range: 80:443 or, for ICMP, type=3:code=1."""
-    found = re.fullmatch(r"(?:type=)?(\d*)(?::(?:code=)?(\d*))?", text)
-    expect(bool(found), place, f"{text!r} is not a range of ports")
-    return (found[1] or None, found[2] or None) if found else (None, None)
+    numbers = re.fullmatch(r"(?:type=)?(\d*)(?::(?:code=)?(\d*))?", text)
+    if numbers is None:
+        raise InvalidPolicy(f"{text!r} is not a range of ports", option=place)
+    return numbers[1] or None, numbers[2] or None
 
 
 # --- AWS ---
@@ -176,22 +193,33 @@ def _of_aws(group: Mapping[str, Any], notices: Notices) -> Row:
 def _aws_rule(permission: Mapping[str, Any], direction: str, group: str, notices: Notices) -> list[Row]:
     protocol = str(permission.get("IpProtocol"))
     made: Row = {"direction": direction, "protocol": "any" if protocol == "-1" else protocol}
-    first, last = permission.get("FromPort"), permission.get("ToPort")
+    first = permission.get("FromPort")
+    last = permission.get("ToPort")
     if protocol in _ICMP:
         made["family"] = "ipv4" if protocol in ("icmp", "1") else "ipv6"
         made.update({name: number for name, number in (("type", first), ("code", last)) if number not in (None, -1)})
     elif protocol in ("tcp", "udp", "6", "17") and first is not None and (first, last) != (0, 65535):
         made["ports"] = [_ports(first, last)]
-    peers: list[Any] = []
-    for key, name, family in (
-        ("IpRanges", "CidrIp", "ipv4"),
-        ("Ipv6Ranges", "CidrIpv6", "ipv6"),
-        ("UserIdGroupPairs", "GroupId", None),
-    ):
-        for one in _objects(permission.get(key), f"security group {group}: {key}"):
-            expect(bool(one.get(name)), f"security group {group}: {key}", f"{name} is missing")
-            if family in (None, made.get("family", family)):
-                peers.append(one[name] if family else {"group": one[name]})
+    peers = _aws_peers(permission, made.get("family"), group)
     if permission.get("PrefixListIds"):
         notices.add("rules for a prefix list are left out; write them with an address_set", group)
-    return [{**made, "from" if direction == "ingress" else "to": peers}] if peers else []
+    return [{**made, _PEERS[direction]: peers}] if peers else []
+
+
+def _aws_peers(permission: Mapping[str, Any], family: str | None, group: str) -> list[Any]:
+    """Return the networks and groups of a rule; only the networks of `family`, if the rule has one."""
+
+    def values(key: str, name: str) -> list[Any]:
+        place = f"security group {group}: {key}"
+        entries = _objects(permission.get(key), place)
+        expect(all(entry.get(name) for entry in entries), place, f"{name} is missing")
+        return [entry[name] for entry in entries]
+
+    ipv4 = values("IpRanges", "CidrIp")
+    ipv6 = values("Ipv6Ranges", "CidrIpv6")
+    groups = [{"group": identity} for identity in values("UserIdGroupPairs", "GroupId")]
+    if family == "ipv4":
+        return ipv4 + groups
+    if family == "ipv6":
+        return ipv6 + groups
+    return ipv4 + ipv6 + groups

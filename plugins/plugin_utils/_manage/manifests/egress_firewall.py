@@ -47,20 +47,27 @@ def add(
     refusals: Refusals,
 ) -> None:
     """Add the ACLs of firewalls to `groups`. They are about addresses that belong to no workload and no Service."""
-    fronts = {address for service in services for address in service.addresses}
-    texts = {
-        version: [*map(str, sorted(one for one in fronts if one.version == version))] for version in (4, 6) if firewalls
-    }
+    if not firewalls:
+        return
+    fronts: set[Any] = set()
+    for service in services:
+        fronts.update(service.addresses)
+    cluster_ips = {}
+    for version in (4, 6):
+        cluster_ips[version] = list(map(str, sorted(address for address in fronts if address.version == version)))
     for firewall in firewalls:
         selected = cluster.whole(firewall.namespace)
         if not selected.workloads:
             notices.add("select no workload", firewall.title)
             continue
-        group, everybody = groups.name(selected), groups.name(cluster.whole())
-        inside = [one_of(f"ip{version}.dst", [f"${everybody}_ip{version}", *some]) for version, some in texts.items()]
+        group = groups.name(selected)
+        everybody = groups.name(cluster.whole())
+        inside = []
+        for version, addresses in cluster_ips.items():
+            inside.append(one_of(f"ip{version}.dst", [f"${everybody}_ip{version}", *addresses]))
         always = [
-            {**acl, "priority": _FIRST + 1}
-            for acl in (text.needed(_DIRECTION, group), text.rule(_DIRECTION, group, [any_of(inside)]))
+            {**text.needed(_DIRECTION, group), "priority": _FIRST + 1},
+            {**text.rule(_DIRECTION, group, [any_of(inside)]), "priority": _FIRST + 1},
         ]
         with refusals.of(firewall):
             acls = [*_acls(firewall, group, notices)]
@@ -82,7 +89,7 @@ def _acls(firewall: Manifest, group: str, notices: Notices) -> Iterator[Row]:
                 "allow destinations by name or node, which OVN does not know, so these stay closed", firewall.title
             )
             continue
-        ports = [_port(one, f"{at}.ports[{index}]") for index, one in enumerate(listed(rule.get("ports")))]
+        ports = [_port(entry, f"{at}.ports[{index}]") for index, entry in enumerate(listed(rule.get("ports")))]
         terms = [destination, any_of(ports) if ports else ""]
         yield {**text.rule(_DIRECTION, group, terms, _ACTIONS[rule["type"]]), "priority": _FIRST - number}
 
@@ -94,7 +101,7 @@ def _destination(given: Any, action: str, place: str) -> Optional[str]:
     expect(len(content) == 1, place, f"must have one of {', '.join(names)}")
     ((name, value),) = content.items()
     if name != "cidrSelector":
-        expect(action == "Allow", f"{place}.{name}", "OVN does not know these addresses; deny them with cidrSelector")
+        expect(action == "Allow", f"{place}.{name}", "OVN does not know these addresses", "deny them with cidrSelector")
         return None
     whole = network(value, f"{place}.cidrSelector")
     return f"ip{whole.version}" if whole.prefixlen == 0 else f"ip{whole.version}.dst == {whole}"

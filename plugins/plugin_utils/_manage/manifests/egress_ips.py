@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
@@ -50,11 +51,10 @@ def routers(
     owners: dict[str, str] = {}
 
     def translate(manifest: Manifest) -> list[Row]:
-        sources, selected = (
-            _egress_service(manifest, titles)
-            if manifest.kind == "EgressService"
-            else _egress_ip(manifest, cluster, ranges)
-        )
+        if manifest.kind == "EgressService":
+            sources, selected = _egress_service(manifest, titles)
+        else:
+            sources, selected = _egress_ip(manifest, cluster, ranges)
         if not selected:
             notices.add("select no workload", manifest.title)
             return []
@@ -80,7 +80,7 @@ def routers(
             for rule in _rules(selected, sources)
         ]
 
-    rules = [rule for some in refusals.each(manifests, translate) for rule in some]
+    rules = list(chain.from_iterable(refusals.each(manifests, translate)))
     return [{"name": gateway["router"], "nat": rules}] if rules else []
 
 
@@ -89,14 +89,15 @@ def _rules(selected: Sequence[LabeledPort], sources: Sequence[Any]) -> Iterator[
 
     Its source only depends on the workload, so the others keep theirs when workloads or sources are added or removed.
     """
-    for own in dict.fromkeys(own for workload in selected for own in workload.addresses):
-        usable = [
-            (hashlib.sha256(f"{own} {source}".encode()).digest(), str(source))
-            for source in sources
-            if source.version == own.version
-        ]
+    for address in dict.fromkeys(chain.from_iterable(workload.addresses for workload in selected)):
+        usable = [str(source) for source in sources if source.version == address.version]
         if usable:
-            yield {"type": "snat", "external_ip": max(usable)[1], "logical_ip": str(own)}
+            yield {"type": "snat", "external_ip": _choose(usable, str(address)), "logical_ip": str(address)}
+
+
+def _choose(sources: Sequence[str], address: str) -> str:
+    """Return the source for an address, by rendezvous hashing."""
+    return max(sources, key=lambda source: hashlib.sha256(f"{address} {source}".encode()).digest())
 
 
 def _egress_ip(manifest: Manifest, cluster: Cluster, ranges: Ranges) -> tuple[Sequence[Any], Sequence[LabeledPort]]:
@@ -105,9 +106,8 @@ def _egress_ip(manifest: Manifest, cluster: Cluster, ranges: Ranges) -> tuple[Se
     spec = fields(manifest.spec, ("egressIPs", "namespaceSelector", "podSelector"), place)
     sources = [ranges.address("egress_ips", text, f"{place}.egressIPs") for text in listed(spec.get("egressIPs"))]
     expect(bool(sources), f"{place}.egressIPs", "must have at least one address")
-    return sources, cluster.select(
-        spec.get("podSelector", {}), needed_field(spec, "namespaceSelector", place), place
-    ).workloads
+    selection = cluster.select(spec.get("podSelector", {}), needed_field(spec, "namespaceSelector", place), place)
+    return sources, selection.workloads
 
 
 def _egress_service(
@@ -118,7 +118,7 @@ def _egress_service(
     `nodeSelector` is about nodes of Kubernetes.
     """
     spec = fields(manifest.spec, ("network", "nodeSelector", "sourceIPBy"), manifest.place)
-    expect(not spec.get("network"), f"{manifest.place}.network", "OVN has no routing tables of hosts; remove it")
+    expect(not spec.get("network"), f"{manifest.place}.network", "OVN has no routing tables of hosts", "remove it")
     source = spec.get("sourceIPBy")
     expect(source == "LoadBalancerIP", f"{manifest.place}.sourceIPBy", f"{excerpt(source)} must be LoadBalancerIP")
     service = services.get(f"Service {manifest.namespace}/{manifest.name}")

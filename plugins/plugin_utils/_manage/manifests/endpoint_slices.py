@@ -49,18 +49,21 @@ def endpoints(
 
     The ports of their workloads have the names of those of the Service.
     """
-    found: dict[str, list[Endpoint]] = defaultdict(list)
-    owners = {ip: one.port for one in cluster.workloads for ip in one.addresses}
+    by_service: dict[str, list[Endpoint]] = defaultdict(list)
+    owners = {}
+    for workload in cluster.workloads:
+        for ip in workload.addresses:
+            owners[ip] = workload.port
 
     def read(manifest: Manifest) -> None:
         service = inner(manifest.whole, manifest.title, "metadata", "labels").get(_LABEL)
         if service and manifest.spec.get("addressType") in ("IPv4", "IPv6"):
-            found[f"{manifest.namespace}/{service}"] += [*_endpoints(manifest, owners, ranges)]
+            by_service[f"{manifest.namespace}/{service}"] += [*_endpoints(manifest, owners, ranges)]
         else:
             notices.add("have no address of a Service", manifest.title)
 
     refusals.each(slices, read)
-    return found
+    return by_service
 
 
 def _endpoints(manifest: Manifest, owners: Mapping[Any, str], ranges: Ranges) -> Iterator[Endpoint]:
@@ -69,9 +72,9 @@ def _endpoints(manifest: Manifest, owners: Mapping[Any, str], ranges: Ranges) ->
         at = f"{manifest.title}.ports[{number}]"
         content = fields(given, ("appProtocol", "name", "port", "protocol"), at)
         if "port" in content:
-            ports[str(content.get("name", "")), protocol(content, at) if "protocol" in content else ""] = port(
-                content["port"], f"{at}.port"
-            )
+            port_number = port(content["port"], f"{at}.port")
+            port_protocol = protocol(content, at) if "protocol" in content else ""
+            ports[str(content.get("name", "")), port_protocol] = port_number
     for number, given in enumerate(listed(manifest.spec.get("endpoints"))):
         at = f"{manifest.title}.endpoints[{number}]"
         content = fields(given, ENDPOINT, at)

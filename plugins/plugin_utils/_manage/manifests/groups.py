@@ -36,7 +36,7 @@ class PolicyGroups:
         """Return the name of the port group for a selection."""
         name = f"{self._prefix}.{hashlib.sha256(selection.text.encode()).hexdigest()[:12]}"
         if name not in self._rows:
-            ports = [*dict.fromkeys(one.port for one in selection.workloads)]
+            ports = [*dict.fromkeys(workload.port for workload in selection.workloads)]
             self._rows[name] = {"name": name, "ports": ports, "external_ids": {"kubernetes": selection.text}}
             self._acls[name] = {}
         return name
@@ -50,25 +50,26 @@ class PolicyGroups:
                 if number := workload.number(port, protocol):
                     members[number].append(workload)
             self._numbers[key] = {}
-            for number, some in members.items():
-                only = f"/{protocol}" if any((port, protocol) in one.ports for one in some) else ""
-                self._numbers[key][number] = self.name(
-                    Selection(f"{selection.text} with port {port}={number}{only}", some)
-                )
+            for number, workloads in members.items():
+                description = f"{selection.text} with port {port}={number}"
+                if any((port, protocol) in workload.ports for workload in workloads):
+                    description += f"/{protocol}"
+                self._numbers[key][number] = self.name(Selection(description, workloads))
         return self._numbers[key]
 
     def _with_port(self, selection: Selection, port: str) -> Sequence[LabeledPort]:
         if selection.text not in self._having:
             having = self._having[selection.text] = defaultdict(list)
             for workload in selection.workloads:
-                for name in {name for name, dummy in workload.ports}:
+                for name in {name for name, _protocol in workload.ports}:
                     having[name].append(workload)
         return self._having[selection.text][port]
 
     def add(self, group: str, acl: Row, title: str) -> None:
         """Add an ACL to a port group. Several policies can have the same."""
         key = tuple(str(acl.get(name)) for name in ("direction", "tier", "priority", "match"))
-        self._acls[group].setdefault(key, (acl, set()))[1].add(title)
+        _first, titles = self._acls[group].setdefault(key, (acl, set()))
+        titles.add(title)
 
     def mark(self, key: str, values: Mapping[str, str]) -> None:
         """Set a key in `external_ids` of some port groups, and remove it from the others."""
@@ -85,13 +86,10 @@ class PolicyGroups:
 
     def rows(self) -> list[Row]:
         """Return all port groups."""
-        return [
-            {
-                **row,
-                "acls": [
-                    {**acl, "external_ids": {"kubernetes": ", ".join(sorted(titles))}}
-                    for acl, titles in self._acls[name].values()
-                ],
-            }
-            for name, row in self._rows.items()
-        ]
+        rows = []
+        for name, row in self._rows.items():
+            acls = []
+            for acl, titles in self._acls[name].values():
+                acls.append({**acl, "external_ids": {"kubernetes": ", ".join(sorted(titles))}})
+            rows.append({**row, "acls": acls})
+        return rows

@@ -64,9 +64,9 @@ class Manifest(NamedTuple):
 
 def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, list[Manifest]]:
     """Return the objects of each known kind. The oldest come first, so they keep what a newer one also claims."""
-    expect(given is not None, "manifests", "are empty; check the file, or write [] to remove all objects")
-    expect(not isinstance(given, str), "manifests", "are text; parse them with from_yaml_all")
-    found: dict[str, list[Manifest]] = {kind: [] for kind in _VERSIONS}
+    expect(given is not None, "manifests", "are empty", "check the file, or write [] to remove all objects")
+    expect(not isinstance(given, str), "manifests", "are text", "parse them with from_yaml_all")
+    by_kind: dict[str, list[Manifest]] = {kind: [] for kind in _VERSIONS}
     titles: dict[str, Manifest] = {}
     number = 0
     for place, content in _each(given, "manifests"):
@@ -74,11 +74,13 @@ def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, lis
         if "kind" not in content and "spec" not in content:
             notices.unknown("document without kind")
             continue
-        kind, version = str(content.get("kind")), content.get("apiVersion")
-        if not isinstance(content.get("kind"), str):
+        kind = content.get("kind")
+        version = content.get("apiVersion")
+        if not isinstance(kind, str):
             raise InvalidPolicy(
-                f"{place}.kind: {excerpt(content.get('kind'))} must be the kind of an object, such as NetworkPolicy"
+                f"{excerpt(kind)} must be the kind of an object, such as NetworkPolicy", option=f"{place}.kind"
             )
+        kind = str(kind)
         if not _is_known(kind, version, place):
             notices.unknown(kind if version is None else f"{kind} of {version}")
             continue
@@ -86,22 +88,26 @@ def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, lis
         expect(
             len(titles) < _MOST or not refusals.strict,
             "manifests",
-            f"have more than {_MOST} objects; divide them between documents with another prefix",
+            f"have more than {_MOST} objects",
+            "divide them between documents with another prefix",
         )
         other = titles.setdefault(manifest.title, manifest)
         if other.spec != manifest.spec:
             with refusals.of(manifest):
                 raise InvalidPolicy(
-                    f"{place}: {manifest.title} is given twice, and the contents differ; remove one of them"
+                    f"{manifest.title} is given twice, and the contents differ",
+                    option=place,
+                    remedy="remove one of them",
                 )
         if other is manifest:
-            found[kind].append(manifest)
+            by_kind[kind].append(manifest)
     if not number:
         notices.add("nothing is applied", "the manifests contain no objects")
-    return {
-        kind: sorted(some, key=lambda one: str(one.whole["metadata"].get("creationTimestamp") or ""))
-        for kind, some in found.items()
-    }
+    return {kind: sorted(of_kind, key=_created) for kind, of_kind in by_kind.items()}
+
+
+def _created(manifest: Manifest) -> str:
+    return str(manifest.whole["metadata"].get("creationTimestamp") or "")
 
 
 def _each(given: Any, place: str) -> Iterator[tuple[str, Mapping[Any, Any]]]:
@@ -118,10 +124,10 @@ def _each(given: Any, place: str) -> Iterator[tuple[str, Mapping[Any, Any]]]:
         try:
             items = iter(given)
         except TypeError:
-            raise InvalidPolicy(f"{place}: must be a Kubernetes object, but is {excerpt(given)}") from None
+            raise InvalidPolicy(f"must be a Kubernetes object, but is {excerpt(given)}", option=place) from None
         for number, item in enumerate(items):
             if isinstance(item, str):
-                raise InvalidPolicy(f"{place}[{number}]: must be a Kubernetes object, but is {excerpt(item)}")
+                raise InvalidPolicy(f"must be a Kubernetes object, but is {excerpt(item)}", option=f"{place}[{number}]")
             if item is not None:  # an empty document between two separators
                 yield from _each(item, f"{place}[{number}]")
 
@@ -158,7 +164,8 @@ def _meant(kind: str, version: Any) -> str | None:
         for name, versions in _VERSIONS.items()
         if name.lower() == kind.lower() or version is None or version in versions
     }
-    return next((kinds[name] for name in difflib.get_close_matches(kind.lower(), kinds, 1, _SIMILAR)), None)
+    similar = difflib.get_close_matches(kind.lower(), kinds, 1, _SIMILAR)
+    return kinds[similar[0]] if similar else None
 
 
 def _manifest(content: Mapping[str, Any], place: str, refusals: Refusals) -> Manifest:
@@ -166,17 +173,16 @@ def _manifest(content: Mapping[str, Any], place: str, refusals: Refusals) -> Man
     metadata = mapping(content.get("metadata") or {}, f"{place}.metadata")
     expect(metadata.get("name") is not None, f"{place}.metadata", f"needs name, the name of the {kind}")
     name = text(metadata["name"], f"{place}.metadata.name")
-    namespace = (
-        text(metadata.get("namespace") or "default", f"{place}.metadata.namespace") if kind in _NAMESPACED else ""
-    )
-    own = ("addressType", "endpoints", "ports") if kind == "EndpointSlice" else ("spec", "status")
+    namespace = ""
+    if kind in _NAMESPACED:
+        namespace = text(metadata.get("namespace") or "default", f"{place}.metadata.namespace")
     manifest = Manifest(kind, namespace, name, {}, content)
     with refusals.of(manifest):
-        spec = (
-            {field: content.get(field) for field in own}
-            if kind == "EndpointSlice"
-            else mapping(content.get("spec") or {}, f"{place}.spec")
-        )
-        manifest = manifest._replace(spec=spec)
-        known(content, ("apiVersion", "kind", "metadata", *own), f"{place} ({kind} {name})")
+        if kind == "EndpointSlice":  # it has no spec
+            parts = ["addressType", "endpoints", "ports"]
+            manifest = manifest._replace(spec={part: content.get(part) for part in parts})
+        else:
+            parts = ["spec", "status"]
+            manifest = manifest._replace(spec=mapping(content.get("spec") or {}, f"{place}.spec"))
+        known(content, ("apiVersion", "kind", "metadata", *parts), f"{place} ({kind} {name})")
     return manifest

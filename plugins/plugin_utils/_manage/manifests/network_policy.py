@@ -71,7 +71,8 @@ def add(
 def _add(policy: Manifest, cluster: Cluster, groups: PolicyGroups, notices: Notices) -> Isolated:
     """Add all ACLs of a policy, or none."""
     spec = fields(policy.spec, ("podSelector", "policyTypes", "ingress", "egress"), policy.place)
-    selected, directions = _selected(policy, cluster), _directions(policy)
+    selected = _selected(policy, cluster)
+    directions = _directions(policy)
     if not selected.workloads:
         notices.add("select no workload", policy.title)
     acls = []
@@ -79,8 +80,9 @@ def _add(policy: Manifest, cluster: Cluster, groups: PolicyGroups, notices: Noti
         applies = direction in directions and bool(selected.workloads)
         rules = PolicyRules(cluster, groups if applies else groups.unused, direction, policy.namespace, selected)
         for number, rule in enumerate(listed(spec.get(direction.key))):
-            found = rules.acls({} if rule is None else rule, f"{policy.place}.{direction.key}[{number}]")
-            acls += found if applies else []
+            of_rule = rules.acls({} if rule is None else rule, f"{policy.place}.{direction.key}[{number}]")
+            if applies:  # the other rules are only checked
+                acls += of_rule
     for group, acl in acls:
         groups.add(group, acl, policy.title)
     return Isolated(policy.title, selected, directions)
@@ -91,7 +93,8 @@ def _closed(policy: Manifest, cluster: Cluster) -> Isolated:
 
     If that is unreadable too, it is the whole namespace, or both directions.
     """
-    selected, directions = cluster.whole(policy.namespace), [INGRESS, EGRESS]
+    selected = cluster.whole(policy.namespace)
+    directions = [INGRESS, EGRESS]
     with suppress(InvalidPolicy):
         selected = _selected(policy, cluster)
     with suppress(InvalidPolicy):
@@ -107,11 +110,14 @@ def _selected(policy: Manifest, cluster: Cluster) -> Selection:
 def mark(isolated: Sequence[Isolated], groups: PolicyGroups) -> None:
     """Name the policies that isolate each selection in its port group, where the playbook explain finds them."""
     policies: dict[Direction, dict[str, list[str]]] = {INGRESS: defaultdict(list), EGRESS: defaultdict(list)}
-    for one in isolated:
-        for direction in one.directions if one.selected.workloads else ():
-            policies[direction][groups.name(one.selected)].append(one.policy)
-    for direction, titles in policies.items():
-        groups.mark(f"kubernetes-{direction.key}", {name: ", ".join(sorted(some)) for name, some in titles.items()})
+    for policy, selected, directions in isolated:
+        if not selected.workloads:
+            continue
+        for direction in directions:
+            policies[direction][groups.name(selected)].append(policy)
+    for direction, by_group in policies.items():
+        texts = {group: ", ".join(sorted(titles)) for group, titles in by_group.items()}
+        groups.mark(f"kubernetes-{direction.key}", texts)
 
 
 def isolation(
@@ -124,12 +130,17 @@ def isolation(
     """
     rows: list[Row] = []
     for direction in (INGRESS, EGRESS):
-        distinct = {one.selected.text: one.selected for one in selections if direction in one.directions}
-        ports = dict.fromkeys(one.port for selected in distinct.values() for one in selected.workloads)
-        if ports:
-            name = f"{prefix}.{direction.key.upper()}"
-            always = [*from_addresses(name, [*probes, *_own_services(ports, services)])] if direction is INGRESS else []
-            rows.append({"name": name, "ports": [*ports], "acls": [*text.isolation(direction.acl, name), *always]})
+        distinct = {entry.selected.text: entry.selected for entry in selections if direction in entry.directions}
+        ports: dict[str, None] = {}
+        for selected in distinct.values():
+            ports.update(dict.fromkeys(workload.port for workload in selected.workloads))
+        if not ports:
+            continue
+        name = f"{prefix}.{direction.key.upper()}"
+        acls = list(text.isolation(direction.acl, name))
+        if direction is INGRESS:
+            acls += from_addresses(name, [*probes, *_own_services(ports, services)])
+        rows.append({"name": name, "ports": list(ports), "acls": acls})
     return rows
 
 
@@ -139,29 +150,32 @@ def _own_services(isolated: Container[str], services: Sequence[KnownService]) ->
     Only such packets have the cluster IP of a service as their source. Since OVN 23.03, rules for egress do not apply
     to them.
     """
-    return {
-        address
-        for service in services
-        for address in service.addresses
-        if any(one.port in isolated for one in service.backends)
-    }
+    addresses: set[Any] = set()
+    for service in services:
+        if any(backend.port in isolated for backend in service.backends):
+            addresses.update(service.addresses)
+    return addresses
 
 
 def from_addresses(group: str, addresses: Iterable[Any]) -> Iterator[Row]:
     """Return the ACLs that allow all packets from some addresses to the workloads of a port group."""
     known = set(addresses)
     for version in (4, 6):
-        own = sorted(address for address in known if address.version == version)
-        if own:
-            yield text.rule(INGRESS.acl, group, [one_of(f"ip{version}.src", [str(address) for address in own])])
+        of_version = sorted(address for address in known if address.version == version)
+        if of_version:
+            yield text.rule(INGRESS.acl, group, [one_of(f"ip{version}.src", [str(address) for address in of_version])])
 
 
 def _directions(policy: Manifest) -> list[Direction]:
     """Return the directions that a policy is about, with the defaults of Kubernetes."""
-    given = listed(policy.spec.get("policyTypes")) or ["Ingress", *["Egress"] * bool(policy.spec.get("egress"))]
-    for one in given:
-        expect(one in ("Ingress", "Egress"), f"{policy.place}.policyTypes", f"{excerpt(one)} must be Ingress or Egress")
-    return [INGRESS if one == "Ingress" else EGRESS for one in given]
+    types = listed(policy.spec.get("policyTypes"))
+    if not types:
+        return [INGRESS, EGRESS] if policy.spec.get("egress") else [INGRESS]
+    for kind in types:
+        expect(
+            kind in ("Ingress", "Egress"), f"{policy.place}.policyTypes", f"{excerpt(kind)} must be Ingress or Egress"
+        )
+    return [INGRESS if kind == "Ingress" else EGRESS for kind in types]
 
 
 class PolicyRules:
@@ -170,13 +184,11 @@ class PolicyRules:
     def __init__(
         self, cluster: Cluster, groups: PolicyGroups, direction: Direction, namespace: str, selected: Selection
     ) -> None:
-        self._cluster, self._groups, self._direction, self._namespace, self._selected = (
-            cluster,
-            groups,
-            direction,
-            namespace,
-            selected,
-        )
+        self._cluster = cluster
+        self._groups = groups
+        self._direction = direction
+        self._namespace = namespace
+        self._selected = selected
 
     def acls(self, given: Any, place: str) -> list[tuple[str, Row]]:
         """Return the ACLs of a rule, each with its port group. Peers and ports that are not given mean all."""
@@ -184,12 +196,7 @@ class PolicyRules:
         blocks: list[str] = []
         peers: Optional[list[Selection]] = None
         if rule.get(self._direction.peers):
-            found = [
-                self._peer(peer, f"{place}.{self._direction.peers}[{index}]")
-                for index, peer in enumerate(listed(rule[self._direction.peers]))
-            ]
-            blocks = [one for one in found if isinstance(one, str)]
-            peers = [one for one in found if isinstance(one, Selection) and one.workloads]
+            blocks, peers = self._peers(listed(rule[self._direction.peers]), f"{place}.{self._direction.peers}")
         numbers, names = _ports(listed(rule.get("ports")), f"{place}.ports")
         group = self._groups.name(self._selected)
         matches = []
@@ -198,7 +205,19 @@ class PolicyRules:
             matches.append((group, [any_of(numbers) if numbers else "", others]))
         for known_protocol, port_name in names:
             matches += self._named(known_protocol, port_name, peers, others)
-        return [(own, text.rule(self._direction.acl, own, terms)) for own, terms in matches]
+        return [(holder, text.rule(self._direction.acl, holder, terms)) for holder, terms in matches]
+
+    def _peers(self, given: list[Any], place: str) -> tuple[list[str], list[Selection]]:
+        """Return the parts of the match for the networks among some peers, and the selections that have workloads."""
+        blocks = []
+        selections = []
+        for index, entry in enumerate(given):
+            peer = self._peer(entry, f"{place}[{index}]")
+            if isinstance(peer, str):
+                blocks.append(peer)
+            elif peer.workloads:
+                selections.append(peer)
+        return blocks, selections
 
     def _peer(self, given: Any, place: str) -> str | Selection:
         """Return the part of the match about the addresses of a peer, or the workloads that it selects."""
@@ -210,24 +229,26 @@ class PolicyRules:
         return self._cluster.select(peer.get("podSelector", {}), peer.get("namespaceSelector", self._namespace), place)
 
     def _others(self, names: Sequence[str], blocks: Sequence[str] = ()) -> Optional[str]:
-        """Return the part of the match about the other end, which is one of these port groups or networks; `None` if
-        there are none.
-        """
-        distinct = [*dict.fromkeys(names)]
-        terms = [
-            one_of(f"ip{version}.{self._direction.field}", [f"${name}_ip{version}" for name in distinct])
-            for version in (4, 6)
-            if distinct
-        ]
-        return any_of([*blocks, *terms]) if blocks or terms else None
+        """Return the part of the match for a peer in one of these port groups or networks; `None` if there are none."""
+        terms = list(blocks)
+        if names:
+            for version in (4, 6):
+                address_sets = [f"${name}_ip{version}" for name in dict.fromkeys(names)]
+                terms.append(one_of(f"ip{version}.{self._direction.field}", address_sets))
+        return any_of(terms) if terms else None
 
     def _named(
         self, protocol: str, name: str, peers: Optional[Sequence[Selection]], others: Optional[str]
     ) -> Iterator[tuple[str, list[str]]]:
         """Return the port group and the match for each number that workloads at the receiving end give to a port."""
-        everybody = [self._cluster.whole()] if peers is None else peers
+        if self._direction is INGRESS:
+            selections: Sequence[Selection] = [self._selected]
+        elif peers is None:
+            selections = [self._cluster.whole()]
+        else:
+            selections = peers
         receivers: dict[int, list[str]] = defaultdict(list)
-        for selection in [self._selected] if self._direction is INGRESS else everybody:
+        for selection in selections:
             for number, group in self._groups.by_number(selection, name, protocol).items():
                 receivers[number].append(group)
         for number, groups in sorted(receivers.items()):
@@ -240,20 +261,25 @@ class PolicyRules:
 
 def _ports(ports: Iterable[Any], place: str) -> tuple[list[str], list[tuple[str, str]]]:
     """The parts of the match for numbers and protocols, and the names of ports with their protocols."""
-    numbers, names = [], []
+    numbers = []
+    names = []
     for index, given in enumerate(ports):
         at = f"{place}[{index}]"
         content = fields(given, ("protocol", "port", "endPort"), at)
-        own, first, last = protocol(content, at), content.get("port"), content.get("endPort")
+        transport = protocol(content, at)
+        first = content.get("port")
+        last = content.get("endPort")
         if isinstance(first, str) and not first.isdigit():
             expect(last is None, f"{at}.endPort", "needs a number as port")
-            names.append((own, first))
+            names.append((transport, first))
         elif last is not None:
             least = port(needed_field(content, "port", at), f"{at}.port")
             expect(least <= port(last, f"{at}.endPort"), f"{at}.endPort", f"must not be less than {least}")
-            numbers.append(text.port_range(f"{own}.dst", least, int(last)))
+            numbers.append(text.port_range(f"{transport}.dst", least, int(last)))
+        elif first is None:
+            numbers.append(transport)
         else:
-            numbers.append(own if first is None else f"{own}.dst == {port(first, f'{at}.port')}")
+            numbers.append(f"{transport}.dst == {port(first, f'{at}.port')}")
     return numbers, [*dict.fromkeys(names)]
 
 
@@ -264,28 +290,35 @@ def _block(given: Any, field: str, aliases: Mapping[Any, Any], place: str) -> st
     """
     block = fields(given, ("cidr", "except"), place)
     whole = network(needed_field(block, "cidr", place), f"{place}.cidr")
-    exceptions = [network(one, f"{place}.except") for one in listed(block.get("except"))]
-    for one in exceptions:
-        expect(
-            one.version == whole.version and one.subnet_of(whole), f"{place}.except", f"{one} must be a part of {whole}"
-        )
+    exceptions = [network(entry, f"{place}.except") for entry in listed(block.get("except"))]
+    for exception in exceptions:
+        is_part = exception.version == whole.version and exception.subnet_of(whole)
+        expect(is_part, f"{place}.except", f"{exception} must be a part of {whole}")
+    added, removed = _differing_aliases(whole, exceptions, aliases)
 
-    def is_excepted(ip: Any) -> bool:
-        return any(ip in one for one in exceptions)
-
-    added = [
-        str(alias)
-        for own, alias in aliases.items()
-        if own in whole and not is_excepted(own) and (alias not in whole or is_excepted(alias))
-    ]
-    removed = [
-        alias for own, alias in aliases.items() if is_excepted(own) and alias in whole and not is_excepted(alias)
-    ]
     name = f"ip{whole.version}"
     match = name if whole.prefixlen == 0 else f"{name}.{field} == {whole}"
-    match = (
-        f"({match} && {' && '.join(f'{name}.{field} != {one}' for one in (*exceptions, *removed))})"
-        if exceptions
-        else match
-    )
-    return any_of([match, one_of(f"{name}.{field}", added)]) if added else match
+    if exceptions:
+        terms = [f"{name}.{field} != {excepted}" for excepted in (*exceptions, *removed)]
+        match = f"({match} && {' && '.join(terms)})"
+    if added:
+        return any_of([match, one_of(f"{name}.{field}", added)])
+    return match
+
+
+def _differing_aliases(whole: Any, exceptions: list[Any], aliases: Mapping[Any, Any]) -> tuple[list[str], list[str]]:
+    """Return the aliases to add to a network, since it has their node, and those to remove, since it excepts it."""
+
+    def is_excepted(ip: Any) -> bool:
+        return any(ip in exception for exception in exceptions)
+
+    added = []
+    removed = []
+    for node, alias in aliases.items():
+        has_alias = alias in whole and not is_excepted(alias)
+        if is_excepted(node):
+            if has_alias:
+                removed.append(str(alias))
+        elif node in whole and not has_alias:
+            added.append(str(alias))
+    return added, removed

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import chain
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
@@ -44,59 +45,73 @@ def translate(
 
     :param strict: raise `InvalidPolicy` for the first refused object. Wrong arguments always raise it.
     """
-    notices, refusals = Notices(), Refusals(strict)
-    found = manifests(given, notices, refusals)
+    notices = Notices()
+    refusals = Refusals(strict)
+    by_kind = manifests(given, notices, refusals)
     expect(isinstance(workloads, (list, tuple)), "workloads", "must be a list of workloads, each with its port")
-    members = [workload(one, f"workloads[{number}]") for number, one in enumerate(workloads)]
-    cluster = Cluster(members, {**dict(refusals.each(found["Namespace"], _labels)), **namespaces}, places.aliases)
-    groups, probes = PolicyGroups(prefix), [address(one, "probes_from") for one in probes_from]
+    members = [workload(entry, f"workloads[{number}]") for number, entry in enumerate(workloads)]
+    namespace_labels = dict(refusals.each(by_kind["Namespace"], _labels))
+    cluster = Cluster(members, {**namespace_labels, **namespaces}, places.aliases)
+    groups = PolicyGroups(prefix)
+    probes = [address(text, "probes_from") for text in probes_from]
+
     # Administrators come first: the selectors of all objects share one limit.
-    ordered = [*found["AdminNetworkPolicy"], *found["BaselineAdminNetworkPolicy"], *found["ClusterNetworkPolicy"]]
-    admin_network_policy.add(ordered, found["Node"], cluster, groups, probes, notices, refusals)
-    services = Services(
-        cluster,
-        endpoint_slices.endpoints(found["EndpointSlice"], cluster, places.ranges, notices, refusals),
-        places,
-        prefix,
-        notices,
-    )
-    refusals.each(found["Service"], services.add)
-    routers = egress_ips.routers(
-        [*found["EgressIP"], *found["EgressService"]],
-        cluster,
-        services.known,
-        gateway,
-        places.ranges,
-        notices,
-        refusals,
-    )
-    others = {"load_balancers": services.balancers, "dns": services.records, "logical_routers": routers}
-    isolated = network_policy.add(found["NetworkPolicy"], cluster, groups, notices, refusals)
+    of_admins = by_kind["AdminNetworkPolicy"] + by_kind["BaselineAdminNetworkPolicy"] + by_kind["ClusterNetworkPolicy"]
+    admin_network_policy.add(of_admins, by_kind["Node"], cluster, groups, probes, notices, refusals)
+
+    endpoints = endpoint_slices.endpoints(by_kind["EndpointSlice"], cluster, places.ranges, notices, refusals)
+    services = Services(cluster, endpoints, places, prefix, notices)
+    refusals.each(by_kind["Service"], services.add)
+    egress = by_kind["EgressIP"] + by_kind["EgressService"]
+    routers = egress_ips.routers(egress, cluster, services.known, gateway, places.ranges, notices, refusals)
+
+    isolated = network_policy.add(by_kind["NetworkPolicy"], cluster, groups, notices, refusals)
     if places.node_switches is not None:
         network_policy.mark(isolated, groups)
-    egress_firewall.add(found["EgressFirewall"], cluster, groups, services.known, notices, refusals)
-    marked = refusals.each(
-        found["EgressQoS"], lambda one: [*egress_qos.rules(one, cluster, groups, bool(places.switches), notices)]
-    )
-    marks, acls = [rule for some in marked for rule in some], services.acls
-    switches = {
-        name: {"name": name, **({"acls": acls} if acls else {})} for name in (*places.switches, *places.outside)
+    egress_firewall.add(by_kind["EgressFirewall"], cluster, groups, services.known, notices, refusals)
+
+    def qos_rules(manifest: Manifest) -> list[Row]:
+        return list(egress_qos.rules(manifest, cluster, groups, bool(places.switches), notices))
+
+    qos = list(chain.from_iterable(refusals.each(by_kind["EgressQoS"], qos_rules)))
+
+    port_groups = groups.rows() + network_policy.isolation(isolated, prefix, services.known, probes)
+    _set_defaults(port_groups, has_tiers=bool(of_admins))
+    optional = {
+        "load_balancers": services.balancers,
+        "dns": services.records,
+        "logical_routers": routers,
+        "logical_switches": _switches(places, services.acls, qos),
     }
-    for name in places.switches if marks else ():
-        switches[name]["qos_rules"] = marks
-    others["logical_switches"] = [row for row in switches.values() if len(row) > 1]
-    port_groups = [*groups.rows(), *network_policy.isolation(isolated, prefix, services.known, probes)]
-    for acl in (acl for row in port_groups for acl in row["acls"]):
-        if ordered:
-            acl.setdefault("tier", admin_network_policy.TIERS["NetworkPolicy"])
-        if acl["direction"] == network_policy.EGRESS.acl:
-            # policies select the workloads behind a Service, and not its address
-            acl.setdefault("apply_after_lb", True)
-    document = {"port_groups": port_groups, **{name: rows for name, rows in others.items() if rows}}
-    return Translation(document, notices.texts(), [*refusals.found.values()])
+    document = {"port_groups": port_groups, **{table: rows for table, rows in optional.items() if rows}}
+    return Translation(document, notices.texts(), list(refusals.found.values()))
+
+
+def _switches(places: UsableSite, acls: list[Row], qos_rules: list[Row]) -> list[Row]:
+    """Return the switches that get rules. All get the ACLs, and those of the workloads the QoS rules."""
+    switches = []
+    for name in dict.fromkeys([*places.switches, *places.outside]):
+        rules = {}
+        if acls:
+            rules["acls"] = acls
+        if qos_rules and name in places.switches:
+            rules["qos_rules"] = qos_rules
+        if rules:
+            switches.append({"name": name, **rules})
+    return switches
+
+
+def _set_defaults(port_groups: list[Row], has_tiers: bool) -> None:
+    """Set when OVN evaluates the ACLs that do not say it themselves."""
+    for group in port_groups:
+        for acl in group["acls"]:
+            if has_tiers:
+                acl.setdefault("tier", admin_network_policy.TIERS["NetworkPolicy"])
+            if acl["direction"] == network_policy.EGRESS.acl:
+                # policies select the workloads behind a Service, and not its address
+                acl.setdefault("apply_after_lb", True)
 
 
 def _labels(namespace: Manifest) -> tuple[str, Mapping[str, Any]]:
-    return namespace.name, labels(
-        namespace.whole["metadata"].get("labels") or {}, f"{namespace.title}: metadata.labels"
-    )
+    given = namespace.whole["metadata"].get("labels") or {}
+    return namespace.name, labels(given, f"{namespace.title}: metadata.labels")

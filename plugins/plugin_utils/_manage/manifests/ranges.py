@@ -30,14 +30,16 @@ class Ranges(NamedTuple):
     def of(cls, given: Any) -> Ranges:
         """Read the option `ranges`."""
         uses = fields(given, ("cluster_ips", "external_ips", "egress_ips", "endpoints"), "ranges")
-        return cls({use: [network(one, f"ranges.{use}") for one in listed(some)] for use, some in uses.items()})
+        networks = {}
+        for use, texts in uses.items():
+            networks[use] = [network(text, f"ranges.{use}") for text in listed(texts)]
+        return cls(networks)
 
     def address(self, use: str, given: Any, place: str) -> Any:
         """Return an address of an object, if it is permitted."""
-        found, permitted = address(given, place), self.networks.get(use)
-        if permitted is not None and not any(found in one for one in permitted):
-            raise InvalidPolicy(
-                f"{place}: {found} is not in the permitted ranges for {use} "
-                f"({', '.join(map(str, permitted)) or 'none'})"
-            )
-        return found
+        ip = address(given, place)
+        permitted = self.networks.get(use)
+        if permitted is not None and not any(ip in cidr for cidr in permitted):
+            ranges = ", ".join(map(str, permitted)) or "none"
+            raise InvalidPolicy(f"{ip} is not in the permitted ranges for {use} ({ranges})", option=place)
+        return ip

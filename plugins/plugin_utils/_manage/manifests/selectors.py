@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import chain
 from typing import Any, Generic, NamedTuple, Optional, TypeVar
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import (
@@ -48,19 +49,20 @@ class LabeledPort(NamedTuple):
 
     def each_version(self) -> list[Any]:
         """Return the first address of each IP version, as a pod has them."""
-        return [*{address.version: address for address in reversed(self.addresses)}.values()][::-1]
+        first = {address.version: address for address in reversed(self.addresses)}
+        return list(reversed(first.values()))
 
 
 def workload(given: Any, place: str) -> LabeledPort:
     """Return a workload as users describe it."""
-    found = fields(given, ("port", "namespace", "labels", "ports", "addresses"), place)
-    expect("port" in found, place, "needs port, the name of a port of a logical switch")
+    content = fields(given, ("port", "namespace", "labels", "ports", "addresses"), place)
+    expect("port" in content, place, "needs port, the name of a port of a logical switch")
     return LabeledPort(
-        text(found["port"], f"{place}.port"),
-        text(found.get("namespace", "default"), f"{place}.namespace"),
-        labels(found.get("labels") or {}, f"{place}.labels"),
-        _ports(found.get("ports") or {}, f"{place}.ports"),
-        [address(one, f"{place}.addresses") for one in listed(found.get("addresses"))],
+        text(content["port"], f"{place}.port"),
+        text(content.get("namespace", "default"), f"{place}.namespace"),
+        labels(content.get("labels") or {}, f"{place}.labels"),
+        _ports(content.get("ports") or {}, f"{place}.ports"),
+        [address(entry, f"{place}.addresses") for entry in listed(content.get("addresses"))],
     )
 
 
@@ -70,14 +72,14 @@ def _ports(given: Any, place: str) -> dict[tuple[str, str], int]:
         return {
             (text(name, place), ""): port(value, f"{place}.{name}") for name, value in mapping(given, place).items()
         }
-    found: dict[tuple[str, str], int] = {}
-    for index, one in enumerate(given):
+    ports: dict[tuple[str, str], int] = {}
+    for index, entry in enumerate(given):
         at = f"{place}[{index}]"
-        content = fields(one, ("containerPort", "hostIP", "hostPort", "name", "protocol"), at)
+        content = fields(entry, ("containerPort", "hostIP", "hostPort", "name", "protocol"), at)
         number = port(needed_field(content, "containerPort", at), f"{at}.containerPort")
         if content.get("name"):
-            found.setdefault((text(content["name"], f"{at}.name"), protocol(content, at)), number)
-    return found
+            ports.setdefault((text(content["name"], f"{at}.name"), protocol(content, at)), number)
+    return ports
 
 
 def labels(given: Any, place: str) -> dict[str, Any]:
@@ -138,42 +140,47 @@ class Cluster:
         self.aliases = aliases or {}
         self._everywhere: _Index[LabeledPort] = _Index()
         self._of: dict[str, _Index[LabeledPort]] = defaultdict(_Index)
-        for one in workloads:
-            self._everywhere.add(one, one.labels)
-            self._of[one.namespace].add(one, one.labels)
+        for member in workloads:
+            self._everywhere.add(member, member.labels)
+            self._of[member.namespace].add(member, member.labels)
         self.workloads = self._everywhere.all
         given = {
-            text(name, "namespaces"): labels(some or {}, f"namespaces.{name}")
-            for name, some in mapping(namespaces, "namespaces").items()
+            text(name, "namespaces"): labels(content or {}, f"namespaces.{name}")
+            for name, content in mapping(namespaces, "namespaces").items()
         }
         self._labels = {name: {_NAME: name, **given.get(name, {})} for name in {**self._of, **given}}
         self._spaces: _Index[str] = _Index()
-        for name, some in self._labels.items():
-            self._spaces.add(name, some)
+        for name, namespace_labels in self._labels.items():
+            self._spaces.add(name, namespace_labels)
         self._selected: dict[str, Selection] = {}
         self._chosen: dict[Selector, dict[str, None]] = {}
         self._compared = 0
 
     def select(self, pods: Any, namespaces: Any, place: str) -> Selection:
         """Return the workloads with matching labels in the namespaces that a selector, or one name, chooses."""
-        spaces = (
-            _named(namespaces) if isinstance(namespaces, str) else selector(namespaces, f"{place}.namespaceSelector")
-        )
-        chosen = selector(pods, f"{place}.podSelector")
-        name = _text(chosen, spaces)
+        if isinstance(namespaces, str):
+            of_namespaces = _named(namespaces)
+        else:
+            of_namespaces = selector(namespaces, f"{place}.namespaceSelector")
+        of_pods = selector(pods, f"{place}.podSelector")
+        name = _text(of_pods, of_namespaces)
         if name not in self._selected:
-            names, candidates = self._namespaces(spaces), self._everywhere.candidates(chosen)
-            if _size(candidates) > len(names):
-                candidates = [some for space in names for some in self._of[space].candidates(chosen)]
-            self._count(_size(candidates))
-            workloads = [
-                one
-                for some in candidates
-                for one in some
-                if one.namespace in names and matches(chosen, one.labels, "workload", one.port)
-            ]
-            self._selected[name] = Selection(name, workloads)
+            self._selected[name] = Selection(name, self._matching(of_pods, self._namespaces(of_namespaces)))
         return self._selected[name]
+
+    def _matching(self, conditions: Selector, namespaces: Collection[str]) -> list[LabeledPort]:
+        """Return the workloads with matching labels in some namespaces."""
+        candidates = self._everywhere.candidates(conditions)
+        if _size(candidates) > len(namespaces):  # the indexes of the namespaces probably leave fewer
+            candidates = []
+            for namespace in namespaces:
+                candidates += self._of[namespace].candidates(conditions)
+        self._count(_size(candidates))
+        return [
+            member
+            for member in chain.from_iterable(candidates)
+            if member.namespace in namespaces and matches(conditions, member.labels, "workload", member.port)
+        ]
 
     def whole(self, namespace: Optional[str] = None) -> Selection:
         """Return all workloads, or those of one namespace. Unlike `select`, this never fails."""
@@ -186,7 +193,8 @@ class Cluster:
         expect(
             self._compared <= _MOST,
             "manifests",
-            f"have too many selectors for {len(self.workloads)} workloads; divide them between documents",
+            f"have too many selectors for {len(self.workloads)} workloads",
+            "divide them between documents",
         )
 
     def _namespaces(self, conditions: Selector) -> Collection[str]:
@@ -194,12 +202,9 @@ class Cluster:
         if conditions not in self._chosen:
             candidates = self._spaces.candidates(conditions)
             self._count(_size(candidates))
-            self._chosen[conditions] = dict.fromkeys(
-                name
-                for some in candidates
-                for name in some
-                if matches(conditions, self._labels[name], "namespace", name)
-            )
+            names = chain.from_iterable(candidates)
+            chosen = [name for name in names if matches(conditions, self._labels[name], "namespace", name)]
+            self._chosen[conditions] = dict.fromkeys(chosen)
         return self._chosen[conditions]
 
 
@@ -214,45 +219,41 @@ def _text(pods: Selector, namespaces: Selector) -> str:
 def _written(conditions: Selector) -> str:
     """Return a selector as `kubectl` takes it, in one order."""
     forms = {"In": "{} in ({})", "NotIn": "{} notin ({})", "Exists": "{}", "DoesNotExist": "!{}"}
-    return (
-        ",".join(
-            sorted(
-                {
-                    forms[operator].format(key, ",".join(sorted(map(str, values))))
-                    for key, operator, values in conditions
-                }
-            )
-        )
-        or "*"
-    )
+    terms = set()
+    for key, operator, values in conditions:
+        terms.add(forms[operator].format(key, ",".join(sorted(map(str, values)))))
+    return ",".join(sorted(terms)) or "*"
 
 
 def selector(given: Any, place: str) -> Selector:
     """Return the conditions of a selector. One without conditions selects everything."""
-    found = fields(given, ("matchLabels", "matchExpressions"), place)
+    parts = fields(given, ("matchLabels", "matchExpressions"), place)
     conditions: list[tuple[str, str, list[Any]]] = [
-        (key, "In", [value]) for key, value in labels(found.get("matchLabels", {}), f"{place}.matchLabels").items()
+        (key, "In", [value]) for key, value in labels(parts.get("matchLabels", {}), f"{place}.matchLabels").items()
     ]
-    for number, term in enumerate(listed(found.get("matchExpressions"))):
+    for number, term in enumerate(listed(parts.get("matchExpressions"))):
         at = f"{place}.matchExpressions[{number}]"
         content = fields(term, ("key", "operator", "values"), at)
         expect("key" in content, at, "needs key, the name of a label")
-        operator, values = str(content.get("operator")), listed(content.get("values"))
+        operator = str(content.get("operator"))
+        values = listed(content.get("values"))
         expect(operator in _OPERATORS, f"{at}.operator", f"{operator} must be one of {', '.join(_OPERATORS)}")
-        wanted = operator in ("In", "NotIn")
-        expect(
-            bool(values) == wanted,
-            f"{at}.values",
-            f"{'must not be empty' if wanted else 'must be omitted'} for {operator}",
-        )
+        if operator in ("In", "NotIn"):
+            expect(bool(values), f"{at}.values", f"must not be empty for {operator}")
+        else:
+            expect(not values, f"{at}.values", f"must be omitted for {operator}")
         conditions.append((text(content["key"], f"{at}.key"), operator, values))
-    for key, dummy, values in conditions:
+    for key, _operator, values in conditions:
         for value in values:
             text(value, f"{place}: label {key}")
-    return tuple(
-        (key, operator, frozenset(values) if all(isinstance(value, str) for value in values) else tuple(values))
-        for key, operator, values in conditions
-    )
+    return tuple((key, operator, _frozen(values)) for key, operator, values in conditions)
+
+
+def _frozen(values: list[Any]) -> Collection[Any]:
+    """Return texts as a set, which is quick to search. Values of other types must be compared one by one."""
+    if all(isinstance(value, str) for value in values):
+        return frozenset(values)
+    return tuple(values)
 
 
 def matches(conditions: Selector, labels: Mapping[str, Any], kind: str, name: str) -> bool:
@@ -264,8 +265,8 @@ def matches(conditions: Selector, labels: Mapping[str, Any], kind: str, name: st
         elif isinstance(label, str) and isinstance(values, frozenset):
             holds = (label in values) == (operator == "In")
         else:
-            found = key in labels and any(_same(label, value, f"{kind} {name}: label {key}") for value in values)
-            holds = found == (operator == "In")
+            has_value = key in labels and any(_same(label, value, f"{kind} {name}: label {key}") for value in values)
+            holds = has_value == (operator == "In")
         if not holds:
             return False
     return True
@@ -278,13 +279,16 @@ def _same(label: Any, wanted: Any, place: str) -> bool:
     """
     if isinstance(label, str) and isinstance(wanted, str):
         return label == wanted
-    found, other = text(label, place), text(wanted, place)
-    number = _number(found)
-    if found != other and number is not None and number == _number(other):
+    actual = text(label, place)
+    other = text(wanted, place)
+    number = _number(actual)
+    if actual != other and number is not None and number == _number(other):
         raise InvalidPolicy(
-            f"{place}: {found} and {other} are the same number for YAML, but not the same text; put both in quotes"
+            f"{actual} and {other} are the same number for YAML, but not the same text",
+            option=place,
+            remedy="put both in quotes",
         )
-    return found == other
+    return actual == other
 
 
 def _number(value: str) -> Optional[int]:

@@ -67,10 +67,11 @@ class Front(NamedTuple):
 
     def targets(self, node: Optional[str] = None) -> str:
         """Return the backends that get connections, of all nodes or of one."""
-        some = [(text, end) for text, end in self.backends if node in (None, end.node)]
-        return ",".join(
-            dict.fromkeys([text for text, end in some if end.ready] or [text for text, end in some if end.draining])
-        )
+        backends = [(text, end) for text, end in self.backends if node in (None, end.node)]
+        targets = [text for text, end in backends if end.ready]
+        if not targets:
+            targets = [text for text, end in backends if end.draining]
+        return ",".join(dict.fromkeys(targets))
 
 
 class Service:
@@ -80,27 +81,33 @@ class Service:
     """
 
     def __init__(self, manifest: Manifest, endpoints: Sequence[Endpoint], selected: bool, places: UsableSite) -> None:
-        self._manifest, self._place, self._places, self._selected = manifest, manifest.place, places, selected
+        self._manifest = manifest
+        self._place = manifest.place
+        self._places = places
+        self._selected = selected
         self.endpoints = [end for end in endpoints if end.ready or end.draining]
         self._spec = spec = fields(manifest.spec, SPEC, manifest.place)
         self._kind = spec.get("type", "ClusterIP")
         self.local = spec.get("internalTrafficPolicy") == "Local" and places.node_switches is not None
         self._check()
         self.headless = spec.get("clusterIP") == "None"
-        ingress = (
-            listed(inner(manifest.whole, manifest.title, "status", "loadBalancer").get("ingress"))
-            if self._kind == "LoadBalancer"
-            else []
-        )
-        ingress = [mapping(one, f"{manifest.title}: status.loadBalancer.ingress") for one in ingress]
-        self.named = any("ip" not in one for one in ingress)
-        self.cluster_ips = (
-            [] if self.headless else [*dict.fromkeys(self._listed("cluster_ips", "clusterIPs", "clusterIP"))]
-        )
-        self.balanced = [] if self.headless else [*dict.fromkeys(self._balanced(ingress))]
-        self.external = (
-            [] if self.headless else [*dict.fromkeys([*self._listed("external_ips", "externalIPs"), *self.balanced])]
-        )
+        ingress = self._ingress()
+        self.named = any("ip" not in entry for entry in ingress)
+        self.cluster_ips: list[Any] = []
+        self.balanced: list[Any] = []
+        self.external: list[Any] = []
+        if not self.headless:
+            self.cluster_ips = list(dict.fromkeys(self._listed("cluster_ips", "clusterIPs", "clusterIP")))
+            self.balanced = list(dict.fromkeys(self._balanced(ingress)))
+            self.external = list(dict.fromkeys([*self._listed("external_ips", "externalIPs"), *self.balanced]))
+
+    def _ingress(self) -> list[Mapping[str, Any]]:
+        """Return the addresses and names that the status of a LoadBalancer has."""
+        if self._kind != "LoadBalancer":
+            return []
+        title = self._manifest.title
+        entries = listed(inner(self._manifest.whole, title, "status", "loadBalancer").get("ingress"))
+        return [mapping(entry, f"{title}: status.loadBalancer.ingress") for entry in entries]
 
     def _check(self) -> None:
         """Refuse what has no equivalent in OVN."""
@@ -129,64 +136,61 @@ class Service:
     def addresses(self) -> list[Any]:
         """Return the addresses of the ready backends, of the IP versions that the service has."""
         families = listed(self._spec.get("ipFamilies"))
-        return [
-            *dict.fromkeys(
-                end.ip for end in self.endpoints if end.ready and (not families or f"IPv{end.ip.version}" in families)
-            )
-        ]
+        addresses = [end.ip for end in self.endpoints if end.ready]
+        if families:
+            addresses = [ip for ip in addresses if f"IPv{ip.version}" in families]
+        return list(dict.fromkeys(addresses))
 
     def fronts(self) -> dict[str, list[Front]]:
         """Return the virtual addresses by protocol."""
-        found: dict[str, list[Front]] = defaultdict(list)
+        fronts: dict[str, list[Front]] = defaultdict(list)
         nodes = [address(node, "nodes") for node in self._places.nodes]
         for index, given in enumerate(listed(self._spec.get("ports"))):
             place = f"{self._place}.ports[{index}]"
             content = fields(given, PORT, place)
-            own, front = protocol(content, place), port(needed_field(content, "port", place), f"{place}.port")
+            transport = protocol(content, place)
+            front = port(needed_field(content, "port", place), f"{place}.port")
             ends = [(ip, front) for ip in dict.fromkeys([*self.cluster_ips, *self.external])]
             if content.get("nodePort") and self._kind != "ClusterIP":
                 ends += [(node, port(content["nodePort"], f"{place}.nodePort")) for node in nodes]
-            backends = [*self._backends(content, own, place)]
-            for ip, one in ends:
-                found[own].append(
-                    Front(
-                        _end(ip, one),
-                        ip in self.cluster_ips,
-                        [(text, end) for text, end in backends if end.ip.version == ip.version],
-                    )
-                )
-        return found
+            backends = [*self._backends(content, transport, place)]
+            for ip, port_number in ends:
+                of_version = [(text, end) for text, end in backends if end.ip.version == ip.version]
+                fronts[transport].append(Front(_end(ip, port_number), ip in self.cluster_ips, of_version))
+        return fronts
 
     def ports(self) -> list[tuple[str, int]]:
         """Return the protocols and numbers at which the service is available."""
-        return [(protocol(one, self._place), int(one["port"])) for one in listed(self._spec.get("ports"))]
+        return [(protocol(entry, self._place), int(entry["port"])) for entry in listed(self._spec.get("ports"))]
 
     def _listed(self, use: str, *names: str) -> Iterator[Any]:
         """Return the addresses in these fields."""
-        return (
-            self._places.ranges.address(use, text, f"{self._place}.{name}")
-            for name in names
-            for text in listed(self._spec.get(name) or None)
-        )
+        for name in names:
+            for text in listed(self._spec.get(name) or None):
+                yield self._places.ranges.address(use, text, f"{self._place}.{name}")
 
     def _balanced(self, ingress: Sequence[Mapping[str, Any]]) -> Iterator[Any]:
         """Return the addresses of the load balancer."""
-        yield from self._listed("external_ips", *["loadBalancerIP"] * (self._kind == "LoadBalancer"))
-        for one in ingress:
-            if "ip" in one and one.get("ipMode") != "Proxy":  # packets to a proxy arrive with the address of a node
+        if self._kind == "LoadBalancer":
+            yield from self._listed("external_ips", "loadBalancerIP")
+        for entry in ingress:
+            if "ip" in entry and entry.get("ipMode") != "Proxy":  # packets to a proxy arrive with the address of a node
                 yield self._places.ranges.address(
-                    "external_ips", one["ip"], f"{self._manifest.title}: status.loadBalancer.ingress"
+                    "external_ips", entry["ip"], f"{self._manifest.title}: status.loadBalancer.ingress"
                 )
 
-    def _backends(self, service_port: Mapping[str, Any], own: str, place: str) -> Iterator[tuple[str, Endpoint]]:
+    def _backends(self, service_port: Mapping[str, Any], transport: str, place: str) -> Iterator[tuple[str, Endpoint]]:
         """Return the backends for one port. Workloads that do not have a named port are no backends for it."""
-        target = str(
-            service_port.get("targetPort") or service_port["port"] if self._selected else service_port.get("name", "")
-        )
-        fixed = port(target, f"{place}.targetPort") if self._selected and target.isdigit() else None
+        fixed = None
+        if self._selected:
+            target = str(service_port.get("targetPort") or service_port["port"])
+            if target.isdigit():
+                fixed = port(target, f"{place}.targetPort")
+        else:
+            target = str(service_port.get("name", ""))
         for end in self.endpoints:
-            if found := fixed or end.workload.number(target, own):
-                yield _end(end.ip, found), end
+            if port_number := fixed or end.workload.number(target, transport):
+                yield _end(end.ip, port_number), end
 
     def probed(self) -> Iterator[tuple[str, str]]:
         """Return the port and the source address for the health checks of each backend."""
@@ -207,7 +211,7 @@ def _network(text: Any) -> Any:
         return ipaddress.ip_interface(str(text))
     except ValueError:
         raise InvalidPolicy(
-            f"health_checks: {text!r} is not a valid address with its network, such as 10.1.0.1/24"
+            f"{text!r} is not a valid address with its network, such as 10.1.0.1/24", option="health_checks"
         ) from None
 
 

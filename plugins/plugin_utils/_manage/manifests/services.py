@@ -12,7 +12,7 @@ rows, since its pods may be in Kubernetes.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
@@ -41,6 +41,20 @@ class KnownService(NamedTuple):
     backends: Sequence[LabeledPort]
 
 
+class _Part(NamedTuple):
+    """The virtual addresses of a Service that are available in the same places, with the end of their row's name."""
+
+    suffix: str
+    vips: Mapping[str, str]
+    switches: Sequence[str]
+    routers: Sequence[str]
+
+
+def _vips(fronts: Sequence[Front], node: Optional[str] = None) -> dict[str, str]:
+    """Return the backends by virtual address, those of all nodes or of one."""
+    return {front.vip: front.targets(node) for front in fronts}
+
+
 class Services:
     """The load balancers, DNS records and ACLs of switches for Services, and what policies must know of them."""
 
@@ -52,13 +66,11 @@ class Services:
         prefix: str,
         notices: Notices,
     ) -> None:
-        self._cluster, self._endpoints, self._places, self._prefix, self._notices = (
-            cluster,
-            endpoints,
-            places,
-            prefix,
-            notices,
-        )
+        self._cluster = cluster
+        self._endpoints = endpoints
+        self._places = places
+        self._prefix = prefix
+        self._notices = notices
         self._own_pods = places.node_switches is not None
         self._owners: dict[tuple[str, str], str] = {}
         self.balancers: list[Row] = []
@@ -69,9 +81,12 @@ class Services:
     def add(self, manifest: Manifest) -> None:
         """Add all rows of a Service, or none."""
         selected = bool(manifest.spec.get("selector")) and not self._own_pods
-        listed = self._endpoints.get(f"{manifest.namespace}/{manifest.name}", ())
         alias = manifest.spec.get("type") == "ExternalName"
-        endpoints = () if alias else self._selected(manifest, listed) if selected else listed
+        endpoints = self._endpoints.get(f"{manifest.namespace}/{manifest.name}", ())
+        if alias:
+            endpoints = ()
+        elif selected:
+            endpoints = self._selected(manifest, endpoints)
         if self._own_pods and (alias or manifest.spec.get("clusterIP") == "None"):
             return
         if not endpoints and not self._own_pods:
@@ -99,21 +114,18 @@ class Services:
         Those that its EndpointSlices do not list are not pods, and count as ready.
         """
         states = {end.ip: end for end in sorted(listed, key=lambda end: end.ready)}
-        workloads = self._cluster.select(
-            {"matchLabels": manifest.spec["selector"]}, manifest.namespace, manifest.place
-        ).workloads
-        found = []
+        selector = {"matchLabels": manifest.spec["selector"]}
+        workloads = self._cluster.select(selector, manifest.namespace, manifest.place).workloads
+        endpoints = []
         for workload in sorted(workloads, key=lambda workload: workload.port):
             expect(
                 bool(workload.addresses),
                 f"{manifest.place}.selector",
                 f"selects the workload {workload.port}, which needs addresses",
             )
-            found += [
-                states[ip]._replace(workload=workload) if ip in states else Endpoint(ip, workload)
-                for ip in workload.each_version()
-            ]
-        return found
+            for ip in workload.each_version():
+                endpoints.append(states[ip]._replace(workload=workload) if ip in states else Endpoint(ip, workload))
+        return endpoints
 
     def _add_record(self, manifest: Manifest, service: Service, row: Row) -> None:
         missing = "a headless service needs the option switches, which names where OVN answers DNS queries for it"
@@ -135,51 +147,63 @@ class Services:
             manifest.title,
             "needs the option switches or routers, which names where the service is available",
         )
-        fronts, allowed = service.fronts(), source_ranges.ranges(manifest)
-        acls: list[Row] = []
-        if allowed and service.balanced:
-            missing = (
-                "loadBalancerSourceRanges needs the option outside, the switches from which clients reach the routers"
-            )
-            expect(bool(places.outside) or not places.routers, manifest.place, missing)
-            acls += source_ranges.acls(manifest, allowed, service.balanced, service.ports())
-        claimed = {(own, front.vip): manifest.title for own, some in fronts.items() for front in some}
-        for own, vip in claimed:
-            expect(
-                (own, vip) not in self._owners,
-                manifest.place,
-                f"{own} {vip} also belongs to the {self._owners.get((own, vip))}",
-            )
-        # the last step that can fail
-        self.balancers += [one for own, some in fronts.items() for one in self._balancers(service, own, some, row)]
-        self._owners.update(claimed)
+        fronts = service.fronts()
+        acls = self._source_range_acls(manifest, service)
+        vips = self._unclaimed(manifest, fronts)
+        balancers: list[Row] = []
+        for protocol, of_protocol in fronts.items():
+            balancers += self._balancers(service, protocol, of_protocol, row)
+
+        # nothing can fail from here on
+        self.balancers += balancers
+        self._owners.update(dict.fromkeys(vips, manifest.title))
         self.acls += acls
-        self.known.append(
-            KnownService(
-                manifest.title, service.cluster_ips, service.balanced, [end.workload for end in service.endpoints]
-            )
-        )
+        backends = [end.workload for end in service.endpoints]
+        self.known.append(KnownService(manifest.title, service.cluster_ips, service.balanced, backends))
         if service.external and "external_ips" not in places.ranges.networks:
             self._notices.add(_UNCHECKED, manifest.title)
         if service.cluster_ips and places.routers and places.cluster_ips_on_routers is None:
             self._notices.add(_PUBLISHED, manifest.title)
 
+    def _source_range_acls(self, manifest: Manifest, service: Service) -> list[Row]:
+        allowed = source_ranges.ranges(manifest)
+        if not allowed or not service.balanced:
+            return []
+        missing = "loadBalancerSourceRanges needs the option outside, the switches from which clients reach the routers"
+        expect(bool(self._places.outside) or not self._places.routers, manifest.place, missing)
+        return list(source_ranges.acls(manifest, allowed, service.balanced, service.ports()))
+
+    def _unclaimed(self, manifest: Manifest, fronts: Mapping[str, Sequence[Front]]) -> list[tuple[str, str]]:
+        """Return the protocols and virtual addresses of a Service, unless an earlier one has any of them."""
+        vips = []
+        for protocol, of_protocol in fronts.items():
+            for front in of_protocol:
+                owner = self._owners.get((protocol, front.vip))
+                expect(owner is None, manifest.place, f"{protocol} {front.vip} also belongs to the {owner}")
+                vips.append((protocol, front.vip))
+        return vips
+
     def _balancers(self, service: Service, protocol: str, fronts: Sequence[Front], row: Row) -> Iterator[Row]:
         """Return the load balancers for one protocol."""
         checked = bool(self._places.probes) and protocol != "sctp"  # OVN checks no other protocols
-        for suffix, vips, switches, routers in self._parts(service, fronts):
-            if vips and (switches or routers):
-                yield {
-                    **row,
-                    "name": f"{row['name']}.{protocol}{suffix}",
-                    "switches": [*switches],
-                    "routers": [*routers],
-                    "protocol": protocol,
-                    "vips": {"*": None, **vips},
-                    **self._choice(service, protocol),
-                    "ip_port_mappings": {"*": None, **(dict(service.probed()) if checked else {})},
-                    "health_checks": [{"vip": vip} for vip in vips] if checked else [],
-                }
+        for part in self._parts(service, fronts):
+            if not part.vips or not (part.switches or part.routers):
+                continue
+            balancer = {
+                **row,
+                "name": f"{row['name']}.{protocol}{part.suffix}",
+                "switches": list(part.switches),
+                "routers": list(part.routers),
+                "protocol": protocol,
+                "vips": {"*": None, **part.vips},
+                **self._choice(service, protocol),
+                "ip_port_mappings": {"*": None},
+                "health_checks": [],
+            }
+            if checked:
+                balancer["ip_port_mappings"].update(service.probed())
+                balancer["health_checks"] = [{"vip": vip} for vip in part.vips]
+            yield balancer
 
     def _choice(self, service: Service, protocol: str) -> Row:
         """Return the columns about the choice of a backend.
@@ -189,31 +213,26 @@ class Services:
         """
         if not self._own_pods:
             return {"options": {"reject": "true", "affinity_timeout": service.affinity()}}
-        options = {"reject": "true", **({"ct_flush": "true"} if protocol == "udp" else {})}
+        options = {"reject": "true"}
+        if protocol == "udp":
+            options["ct_flush"] = "true"
         return {"options": options, "selection_fields": ["ip_src"] if service.has_affinity() else []}
 
-    def _parts(
-        self, service: Service, fronts: Sequence[Front]
-    ) -> Iterator[tuple[str, Mapping[str, str], Sequence[str], Sequence[str]]]:
-        """Divide virtual addresses by where they are available.
-
-        Return the end of the name, the backends, the switches and the routers of each part.
-        """
-        places, published = self._places, self._places.cluster_ips_on_routers is not False
+    def _parts(self, service: Service, fronts: Sequence[Front]) -> Iterator[_Part]:
+        """Divide virtual addresses by where they are available."""
+        places = self._places
+        published = places.cluster_ips_on_routers is not False
         if not service.local and (published or not places.routers):
-            yield "", {front.vip: front.targets() for front in fronts}, places.switches, places.routers
+            yield _Part("", _vips(fronts), places.switches, places.routers)
             return
-        internal, nodes = (
-            [front for front in fronts if front.internal],
-            places.node_switches or {} if service.local else {},
-        )
+
+        internal = [front for front in fronts if front.internal]
+        external = [front for front in fronts if not front.internal]
+        nodes: Mapping[str, str] = {}  # those whose clients only get their own backends
+        if service.local and places.node_switches:
+            nodes = places.node_switches
         switches = [name for name in places.switches if name not in nodes.values()]
-        yield "", {front.vip: front.targets() for front in internal}, switches, places.routers if published else ()
-        yield (
-            ".external",
-            {front.vip: front.targets() for front in fronts if not front.internal},
-            places.switches,
-            places.routers,
-        )
+        yield _Part("", _vips(internal), switches, places.routers if published else ())
+        yield _Part(".external", _vips(external), places.switches, places.routers)
         for node, switch in nodes.items():
-            yield f".node.{node}", {front.vip: front.targets(node) for front in internal}, [switch], ()
+            yield _Part(f".node.{node}", _vips(internal, node), [switch], ())

@@ -25,7 +25,7 @@ def ranges(manifest: Manifest) -> list[Any]:
         annotated = inner(manifest.whole, manifest.title, "metadata", "annotations").get(_ANNOTATION) or ""
         given = [text.strip() for text in str(annotated).split(",") if text.strip()]
     # Kubernetes allows spaces
-    return [network(str(one).strip(), f"{manifest.place}.loadBalancerSourceRanges") for one in given]
+    return [network(str(entry).strip(), f"{manifest.place}.loadBalancerSourceRanges") for entry in given]
 
 
 def acls(
@@ -33,12 +33,12 @@ def acls(
 ) -> Iterator[Row]:
     """Drop packets of other clients to the addresses of a load balancer, before they reach it."""
     for version in (4, 6):
-        fronts = [str(one) for one in addresses if one.version == version]
-        own = [one for one in allowed if one.version == version]
-        if not fronts or any(one.prefixlen == 0 for one in own):
+        fronts = [str(address) for address in addresses if address.version == version]
+        clients = [cidr for cidr in allowed if cidr.version == version]
+        if not fronts or any(cidr.prefixlen == 0 for cidr in clients):
             continue
-        others = [f"ip{version}.src != {{{', '.join(map(str, own))}}}"] if own else []
-        for protocol in dict.fromkeys(name for name, dummy in ports):
+        others = [f"ip{version}.src != {{{', '.join(map(str, clients))}}}"] if clients else []
+        for protocol in dict.fromkeys(name for name, _number in ports):
             numbers = [str(number) for name, number in ports if name == protocol]
             match = " && ".join([one_of(f"ip{version}.dst", fronts), one_of(f"{protocol}.dst", numbers), *others])
             marks = {"kubernetes": manifest.title}
