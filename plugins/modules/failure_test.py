@@ -184,8 +184,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_networ
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import COPY_SPEC, NB_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import site as _site
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.chassis import CHASSIS_PROGRAMS
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import SITE_PROGRAMS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.report import (
     FailureScope,
     as_data,
@@ -216,16 +216,16 @@ def main() -> None:
         scope = FailureScope(params["only"], params["chassis"], params["limit"], params["interruption"])
         with Daemons(module.run_command, time.monotonic() + params["timeout"]) as daemons:
             params["timeout"] = min(params["timeout"], DATABASES)
-            programs = find_programs(module, [*_site.PROGRAMS, *chassis.PROGRAMS, "ovsdb-client"])
-            site, bindings, dummy = copy_site(module, daemons, programs)
+            programs = find_programs(module, [*SITE_PROGRAMS, *CHASSIS_PROGRAMS, "ovsdb-client"])
+            site, bindings, _network = copy_site(module, daemons, programs)
             site.start()
             report = run_failure_test(
                 daemons, programs, schema(programs, "ovs-vswitchd", "vswitch"), site, bindings, scope
             )
         result = {"changed": False, **as_data(report)}
-        found = problems(report, params["fail_on"], params["allowed"])
-        if found:
-            module.fail_json(msg=printable("\n".join([*found, *result["summary"]])), **result)
+        reasons = problems(report, params["fail_on"], params["allowed"])
+        if reasons:
+            module.fail_json(msg=printable("\n".join([*reasons, *result["summary"]])), **result)
         return result
 
     guarded(module, work)

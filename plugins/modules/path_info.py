@@ -328,7 +328,12 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
-from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, AUTO, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import (
+    ANSWER_SPEC,
+    AUTO,
+    OnlySimulated,
+    answer,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     COPY_SPEC,
     NORTHBOUND,
@@ -376,7 +381,7 @@ def main() -> None:
                     stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"]
                 )
                 params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
-            obstacle = "a copy of the network needs databases with a quorum" if faults else ""
+            obstacle = OnlySimulated("a copy of the network needs databases with a quorum") if faults else None
             return {
                 "changed": False,
                 **answer(

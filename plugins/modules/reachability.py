@@ -406,12 +406,13 @@ complaints:
   elements: str
 """
 
-from typing import Any
+from functools import partial
+from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.names import INTERNET
-from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, OnlySimulated, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import has_change, has_no_site, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
@@ -451,20 +452,61 @@ SHOWN = 10  # number of failures in the message; the result has all of them
 def spell_out(params: dict[str, Any]) -> None:
     """Replace the word internet by its dictionary."""
     given = params.get("expectations")
-    for entry in given if isinstance(given, list) else [given]:
-        if isinstance(entry, dict):
-            entry.update({end: {INTERNET: True} for end in ("from", "to") if entry.get(end) == INTERNET})
+    entries = given if isinstance(given, list) else [given]
+    for entry in entries:
+        for end in ("from", "to"):
+            if isinstance(entry, dict) and entry.get(end) == INTERNET:
+                entry[end] = {INTERNET: True}
 
 
-def obstacle(params: dict[str, Any]) -> str:
-    """Return why packets cannot answer the expectations; empty if they can."""
+def obstacle(params: dict[str, Any]) -> Optional[OnlySimulated]:
+    """Return why real packets cannot answer the expectations; `None` if they can."""
     for name, default in (("ct_state", "new"), ("ecmp_member", 1)):
         if params[name] != default:
-            return (
-                f"{name}: packets always open new connections, and OVN selects the route; omit {name}, "
-                "or set answer_by to simulation"
+            return OnlySimulated(
+                option=name,
+                problem="packets always open new connections, and OVN selects the route",
+                remedy=f"omit {name}, or set answer_by to simulation",
             )
-    return ""
+    return None
+
+
+def check_expectations(params: dict[str, Any], tools: Tools) -> dict[str, Any]:
+    """Return the result of each packet, and why real packets have not answered for all of them."""
+    (state,) = checked_states([params["ct_state"]])
+    if params["network"] is not None:
+        tools = tools._replace(network=params["network"])
+    checks, left_out, complaints = check(tools, params["expectations"], state, params["ecmp_member"])
+    simulated = [entry for entry in checks if entry["simulated_because"]]
+    because = None
+    if simulated:
+        because = f"{simulated[0]['title']}: {simulated[0]['simulated_because']}"
+        if len(simulated) > 1:
+            because += f" (and {len(simulated) - 1} more)"
+    return {"checks": checks, "left_out": left_out, "complaints": complaints, "simulated_because": because}
+
+
+def write_junit(path: str, checks: list[dict[str, Any]]) -> None:
+    """Write the report for CI systems."""
+    try:
+        write_file(path, junit(checks))
+    except OSError as e:
+        raise InvalidValue(f"{path} cannot be written: {e.strerror}", option="junit") from e
+
+
+def failure_message(params: dict[str, Any], checks: list[dict[str, Any]], failures: list[dict[str, Any]]) -> str:
+    """Return the first failures, and the command that explains one of them."""
+    if any(entry["protocol"] == ANY for entry in checks):
+        lines = [f"{len(failures)} of {len(checks)} expectations were not met"]
+    else:
+        lines = [f"{len(failures)} of {len(checks)} packets were not handled as expected"]
+    lines += [f"{entry['name']}: {entry['summary']}" for entry in failures[:SHOWN]]
+    if len(failures) > SHOWN:
+        lines.append(f"and {len(failures) - SHOWN} more")
+    # explain needs the running network
+    if not (has_no_site(params) or has_change(params) or params["without"] or params["archive"]):
+        lines += next_step([entry for entry in failures if not params["expectations"][entry["expectation"]]["source"]])
+    return "\n".join(lines)
 
 
 def main() -> None:
@@ -474,42 +516,15 @@ def main() -> None:
     )
     params = module.params
 
-    def question(tools: Tools) -> dict[str, Any]:
-        (state,) = checked_states([params["ct_state"]])
-        tools = tools if params["network"] is None else tools._replace(network=params["network"])
-        checks, left_out, complaints = check(tools, params["expectations"], state, params["ecmp_member"])
-        simulated = [
-            f"{entry['title']}: {entry['simulated_because']}" for entry in checks if entry["simulated_because"]
-        ]
-        because = simulated[0] + (f" (and {len(simulated) - 1} more)" if simulated[1:] else "") if simulated else None
-        return {"checks": checks, "left_out": left_out, "complaints": complaints, "simulated_because": because}
-
     def work() -> dict[str, Any]:
-        result = answer(module, question, obstacle(params))
+        result = answer(module, partial(check_expectations, params), obstacle(params))
         checks = result["checks"]
         if params["junit"] and not module.check_mode:
-            try:
-                write_file(params["junit"], junit(checks))
-            except OSError as e:
-                raise InvalidValue(f"{params['junit']} cannot be written: {e.strerror}", option="junit") from e
+            write_junit(params["junit"], checks)
         failures = [entry for entry in checks if not entry["passed"]]
         result = {"changed": False, "total": len(checks), "failures": failures, **result}
         if failures:
-            words = [f"{entry['name']}: {entry['summary']}" for entry in failures[:SHOWN]]
-            more = [f"and {len(failures) - SHOWN} more"] if len(failures) > SHOWN else []
-            # explain needs the running network
-            if not (has_no_site(params) or has_change(params) or params["without"] or params["archive"]):
-                more += next_step(
-                    [entry for entry in failures if not params["expectations"][entry["expectation"]]["source"]]
-                )
-            what = (
-                "expectations were not met"
-                if any(entry["protocol"] == ANY for entry in checks)
-                else "packets were not handled as expected"
-            )
-            module.fail_json(
-                msg=printable("\n".join([f"{len(failures)} of {len(checks)} {what}", *words, *more])), **result
-            )
+            module.fail_json(msg=printable(failure_message(params, checks, failures)), **result)
         return result
 
     guarded(module, work)

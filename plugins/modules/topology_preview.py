@@ -277,25 +277,21 @@ def main() -> None:
             raise InvalidValue(f"{params['limit']} must be at least 1", option="limit")
         document = read(module, params["src"]) if params["src"] else params["document"]
         change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
-        found, networks = compare_copies(module, change, deadline)
-        if found.simulated_because:
+        changes, networks = compare_copies(module, change, deadline)
+        if changes.simulated_because:
             module.warn(
-                printable(f"ovn-trace has confirmed connections instead of real packets: {found.simulated_because}")
+                printable(f"ovn-trace has confirmed connections instead of real packets: {changes.simulated_because}")
             )
-        left_out = sum(found.left_out.values())
-        shown = {"summary": summary(found.rows), "markdown": markdown(found.rows, left_out)}
-        result = {"changed": False, **found.rows, "left_out": left_out, **shown}
-        refused = unexpected(found.rows, params["fail_on"], [with_labels(one, networks) for one in params["expected"]])
+        left_out = sum(changes.left_out.values())
+        shown = {"summary": summary(changes.rows), "markdown": markdown(changes.rows, left_out)}
+        result = {"changed": False, **changes.rows, "left_out": left_out, **shown}
+        expected = [with_labels(entry, networks) for entry in params["expected"]]
+        refused = unexpected(changes.rows, params["fail_on"], expected)
         # What the limit has left out is not confirmed.
-        if any(rows or found.left_out[kind] for kind, rows in refused.items()) or (
-            left_out and "unknown" in params["fail_on"]
-        ):
-            module.fail_json(
-                msg=printable(
-                    "\n".join(["the document changes connections that are not expected:", *summary(refused)])
-                ),
-                **result,
-            )
+        is_unconfirmed = left_out and "unknown" in params["fail_on"]
+        if is_unconfirmed or any(rows or changes.left_out[kind] for kind, rows in refused.items()):
+            lines = ["the document changes connections that are not expected:", *summary(refused)]
+            module.fail_json(msg=printable("\n".join(lines)), **result)
         return result
 
     guarded(module, work)

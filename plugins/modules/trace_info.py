@@ -357,9 +357,9 @@ complaints:
   elements: str
 """
 
-from typing import Any
+from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, OnlySimulated, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.one_packet import OnePacket
@@ -401,11 +401,16 @@ ORDINARY: dict[str, Any] = {
 }
 
 
-def obstacle(params: dict[str, Any]) -> str:
-    """Return why packets cannot answer the question; empty if they can."""
+def obstacle(params: dict[str, Any]) -> Optional[OnlySimulated]:
+    """Return why real packets cannot answer the question; `None` if they can."""
     unusual = [name for name, value in ORDINARY.items() if params[name] != value]
-    unusual += ["protocol"] if params["protocol"] in ("arp", "rs") else []
-    return f"{', '.join(unusual)}: only a simulation has such packets; set answer_by to simulation" if unusual else ""
+    if params["protocol"] in ("arp", "rs"):
+        unusual.append("protocol")
+    if not unusual:
+        return None
+    return OnlySimulated(
+        "only a simulation has such packets", option=", ".join(unusual), remedy="set answer_by to simulation"
+    )
 
 
 def main() -> None:

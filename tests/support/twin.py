@@ -31,7 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 def programs(release: str) -> dict[str, str]:
     """Return the paths of the programs that a twin needs."""
-    return {name: program_of(suites()[release], name) for name in (*_site.PROGRAMS, *chassis.PROGRAMS)}
+    return {name: program_of(suites()[release], name) for name in (*_site.SITE_PROGRAMS, *chassis.CHASSIS_PROGRAMS)}
 
 
 def install(release: str, monkeypatch: pytest.MonkeyPatch) -> None:

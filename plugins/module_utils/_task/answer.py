@@ -11,7 +11,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -37,6 +37,18 @@ _SHARE = 0.8  # of the time limit; the rest is for ovn-trace, if the copy is too
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
 
 
+class OnlySimulated(NamedTuple):
+    """Why only a simulation can answer a question, with the fields of an error."""
+
+    problem: str
+    option: Optional[str] = None
+    remedy: Optional[str] = None
+
+    def error(self) -> InvalidValue:
+        """Return the error for a task that requires real packets."""
+        return InvalidValue(self.problem, option=self.option, remedy=self.remedy)
+
+
 class _Copy:
     """A copy of the network.
 
@@ -44,11 +56,13 @@ class _Copy:
     """
 
     def __init__(self, module: AnsibleModule, stack: ExitStack) -> None:
-        self._module, self._stack = module, stack
+        self._module = module
+        self._stack = stack
         self.is_needed = module.params["answer_by"] == PACKETS or bool(module.params["without"])
         self._deadline = time.monotonic() + module.params["timeout"] * (1 if self.is_needed else _SHARE)
         self._send: Optional[Observe] = None
-        self.remote, self.reason = "", ""
+        self.remote = ""
+        self.reason = ""
         self.network: Optional[str] = None  # the name of a short form in the options
         self.was_asked = False
 
@@ -85,24 +99,25 @@ class _Copy:
 
     def _check_size(self) -> None:
         """Refuse a network whose copy needs a long time."""
-        northbound = (
-            None if has_no_site(self._module.params) or self.is_needed else traced_northbound(self._module.params)
-        )
-        if northbound:
-            with closing(northbound):
-                ports = len(northbound.select(_PORTS)[0])
-            if ports > _MANY:
-                raise InvalidValue(
-                    f"a copy of a network with {ports} ports needs much time and memory",
-                    remedy="set answer_by to packets, and raise timeout",
-                )
+        if has_no_site(self._module.params) or self.is_needed:
+            return
+        northbound = traced_northbound(self._module.params)
+        if not northbound:
+            return
+        with closing(northbound):
+            (ports,) = northbound.select(_PORTS)
+        if len(ports) > _MANY:
+            raise InvalidValue(
+                f"a copy of a network with {len(ports)} ports needs much time and memory",
+                remedy="set answer_by to packets, and raise timeout",
+            )
 
 
 def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tools:
     """Return the databases and ovn-trace: for the site, or for the remote of a copy."""
-    params: dict[str, Any] = (
-        {**module.params, "remotes": [copy], "nb_remotes": [copy], "private_key": None} if copy else module.params
-    )
+    params: dict[str, Any] = module.params
+    if copy:
+        params = {**params, "remotes": [copy], "nb_remotes": [copy], "private_key": None}
     server = TracedServer(tuple(params["remotes"]), tls(params), params["leader_only"])
     southbound = stack.enter_context(
         closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"]))
@@ -113,59 +128,69 @@ def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tool
     return Tools(southbound, northbound, Program(module.run_command, params["executable"], server, southbound))
 
 
-def answer(module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: str = "") -> dict[str, Any]:
+def answer(
+    module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: Optional[OnlySimulated] = None
+) -> dict[str, Any]:
     """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
 
     :param question: can return `answered_by` and `simulated_because` itself, if a copy could not answer each packet.
-    :param obstacle: why the options describe a packet that only a simulation has; empty if they do not.
+    :param obstacle: set if the options describe a packet that only a simulation has.
     """
     params = module.params
-    if params["without"] and params["answer_by"] == SIMULATION:
-        raise InvalidValue(
-            "a simulation has no chassis that can fail", option="without", remedy="set answer_by to packets"
-        )
-    if obstacle and (params["without"] or params["answer_by"] == PACKETS):
-        raise InvalidValue(obstacle)
-    is_copy, knows_learned = (
-        bool(has_change(params) or has_no_site(params) or params["without"]),
-        bool(params["placement"] or not has_no_site(params)),
-    )
+    _check_options(params, obstacle)
     with ExitStack() as stack:
         if params["archive"] is not None:
             from .copied_network import serve_archive
 
             serve_archive(module, stack)
         copy = _Copy(module, stack) if params["answer_by"] != SIMULATION and not obstacle else None
-        running = remote = copy.run() if copy and is_copy else None
-        network = copy.network if copy else None
-        if is_copy and not running:
-            from .copied_network import compile_copy
+        if has_change(params) or has_no_site(params) or params["without"]:
+            tools = _tools_for_copy(module, stack, copy)
+        else:
+            tools = _tools_for_site(module, stack, copy)
+        knows_learned = bool(params["placement"]) or not has_no_site(params)
+        result = question(tools._replace(knows_learned=knows_learned))
 
-            remote, network = compile_copy(module, stack)
-        tools = _tools(module, stack, remote)._replace(knows_learned=knows_learned, network=network)
-        if copy:
-            tools = tools._replace(
-                observe=copy.observe,
-                is_copy=bool(running),
-                of_copy=None if is_copy else lambda: _tools(module, stack, copy.remote),
-            )
-        result = question(tools)
-    if not copy or not copy.was_asked:
-        return {
-            **result,
-            "answered_by": SIMULATION,
-            "simulated_because": obstacle if obstacle and params["answer_by"] == AUTO else None,
-        }
-    result = {
-        "answered_by": PACKETS,
-        **result,
-        **({"answered_by": SIMULATION, "simulated_because": copy.reason} if copy.reason else {}),
-    }
-    if result.setdefault("simulated_because", None):
-        module.warn(
-            printable(
-                "ovn-trace has answered instead of real packets, so lost replies are not detected: "
-                f"{result['simulated_because']}"
-            )
+    if copy and copy.was_asked:
+        return _answered_with_copy(module, result, copy.reason)
+    because = obstacle.error().message if obstacle and params["answer_by"] == AUTO else None
+    return {**result, "answered_by": SIMULATION, "simulated_because": because}
+
+
+def _check_options(params: dict[str, Any], obstacle: Optional[OnlySimulated]) -> None:
+    if params["without"] and params["answer_by"] == SIMULATION:
+        raise InvalidValue(
+            "a simulation has no chassis that can fail", option="without", remedy="set answer_by to packets"
         )
+    if obstacle and (params["without"] or params["answer_by"] == PACKETS):
+        raise obstacle.error()
+
+
+def _tools_for_site(module: AnsibleModule, stack: ExitStack, copy: Optional[_Copy]) -> Tools:
+    """Return the tools that trace in the databases of the site. The copy only starts when packets are sent."""
+    tools = _tools(module, stack, None)
+    if not copy:
+        return tools
+    return tools._replace(observe=copy.observe, of_copy=lambda: _tools(module, stack, copy.remote))
+
+
+def _tools_for_copy(module: AnsibleModule, stack: ExitStack, copy: Optional[_Copy]) -> Tools:
+    """Return the tools for a network that no site has as it is: a running copy, or else one that is only compiled."""
+    if copy and copy.run():
+        return _tools(module, stack, copy.remote)._replace(network=copy.network, observe=copy.observe, is_copy=True)
+    from .copied_network import compile_copy
+
+    remote, network = compile_copy(module, stack)
+    return _tools(module, stack, remote)._replace(network=network, observe=copy.observe if copy else None)
+
+
+def _answered_with_copy(module: AnsibleModule, result: dict[str, Any], why_no_copy: str) -> dict[str, Any]:
+    """Add to a result whether real packets have answered, and warn if they have not."""
+    result = {"answered_by": PACKETS, **result}
+    if why_no_copy:
+        result.update(answered_by=SIMULATION, simulated_because=why_no_copy)
+    because = result.setdefault("simulated_because", None)
+    if because:
+        warning = f"ovn-trace has answered instead of real packets, so lost replies are not detected: {because}"
+        module.warn(printable(warning))
     return result

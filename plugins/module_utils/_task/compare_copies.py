@@ -13,18 +13,18 @@ import shutil
 from collections.abc import Mapping
 from contextlib import ExitStack, closing
 from functools import partial
-from typing import Optional
+from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import OvsdbError
 from .._base.program.daemons import Daemons
 from .._ovn.southbound.unchecked_backends import use_unchecked_backends
-from .._verify.copy.chassis import PROGRAMS as CHASSIS
+from .._verify.copy.chassis import CHASSIS_PROGRAMS
 from .._verify.copy.fewer_chassis import use_one_chassis
 from .._verify.copy.learned_routes import add_learned_routes
 from .._verify.copy.liveness import assume_alive
-from .._verify.copy.site import PROGRAMS, CompiledSite
+from .._verify.copy.site import SITE_PROGRAMS, CompiledSite
 from .._verify.preview.confirm import Witness
 from .._verify.preview.findings import CompiledNetwork, ConnectionChanges, compiled
 from .._verify.preview.packets import Packets
@@ -40,8 +40,8 @@ def compare_copies(
 ) -> tuple[ConnectionChanges, list[CompiledNetwork]]:
     """Return the connections that a change opens and closes, and the networks before and after it."""
     params = module.params
-    base = "base" if params["base"] else "base_document" if params["base_document"] is not None else None
-    paths = find_programs(module, (*PROGRAMS, "ovsdb-client"), params["northd"])
+    base = _base_option(params)
+    paths = find_programs(module, (*SITE_PROGRAMS, "ovsdb-client"), params["northd"])
     params["schema"] = params["schema"] or schema(paths, "ovn-northd", "ovn-sb")
     with ExitStack() as stack:
         daemons = stack.enter_context(Daemons(module.run_command, deadline))
@@ -60,13 +60,22 @@ def compare_copies(
                     use_one_chassis(client)
             site.compile()
             use_unchecked_backends(site.client)
-            networks.append(
-                compiled(site, Witness(stack, site, module.run_command, params["executable"], lambda: daemons.left))
-            )
+            witness = Witness(stack, site, module.run_command, params["executable"], lambda: daemons.left)
+            networks.append(compiled(site, witness))
+        before, after = networks
         try:
-            return ConnectionChanges(networks[0], networks[1], params["limit"], deadline, packets), networks
+            return ConnectionChanges(before, after, params["limit"], deadline, packets), networks
         except TooLarge as e:
             raise OvsdbError(f"the networks are too large to compare: {e}") from e
+
+
+def _base_option(params: Mapping[str, Any]) -> Optional[str]:
+    """Return the option that has the network before the change; `None` if that is the site."""
+    if params["base"]:
+        return "base"
+    if params["base_document"] is not None:
+        return "base_document"
+    return None
 
 
 def _copy_base(module: AnsibleModule, daemons: Daemons, paths: dict[str, str], base: Optional[str]) -> str:
@@ -82,7 +91,9 @@ def _copy_base(module: AnsibleModule, daemons: Daemons, paths: dict[str, str], b
 
 def _real_packets(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Optional[Packets]:
     """Return the sender of real packets; `None` if this host lacks the programs of a chassis."""
-    chassis = {name: module.get_bin_path(name, opt_dirs=[os.path.dirname(paths["ovn-northd"])]) for name in CHASSIS}
+    chassis = {
+        name: module.get_bin_path(name, opt_dirs=[os.path.dirname(paths["ovn-northd"])]) for name in CHASSIS_PROGRAMS
+    }
     if all(chassis.values()) and os.path.exists(schema(chassis, "ovs-vswitchd", "vswitch")):
         return Packets({**paths, **chassis}, schema(chassis, "ovs-vswitchd", "vswitch"), daemons)
     return None

@@ -31,12 +31,11 @@ from .._manage.topology.document import Problems, names_owners, nodes
 from .._manage.topology.options import Ownership
 from .._ovn.southbound.read import native_rows
 from .._ovn.southbound.unchecked_backends import never_started_backends, use_unchecked_backends
-from .._verify.copy import chassis as _chassis
-from .._verify.copy import site as _site
+from .._verify.copy.chassis import CHASSIS_PROGRAMS
 from .._verify.copy.learned_routes import LearnedRoute, add_learned_routes, can_learn, learned_routes
 from .._verify.copy.liveness import assume_alive
 from .._verify.copy.placement import SiteBindings, check_chassis, keep_active_gateways
-from .._verify.copy.site import CompiledSite, CopyServer
+from .._verify.copy.site import SITE_PROGRAMS, CompiledSite, CopyServer
 from .._verify.reachability.in_copy import Tester
 from .._verify.reachability.outcomes import Observe
 from .._verify.trace.program import OtherRelease, ProgramMissing
@@ -70,8 +69,11 @@ class Copied(NamedTuple):
 def schema(paths: Mapping[str, str], program: str, name: str) -> str:
     """Return the path of a schema file of a program: `ovn-nb`, `ovn-sb` or `vswitch`."""
     package, variable = _DATA[program]
-    own = f"{os.path.dirname(os.path.realpath(os.path.dirname(paths[program])))}/share/{package}"
-    return f"{own if os.path.isdir(own) else os.environ.get(variable, own)}/{name}.ovsschema"
+    prefix = os.path.dirname(os.path.realpath(os.path.dirname(paths[program])))
+    directory = f"{prefix}/share/{package}"
+    if not os.path.isdir(directory):
+        directory = os.environ.get(variable, directory)
+    return f"{directory}/{name}.ovsschema"
 
 
 def find_programs(module: AnsibleModule, names: Iterable[str], northd: Optional[str] = None) -> dict[str, str]:
@@ -79,22 +81,23 @@ def find_programs(module: AnsibleModule, names: Iterable[str], northd: Optional[
 
     :param northd: the path of ovn-northd, if it is not in E(PATH).
     """
-    found = {name: module.get_bin_path(name) for name in names}
-    found["ovn-northd"] = northd or found["ovn-northd"]
-    for name, path in found.items():
+    paths = {name: module.get_bin_path(name) for name in names}
+    paths["ovn-northd"] = northd or paths["ovn-northd"]
+    for name, path in paths.items():
         if path and not os.access(path, os.X_OK):
             raise ProgramMissing(f"{path} is not a program", option="northd", object=path)
         if not path:
-            remedy = f"install the package {_PACKAGES.get(name, 'ovn-central')} there" + (
-                _BY_DEPLOY if name in _PACKAGES else ""
-            )
+            remedy = f"install the package {_PACKAGES.get(name, 'ovn-central')} there"
+            if name in _PACKAGES:
+                remedy += _BY_DEPLOY
             raise ProgramMissing(f"{name} is not installed on the host that runs this task", remedy=remedy, object=name)
-    return found
+    return paths
 
 
 def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
     """Serve the databases of the option `archive`, and replace the module's connections by those to this server."""
-    params, server = module.params, module.get_bin_path("ovsdb-server")
+    params = module.params
+    server = module.get_bin_path("ovsdb-server")
     for option in ("src", "document", "placement"):
         if params[option] is not None:
             raise InvalidValue(
@@ -121,7 +124,7 @@ def compile_copy(module: AnsibleModule, stack: ExitStack) -> tuple[str, Optional
 
     :param module: has the options `ANSWER_SPEC`.
     """
-    paths = find_programs(module, [*_site.PROGRAMS, "ovsdb-client"])
+    paths = find_programs(module, [*SITE_PROGRAMS, "ovsdb-client"])
     daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + module.params["timeout"]))
     site, bindings, network = copy_site(module, daemons, paths)
     with closing(site.client(NORTHBOUND)) as northbound:
@@ -143,7 +146,7 @@ def run_copy(
     :param is_limited: whether to refuse packets that need many chassis.
     """
     failed = module.params["without"]
-    paths = find_programs(module, [*_site.PROGRAMS, *_chassis.PROGRAMS, "ovsdb-client"])
+    paths = find_programs(module, [*SITE_PROGRAMS, *CHASSIS_PROGRAMS, "ovsdb-client"])
     vswitch = schema(paths, "ovs-vswitchd", "vswitch")
     if not os.path.exists(vswitch):
         raise ProgramMissing(
@@ -167,42 +170,37 @@ def run_copy(
 
 def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> None:
     """Refuse programs of another OVN release than that of the site, which can treat packets differently."""
-    own = run_tool(module.run_command, [northd, "--version"]).split()[1]
-    its = northbound.select(_RELEASE)[0][0]["options"][1]
-    deployed = next((value for key, value in its if key == "northd_internal_version"), own)
-    if own.split(".")[:2] != deployed.split(".")[:2]:
-        text = (
-            f"the site has OVN {deployed.partition('-')[0]}, and the host that runs this task OVN {own}; "
-            "run the task on a host with the release of the site"
+    installed = run_tool(module.run_command, [northd, "--version"]).split()[1]
+    (rows,) = native_rows(northbound, _RELEASE)
+    deployed = rows[0]["options"].get("northd_internal_version", installed)
+    if installed.split(".")[:2] != deployed.split(".")[:2]:
+        raise OtherRelease(
+            f"the site has OVN {deployed.partition('-')[0]}, and the host that runs this task OVN {installed}",
+            remedy="run the task on a host with the release of the site",
+            object=northd,
         )
-        raise OtherRelease(text, object=northd)
 
 
 def copy_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Copied:
     """Copy the Northbound that the options name, and apply their changes."""
-    params, southbound = module.params, schema(paths, "ovn-northd", "ovn-sb")
-    source, target = f"{daemons.folder}/source", f"{daemons.folder}/northbound.db"
-    later, bindings, network = changes(params) if has_change(params) else [], None, None
+    params = module.params
+    southbound = schema(paths, "ovn-northd", "ovn-sb")
+    source = f"{daemons.folder}/source"
+    target = f"{daemons.folder}/northbound.db"
+    later = changes(params) if has_change(params) else []
+    bindings = None
+    network = None
     chassis: ReadChassis = without_site
     os.mkdir(source)
     if has_no_site(params):
         if params["placement"]:
             bindings, chassis = _read_placement(daemons, paths, params["placement"], source)
-        network = read_northbound(
-            module,
-            daemons,
-            paths,
-            southbound,
-            "src" if params["src"] else "document",
-            f"{source}/northbound.db",
-            chassis,
-        )
+        option = "src" if params["src"] else "document"
+        network = read_northbound(module, daemons, paths, southbound, option, f"{source}/northbound.db", chassis)
     elif not params["nb_remotes"]:
         raise InvalidValue(
-            (
-                "missing; a copy of the network needs the Northbound: set nb_remotes, "
-                "or src or document to test without a site"
-            ),
+            "missing; a copy of the network needs the Northbound: set nb_remotes, "
+            "or src or document to test without a site",
             option="nb_remotes",
         )
     else:
@@ -265,27 +263,18 @@ def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: li
     """Write the Northbound of a site to a file."""
     params = {**module.params, "remotes": remotes}
     files = tls(params)
-    keys = (
-        [f"--private-key={files.private_key}", f"--certificate={files.certificate}", f"--ca-cert={files.ca_cert}"]
-        if files
-        else []
-    )
-    options = ["-t", str(params["timeout"]), *keys, *([] if only_leader(params) else ["--no-leader-only"])]
+    command = [paths["ovsdb-client"], "-t", str(params["timeout"])]
+    if files:
+        command += [
+            f"--private-key={files.private_key}",
+            f"--certificate={files.certificate}",
+            f"--ca-cert={files.ca_cert}",
+        ]
+    if not only_leader(params):
+        command.append("--no-leader-only")
+    command += ["backup", ",".join(remotes), NORTHBOUND]
     # The data does not pass through Python, because it may be large.
-    run_tool(
-        module.run_command,
-        [
-            "sh",
-            "-c",
-            'exec "$@" >"$0"',
-            target,
-            paths["ovsdb-client"],
-            *options,
-            "backup",
-            ",".join(remotes),
-            NORTHBOUND,
-        ],
-    )
+    run_tool(module.run_command, ["sh", "-c", 'exec "$@" >"$0"', target, *command])
 
 
 def read_northbound(
@@ -308,11 +297,13 @@ def read_northbound(
         read_backup(given, NORTHBOUND)
         unpack(given, target)
         return None
-    document, problems = read(module, given, option) if isinstance(given, str) else given, Problems()
+    document = read(module, given, option) if isinstance(given, str) else given
+    problems = Problems()
     short = CopyChange(option, document, {"owner": None, "managed_elsewhere": None}) if is_network(document) else None
-    first: Any = {} if short else document
-    # ovn-northd needs this row
-    rows = nodes({"nb_global": {}, **first} if isinstance(first, dict) else first, problems)
+    topology: Any = {} if short else document
+    if isinstance(topology, dict):
+        topology = {"nb_global": {}, **topology}  # ovn-northd needs this row
+    rows = nodes(topology, problems)
     problems.raise_if_any()
     folder = os.path.dirname(target)
     run_tool(

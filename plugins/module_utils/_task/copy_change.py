@@ -49,7 +49,8 @@ class CopyChange:
     def __init__(
         self, option: str, document: Any, options: Mapping[str, Any], matches: Optional[Matches] = None
     ) -> None:
-        self._option, self._network = option, None
+        self._option = option
+        self._network = None
         if is_network(document):
             with self._named():
                 self._network = network_in(document)
@@ -78,9 +79,9 @@ class CopyChange:
             there is no site.
         """
         if self._network:
-            found = chassis(self._network)
+            of_site = chassis(self._network)
             with self._named():
-                apply_network(client, self._network, found, Guards(limit="100%", elsewhere=self._elsewhere))
+                apply_network(client, self._network, of_site, Guards(limit="100%", elsewhere=self._elsewhere))
         else:
             apply_topology(client, self._rows, self._ownership)
 
@@ -98,11 +99,11 @@ def changes(params: Mapping[str, Any]) -> list[CopyChange]:
 
     One can need the rows of another.
     """
-    found = []
+    earlier = []
     for number, entry in enumerate(params.get("with_earlier") or ()):
         if entry["owner"] is None and not is_network(entry["document"]):
             raise InvalidValue(
                 "missing; only the short form of a network needs none", option=f"with_earlier[{number}].owner"
             )
-        found.append(CopyChange(f"with_earlier[{number}]", entry["document"], {**params, "owner": entry["owner"]}))
-    return [*found, CopyChange("with", params["with"], params)]
+        earlier.append(CopyChange(f"with_earlier[{number}]", entry["document"], {**params, "owner": entry["owner"]}))
+    return [*earlier, CopyChange("with", params["with"], params)]

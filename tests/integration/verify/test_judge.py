@@ -120,7 +120,8 @@ logical_switches:
     ports:
       - {name: s-r, type: router, addresses: [router], options: {router-port: r-s}}
       - {name: closed, addresses: ["02:00:00:00:01:11 10.1.0.11"]}
-      - {name: open, addresses: ["02:00:00:00:01:12 10.1.0.12"], port_security: ["02:00:00:00:01:12 10.1.0.12 10.1.0.50"]}
+      - {name: open, addresses: ["02:00:00:00:01:12 10.1.0.12"],
+         port_security: ["02:00:00:00:01:12 10.1.0.12 10.1.0.50"]}
       - {name: guarded, addresses: ["02:00:00:00:01:13 10.1.0.13"]}
       - {name: virtual, type: virtual, options: {virtual-ip: 10.1.0.50, virtual-parents: open}}
   - name: t
@@ -139,7 +140,8 @@ logical_switches:
 logical_routers:
   - name: g
     ports:
-      - {name: g-public, mac: "02:00:00:00:03:01", networks: [192.0.2.1/24, "2001:db8::1/64"], gateway_chassis: [{chassis_name: gateway, priority: 1}]}
+      - {name: g-public, mac: "02:00:00:00:03:01", networks: [192.0.2.1/24, "2001:db8::1/64"],
+         gateway_chassis: [{chassis_name: gateway, priority: 1}]}
       - {name: g-u, mac: "02:00:00:00:04:01", networks: [10.4.0.1/24]}
   - name: r
     ports:

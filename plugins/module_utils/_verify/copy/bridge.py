@@ -29,12 +29,25 @@ class Bridge:
         self._selected: dict[int, int] = {}
 
     def watch(self, cookies: Collection[int], options: Mapping[int, int]) -> None:
-        """Let the flows with these cookies report their packets, and all flows that lead to a group with several
-        buckets.
+        """Let the flows with these cookies report their packets, and those that lead to a group with several buckets.
 
         :param options: by cookie, the number of backends or routes of each logical flow that can have several.
         """
-        flows = [flow for body in self._connection.exchange(openflow.LIST_FLOWS) for flow in openflow.flows(body)]
+        flows: list[openflow.Flow] = []
+        for body in self._connection.exchange(openflow.LIST_FLOWS):
+            flows += openflow.flows(body)
+        self._learn_groups(flows, options)
+        changes = []
+        for flow in flows:
+            number = flow.group if flow.cookie in options else None
+            if (flow.cookie in cookies or number in self._options) and flow.can_report:
+                changes.append(flow.reporting(number or 0))
+        if changes:
+            self._connection.exchange(openflow.bundle(changes))
+            self._chassis.clear_datapath()
+
+    def _learn_groups(self, flows: Sequence[openflow.Flow], options: Mapping[int, int]) -> None:
+        """Note the number of buckets of each group that chooses, and read those that are small enough to pin."""
         small = set()
         for flow in flows:
             if flow.cookie not in options or flow.group is None:
@@ -47,14 +60,6 @@ class Bridge:
             if group.selects_by_hash:
                 self._groups[group.number] = group
                 self._options[group.number] = len(group.buckets)
-        changes = []
-        for flow in flows:
-            number = flow.group if flow.cookie in options else None
-            if (flow.cookie in cookies or number in self._options) and flow.can_report:
-                changes.append(flow.reporting(number or 0))
-        if changes:
-            self._connection.exchange(openflow.bundle(changes))
-            self._chassis.clear_datapath()
 
     def options(self, group: int) -> int:
         """Return the number of buckets of a group."""
@@ -62,14 +67,13 @@ class Bridge:
 
     def select(self, indexes: Mapping[int, int]) -> None:
         """Let each group use one bucket: the one with the given index, or else the first."""
-        before, self._selected = self._selected, {number: indexes.get(number, 0) for number in self._groups}
-        self._replace_groups(
-            [
-                self._groups[number].pinned(index)
-                for number, index in self._selected.items()
-                if before.get(number) != index
-            ]
-        )
+        before = self._selected
+        self._selected = {number: indexes.get(number, 0) for number in self._groups}
+        changed = []
+        for number, index in self._selected.items():
+            if before.get(number) != index:
+                changed.append(self._groups[number].pinned(index))
+        self._replace_groups(changed)
 
     def release(self) -> None:
         """Let the groups select among all buckets again, by their own methods."""
@@ -79,8 +83,9 @@ class Bridge:
     def reports(self) -> list[openflow.PacketIn]:
         """Wait until Open vSwitch responds, and return what the flows have reported since the last call."""
         self._connection.exchange(b"")
-        found, self._connection.reports = self._connection.reports, []
-        return found
+        reports = self._connection.reports
+        self._connection.reports = []
+        return reports
 
     def _read_groups(self, numbers: Sequence[int]) -> list[Group]:
         groups = []
@@ -109,35 +114,36 @@ class _Connection:
     """A connection with one version of OpenFlow. It connects at its first use, and then sends `greeting`."""
 
     def __init__(self, chassis: CopyChassis, version: int, greeting: bytes) -> None:
-        self._chassis, self._version, self._greeting = chassis, version, greeting
+        self._chassis = chassis
+        self._version = version
+        self._greeting = greeting
         self._socket = socket.socket(socket.AF_UNIX)
         self._input = self._socket.makefile("rb")
         self._is_connected = False
         self.reports: list[openflow.PacketIn] = []
 
     def exchange(self, messages: bytes) -> list[bytes]:
-        """Send messages, wait until Open vSwitch has handled them, and return the parts of the lists that they
-        request.
-        """
+        """Send messages, wait until Open vSwitch has handled them, and return the parts of the requested lists."""
         self._socket.settimeout(max(self._chassis.left, 0.001))
-        found: list[bytes] = []
+        lists: list[bytes] = []
         try:
             if not self._is_connected:
                 self._socket.connect(self._chassis.openflow)
-                self._is_connected, messages = True, self._greeting + messages
+                self._is_connected = True
+                messages = self._greeting + messages
             self._socket.sendall(messages + openflow.message(openflow.BARRIER_REQUEST, version=self._version))
             while True:
-                dummy, kind, length, dummy = openflow.HEADER.unpack(self._read(openflow.HEADER.size))
+                _version, kind, length, _xid = openflow.HEADER.unpack(self._read(openflow.HEADER.size))
                 body = self._read(length - openflow.HEADER.size)
                 if kind == openflow.BARRIER:
-                    return found
+                    return lists
                 if kind == openflow.ERROR:
                     raise DaemonFailed(
-                        f"ovs-vswitchd rejects an OpenFlow message ({body[:64].hex()}); report this, "
-                        "and set answer_by to simulation"
+                        f"ovs-vswitchd rejects an OpenFlow message ({body[:64].hex()})",
+                        remedy="report this, and set answer_by to simulation",
                     )
                 if kind == openflow.LIST:
-                    found.append(body)
+                    lists.append(body)
                 elif kind == openflow.EXTENSION and openflow.is_report(body):
                     self.reports.append(openflow.PacketIn.parse(body))
                 elif kind == openflow.ECHO:

@@ -19,8 +19,9 @@ from ..._base.program.daemons import DaemonFailed, Daemons
 from ..._ovn.southbound.read import native_rows
 from .site import QUIET, CopyServer, wait_until
 
-PROGRAMS = ("ovs-vswitchd", "ovn-controller")
-_INTEGRATION, _TUNNELS = "br-int", "br-tunnels"
+CHASSIS_PROGRAMS = ("ovs-vswitchd", "ovn-controller")
+_INTEGRATION = "br-int"
+_TUNNELS = "br-tunnels"
 _VLANS = 4094
 # ports of a socket: a broadcast reaches all of them, and Open vSwitch queues so many packets. Its work grows with the
 # number of sockets
@@ -61,12 +62,16 @@ class CopyChassis:
     """
 
     def __init__(self, daemons: Daemons, programs: Mapping[str, str], schema: str, number: int, place: Place) -> None:
-        self._daemons, self._programs, self._folder = daemons, programs, f"{daemons.folder}/chassis{number}"
+        self._daemons = daemons
+        self._programs = programs
+        self._folder = f"{daemons.folder}/chassis{number}"
         os.mkdir(self._folder)
         self._server = CopyServer(daemons, programs, self._folder, schema)
-        self.name, self._place = place.name, place
+        self.name = place.name
+        self._place = place
         self.openflow = f"{self._folder}/{_INTEGRATION}.mgmt"
-        self.ip, self.mac = f"198.18.{number >> 8}.{number & 255}", f"0e:00:00:00:{number >> 8:02x}:{number & 255:02x}"
+        self.ip = f"198.18.{number >> 8}.{number & 255}"
+        self.mac = f"0e:00:00:00:{number >> 8:02x}:{number & 255:02x}"
         if len(place.ports) > _VLANS:
             raise InvalidValue(
                 f"{len(place.ports)} ports of chassis {place.name} are too many for one test",
@@ -84,50 +89,66 @@ class CopyChassis:
 
         :param southbound: the remote of the Southbound.
         """
+        with closing(self._server.client("Open_vSwitch")) as database:
+            database.transact(self._configuration(southbound))
+        self._control = f"{self._folder}/vswitchd.ctl"
+        without_interfaces = ["--enable-dummy=system", "--disable-system"]  # none of the machine
+        command = [self._programs["ovs-vswitchd"], *QUIET, *without_interfaces, f"--unixctl={self._control}"]
+        self._switch = self._daemons.start(self._folder, [*command, self._server.remote])
+
+    def _configuration(self, southbound: str) -> list[Row]:
+        """Return the operations that fill the empty database of Open vSwitch."""
+        rows = _Rows()
+        self._add_workloads(rows)
+        rows.bridge(_TUNNELS, [rows.socket(self.tunnels)], other_config=_map({"hwaddr": self.mac}))
         bridges = {name: f"br-{os.path.basename(path)}" for name, path in self.networks.items()}
-        mappings = ",".join(f"{name}:{bridge}" for name, bridge in bridges.items())
+        for name, bridge in bridges.items():
+            rows.bridge(bridge, [rows.socket(self.networks[name])])
+        rows.insert(
+            "Open_vSwitch",
+            next_cfg=1,
+            external_ids=_map(self._settings(southbound, bridges)),
+            other_config=_map({"vlan-limit": "0"}),  # a frame has the tags of a container and of its port
+            bridges=["set", rows.bridges],
+        )
+        return rows.operations
+
+    def _add_workloads(self, rows: _Rows) -> None:
+        """Add the integration bridge, and a bridge that connects each of its ports to a VLAN of a socket."""
+        workloads = []
+        for name, (_path, vlan) in self.ports.items():
+            workloads.append(
+                rows.port(f"port{vlan}", _patch(f"host{vlan}"), {"external_ids": _map({"iface-id": name})})
+            )
+        rows.bridge(_INTEGRATION, workloads, fail_mode="secure", other_config=_map({"controller-queue-size": "512"}))
+
+        tunnel: Row = {"vlan_mode": "dot1q-tunnel", "other_config": _map({"qinq-ethtype": "802.1q"})}
+        ports = []
+        vlans_by_socket = defaultdict[str, list[int]](list)
+        for path, vlan in self.ports.values():
+            ports.append(rows.port(f"host{vlan}", _patch(f"port{vlan}"), tag=vlan, **tunnel))
+            vlans_by_socket[path].append(vlan)
+        ports += [rows.socket(path, trunks=["set", vlans]) for path, vlans in vlans_by_socket.items()]
+        # it learns no addresses
+        rows.bridge("br-hosts", ports, flood_vlans=["set", [vlan for _path, vlan in self.ports.values()]])
+
+    def _settings(self, southbound: str, bridges: Mapping[str, str]) -> dict[str, str]:
+        """Return the settings of ovn-controller.
+
+        :param bridges: by physical network.
+        """
         settings = {
             **_SETTINGS,
             "system-id": self.name,
             "hostname": self._place.hostname,
             "ovn-remote": southbound,
             "ovn-encap-ip": self.ip,
-            "ovn-bridge-mappings": mappings,
+            "ovn-bridge-mappings": ",".join(f"{name}:{bridge}" for name, bridge in bridges.items()),
         }
         if self._place.has_router_macs:
-            settings["ovn-chassis-mac-mappings"] = ",".join(
-                f"{name}:0e:03:{index:02x}{self.mac[8:]}" for index, name in enumerate(self.networks)
-            )
-        rows, hosts = _Rows(), defaultdict[str, list[int]](list)
-        for path, vlan in self.ports.values():
-            hosts[path].append(vlan)
-        workloads = [
-            rows.port(f"port{vlan}", _patch(f"host{vlan}"), {"external_ids": _map({"iface-id": name})})
-            for name, (dummy, vlan) in self.ports.items()
-        ]
-        rows.bridge(_INTEGRATION, workloads, fail_mode="secure", other_config=_map({"controller-queue-size": "512"}))
-        tunnel: Row = {"vlan_mode": "dot1q-tunnel", "other_config": _map({"qinq-ethtype": "802.1q"})}
-        ends = [
-            rows.port(f"host{vlan}", _patch(f"port{vlan}"), tag=vlan, **tunnel) for dummy, vlan in self.ports.values()
-        ]
-        ends += [rows.socket(path, trunks=["set", vlans]) for path, vlans in hosts.items()]
-        # it learns no addresses
-        rows.bridge("br-hosts", ends, flood_vlans=["set", [vlan for dummy, vlan in self.ports.values()]])
-        rows.bridge(_TUNNELS, [rows.socket(self.tunnels)], other_config=_map({"hwaddr": self.mac}))
-        for name, bridge in bridges.items():
-            rows.bridge(bridge, [rows.socket(self.networks[name])])
-        both = _map({"vlan-limit": "0"})  # those of containers and of their ports
-        rows.insert(
-            "Open_vSwitch", next_cfg=1, external_ids=_map(settings), other_config=both, bridges=["set", rows.bridges]
-        )
-        with closing(self._server.client("Open_vSwitch")) as database:
-            database.transact(rows.operations)
-        self._control = f"{self._folder}/vswitchd.ctl"
-        dummy = ["--enable-dummy=system", "--disable-system"]  # no interface of the machine
-        self._switch = self._daemons.start(
-            self._folder,
-            [self._programs["ovs-vswitchd"], *QUIET, *dummy, f"--unixctl={self._control}", self._server.remote],
-        )
+            macs = [f"{name}:0e:03:{index:02x}{self.mac[8:]}" for index, name in enumerate(self.networks)]
+            settings["ovn-chassis-mac-mappings"] = ",".join(macs)
+        return settings
 
     def join(self, others: Iterable[CopyChassis]) -> None:
         """Wait for the interfaces, start ovn-controller, and connect the tunnels to other chassis."""
@@ -140,22 +161,21 @@ class CopyChassis:
             self._controller = self._daemons.start(
                 self._folder, [self._programs["ovn-controller"], *QUIET, self._server.remote]
             )
-            calls = [["netdev-dummy/ip4addr", _TUNNELS, f"{self.ip}/15"], ["ovs/route/add", f"{self.ip}/15", _TUNNELS]]
-            for command, *arguments in [
-                *calls,
-                *(["tnl/neigh/set", _TUNNELS, other.ip, other.mac] for other in others),
-            ]:
-                control.call(command, arguments, self._daemons.deadline)
+            deadline = self._daemons.deadline
+            control.call("netdev-dummy/ip4addr", [_TUNNELS, f"{self.ip}/15"], deadline)
+            control.call("ovs/route/add", [f"{self.ip}/15", _TUNNELS], deadline)
+            for other in others:
+                control.call("tnl/neigh/set", [_TUNNELS, other.ip, other.mac], deadline)
 
     def knows(self, alive: Collection[str]) -> bool:
-        """Return whether the BFD sessions of the tunnels, by which gateways are chosen, tell which other chassis are
-        alive.
-        """
+        """Return whether the tunnels' BFD sessions, by which gateways are chosen, are up to exactly these addresses."""
         with closing(self._server.client("Open_vSwitch")) as database:
             (tunnels,) = native_rows(database, _MONITORED)
-        return all(
-            (row["bfd_status"].get("state") == "up") == (row["options"]["remote_ip"] in alive) for row in tunnels
-        )
+        for tunnel in tunnels:
+            is_up = tunnel["bfd_status"].get("state") == "up"
+            if is_up != (tunnel["options"]["remote_ip"] in alive):
+                return False
+        return True
 
     def _call(self, command: str, *arguments: str) -> str:
         """Let ovs-vswitchd run a command, and return its output."""
@@ -164,7 +184,8 @@ class CopyChassis:
 
     def tracks_sctp(self) -> bool:
         """Return whether connection tracking in user space knows the ports of SCTP."""
-        return [int(number) for number in self._call("version").split()[3].split(".")[:2]] >= _SCTP
+        version = self._call("version").split()[3]
+        return [int(number) for number in version.split(".")[:2]] >= _SCTP
 
     def forget(self) -> None:
         """Forget all connections, as if a long time has passed."""
@@ -184,8 +205,9 @@ class CopyChassis:
         return self._daemons.failed(self._switch)
 
     def dropped(self) -> int:
-        """Return how many packets were lost because the userspace datapath recirculates a packet eight times at most,
-        unlike the kernel.
+        """Return how many packets the userspace datapath has dropped since it recirculates at most eight times.
+
+        The kernel has no such limit.
         """
         return int(self._call("coverage/read-counter", "datapath_drop_recirc_error"))
 
@@ -232,8 +254,8 @@ class _Rows:
 
     def bridge(self, name: str, ports: Sequence[list[str]], **columns: Any) -> None:
         """Add a bridge."""
-        own = self.port(name, {"type": "internal"})
-        self.bridges.append(self.insert("Bridge", name=name, ports=["set", [own, *ports]], **columns))
+        internal = self.port(name, {"type": "internal"})
+        self.bridges.append(self.insert("Bridge", name=name, ports=["set", [internal, *ports]], **columns))
 
 
 def _patch(peer: str) -> Row:

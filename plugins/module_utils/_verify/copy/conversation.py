@@ -50,7 +50,7 @@ class PortCables(Protocol):
     def is_shared(self, port: str) -> bool:
         """Return whether a port also receives frames for others, as in a physical network."""
 
-    def sightings(self) -> list[FlowReport]:
+    def flow_reports(self) -> list[FlowReport]:
         """Wait until each switch responds, and return the frames that its flows have reported since the last call."""
 
 
@@ -86,7 +86,6 @@ class ConversationResult:
     is_rejected: bool = False
     was_sent: bool = True
     end: list[FlowReport] = field(default_factory=list)  # where the last message was lost, as `end_of` returns it
-    is_reply_lost: bool = False  # whether that message is one of the server
     left: list[str] = field(default_factory=list)  # physical networks in which no host accepted the request
     # the load balancers and ECMP routes on the path, with their numbers of options
     choices: dict[Group, int] = field(default_factory=dict)
@@ -95,8 +94,12 @@ class ConversationResult:
     @property
     def is_certain(self) -> bool:
         """Whether no daemon that was late can have caused the result."""
-        is_dropped = any(last.event is Event.DROPS and not last.is_flooded for last in self.end[-1:])
-        return self.connects or self.is_rejected or (is_dropped and not self.unresolved)
+        if self.connects or self.is_rejected:
+            return True
+        if self.unresolved or not self.end:
+            return False
+        last = self.end[-1]
+        return last.event is Event.DROPS and not last.is_flooded
 
 
 def attend(wire: PortCables, hosts: Mapping[str, Sequence[Host]], deadline: float) -> Iterator[tuple[str, bytes]]:
@@ -120,14 +123,14 @@ def until_quiet(wire: PortCables, listen: Callable[[float], bool], is_done: Call
     :param listen: handles the next frame, and returns whether there was one within some seconds.
     :param is_done: whether no other frame matters.
     """
-    sightings: list[FlowReport] = []
+    reports: list[FlowReport] = []
     while True:
         while not is_done() and (listen(_QUIET) or wire.is_busy()):
             pass
-        sightings += wire.sightings()
+        reports += wire.flow_reports()
         # a switch that was stalled has only now begun
         if is_done() or not (wire.is_busy() or listen(_GLANCE) or wire.is_busy()):
-            return sightings
+            return reports
 
 
 def ask(
@@ -144,25 +147,33 @@ def ask(
     pending = conversations
     for dummy in range(_ATTEMPTS):
         for start in range(0, len(pending), _AT_ONCE):
-            some = [one for one in pending[start : start + _AT_ONCE] if not one.is_over]
-            for one in some:
-                one.begin(wire)
-            for sighting in until_quiet(wire, partial(_listen, wire, hosts, by_number), partial(_are_over, some)):
-                frame = Frame.parse(sighting.frame)
-                message = read(frame.packet())
-                # Some releases also send on a copy of a packet that waits for the MAC address of its next hop.
-                if (
-                    message
-                    and message.said.number in by_number
-                    and (frame.destination != UNKNOWN_MAC or sighting.stage.startswith("lr_"))
-                ):
-                    by_number[message.said.number].note(sighting, message)
-        pending = [one for one in pending if not one.is_over and one.has_changed()]
+            batch = [conversation for conversation in pending[start : start + _AT_ONCE] if not conversation.is_over]
+            _attempt(wire, hosts, batch, by_number)
+        pending = [conversation for conversation in pending if not conversation.is_over and conversation.has_changed()]
     return [conversation.result() for conversation in conversations]
 
 
+def _attempt(
+    wire: PortCables,
+    hosts: Mapping[str, Sequence[Host]],
+    batch: Sequence[_Conversation],
+    by_number: Mapping[int, _Conversation],
+) -> None:
+    """Let some conversations send their messages, and give all conversations what the flows report about them."""
+    for conversation in batch:
+        conversation.begin(wire)
+    for report in until_quiet(wire, partial(_listen, wire, hosts, by_number), partial(_are_over, batch)):
+        frame = Frame.parse(report.frame)
+        message = read(frame.packet())
+        if not message or message.said.number not in by_number:
+            continue
+        # Some releases also send on a copy of a packet that waits for the MAC address of its next hop.
+        if frame.destination != UNKNOWN_MAC or report.stage.startswith("lr_"):
+            by_number[message.said.number].note(report, message)
+
+
 def _are_over(conversations: Sequence[_Conversation]) -> bool:
-    return all(one.is_over for one in conversations)
+    return all(conversation.is_over for conversation in conversations)
 
 
 def _listen(
@@ -188,105 +199,130 @@ class _Conversation:
     """A conversation as its client sees it, and what the other ports see."""
 
     def __init__(self, question: Question, hosts: Sequence[Host]) -> None:
-        self.question, self.answer, self.is_over = question, ConversationResult(), False
+        self.question = question
+        self.answer = ConversationResult()
+        self.is_over = False
         self.number = _FIRST_PORT + next(_NUMBERS) % CLIENT_PORTS
         self._client = max(hosts, key=lambda host: _fitness(host, question), default=_NOBODY)
         self._server: Optional[Host] = None
         self._is_closed = False  # the port of the server
-        self._stranger = ""  # replied instead of the destination
+        self._wrong_responder = ""  # replied instead of the destination
         self._message = _first(question, self._client, self.number)
-        self._sightings: dict[Phase, list[FlowReport]] = {}  # of this attempt
+        self._reports: dict[Phase, list[FlowReport]] = {}  # of this attempt
         self._state: Optional[tuple[object, ...]] = None  # after the last attempt
 
     def begin(self, wire: PortCables) -> None:
         """Begin an attempt."""
-        self._sightings = {}
+        self._reports = {}
         self._send(wire)
 
     def _send(self, wire: PortCables) -> None:
         """Send the current message of the client."""
         if self._message.source:
-            packet, mac = write(self._message), self.question.forced_mac
+            packet = write(self._message)
+            mac = self.question.forced_mac
             frames = self._client.send(packet)
             if mac and self._state and self._client.obstacle(packet.destination):
                 frames.append(packet.frame(mac, self._client.mac, self._client.vlan).pack())
             for frame in frames:
                 wire.send(self.question.sender, frame)
 
-    def note(self, sighting: FlowReport, message: Message) -> None:
+    def note(self, report: FlowReport, message: Message) -> None:
         """Note that a flow has reported a message."""
-        if sighting.choice:
-            self.answer.choices.setdefault(*sighting.choice)
+        if report.choice:
+            self.answer.choices.setdefault(*report.choice)
         elif message.said.step != Phase.REJECTED:
-            self._sightings.setdefault(message.said.step, []).append(sighting)
-            self.answer.destinations |= {message.destination} if message.is_question else set()
+            self._reports.setdefault(message.said.step, []).append(report)
+            if message.is_question:
+                self.answer.destinations.add(message.destination)
 
     def has_changed(self) -> bool:
         """Return whether this attempt had another result than the one before."""
-        flows = {one.flow["_uuid"] + one.datapath for some in self._sightings.values() for one in some}
-        before, self._state = self._state, (self._message.said.step, len(self.answer.arrived), flows)
+        flows = {report.flow["_uuid"] + report.datapath for report in chain.from_iterable(self._reports.values())}
+        before = self._state
+        self._state = (self._message.said.step, len(self.answer.arrived), flows)
         return before != self._state
 
     def follow(self, wire: PortCables, port: str, receivers: Sequence[Host], message: Message) -> None:
         """Note that a message has arrived, and let the client continue."""
-        step, own = message.said.step, self._message
         if message.is_question:
-            if port not in self.answer.arrived:
-                self.answer.arrived.append(port)
-            self.answer.seen = {"source": message.source, "destination": message.destination}
-            self.answer.destinations.add(message.destination)
-            for receiver in receivers:
-                if receiver.has(message.destination):
-                    self.answer.answered_by, self._server = port, receiver
-                    self._is_closed = not receiver.is_open(message.destination, message.ports[1])
-        elif not any(
-            receiver is self._client or (own.source not in self._client.own and receiver.has(own.source))
-            for receiver in receivers
-        ):
-            return  # only a client behind routers gets its replies through any of them
-        elif step == Phase.REJECTED:
+            self._note_request(port, receivers, message)
+        elif any(self._is_client(receiver) for receiver in receivers):
+            self._handle_reply(wire, message)
+
+    def _note_request(self, port: str, receivers: Sequence[Host], message: Message) -> None:
+        if port not in self.answer.arrived:
+            self.answer.arrived.append(port)
+        self.answer.seen = {"source": message.source, "destination": message.destination}
+        self.answer.destinations.add(message.destination)
+        for receiver in receivers:
+            if receiver.has(message.destination):
+                self.answer.answered_by = port
+                self._server = receiver
+                self._is_closed = not receiver.is_open(message.destination, message.ports[1])
+
+    def _is_client(self, host: Host) -> bool:
+        """Return whether a host gets the client's replies. A client behind routers gets them through any of them."""
+        source = self._message.source
+        return host is self._client or (source not in self._client.own and host.has(source))
+
+    def _handle_reply(self, wire: PortCables, reply: Message) -> None:
+        request = self._message
+        if reply.said.step == Phase.REJECTED:
             self.answer.is_rejected = self.is_over = True
-        elif own.protocol not in _DHCP and message.destination != own.source:
             return
-        elif own.protocol not in _DHCP and (message.source, message.ports[0]) != (own.destination, own.ports[1]):
-            self._stranger = _end(message.source, message.ports[0])
-        elif step == Phase.REPLY:
+        if request.protocol not in _DHCP:
+            if reply.destination != request.source:
+                return
+            if (reply.source, reply.ports[0]) != (request.destination, request.ports[1]):
+                self._wrong_responder = _end(reply.source, reply.ports[0])
+                return
+        if reply.said.step == Phase.REPLY:
             self.answer.connects = self.is_over = True
-        elif own.said.step == Phase.OPEN:
-            self._message = own._replace(said=message.answer().said)
+        elif request.said.step == Phase.OPEN:
+            self._message = request._replace(said=reply.answer().said)
             self._send(wire)
 
     def result(self) -> ConversationResult:
         """Return the answer."""
-        answer, own = self.answer, self._message
-        answer.unresolved = bool(own.source and self._client.obstacle(own.destination))
-        answer.was_sent = bool(own.source) and (not answer.unresolved or bool(self.question.forced_mac))
+        answer = self.answer
+        request = self._message
+        answer.unresolved = bool(request.source and self._client.obstacle(request.destination))
+        answer.was_sent = bool(request.source) and (not answer.unresolved or bool(self.question.forced_mac))
         answer.connects &= not answer.unresolved  # an ordinary host would not have sent the packets
         if not answer.connects:
-            step = own.said.step
-            replies = end_of(self._sightings.get(Phase(step + 1), ()))
-            answer.end, answer.is_reply_lost = replies or end_of(self._sightings.get(step, ())), bool(replies)
+            step = request.said.step
+            replies = end_of(self._reports.get(Phase(step + 1), ()))
+            answer.end = replies or end_of(self._reports.get(step, ()))
         answer.reason = self._reason()
         return answer
 
     def _reason(self) -> str:
-        answer, own = self.answer, self._message
+        answer = self.answer
+        request = self._message
         if answer.connects:
             return f"{answer.answered_by or 'OVN'} replied"
         if answer.is_rejected:
             return "the request was rejected"
-        if not own.source:
-            return f"{self.question.sender}: no address from which it can reach {own.destination}"
+        if not request.source:
+            return f"{self.question.sender}: no address from which it can reach {request.destination}"
         if answer.unresolved:
             anyway = f", but a packet that it sent anyway arrived at {answer.arrived[0]}" if answer.arrived else ""
-            return f"{self.question.sender}: {self._client.obstacle(own.destination)}{anyway}"
-        if self._stranger:
-            return f"the reply came from {self._stranger} instead of {_end(own.destination, own.ports[1])}"
-        if own.protocol in _HANDSHAKES and own.said.step == Phase.REQUEST:
+            return f"{self.question.sender}: {self._client.obstacle(request.destination)}{anyway}"
+        if self._wrong_responder:
+            return (
+                f"the reply came from {self._wrong_responder} instead of {_end(request.destination, request.ports[1])}"
+            )
+        if request.protocol in _HANDSHAKES and request.said.step == Phase.REQUEST:
             return "the handshake succeeded, but the packets after it were lost"
         if not answer.arrived:
             return "the request arrived at no port"
-        if self._client.group(own.destination):
+        return self._why_no_reply()
+
+    def _why_no_reply(self) -> str:
+        """Return why a request that has arrived at a port got no reply."""
+        answer = self.answer
+        if self._client.group(self._message.destination):
             return "no reply"
         if not self._server:
             return (
@@ -301,7 +337,8 @@ class _Conversation:
 
 def _fitness(host: Host, question: Question) -> tuple[bool, ...]:
     """Return how well one of the hosts at a port fits the sender of a question."""
-    source, to = question.source, question.destination
+    source = question.source
+    to = question.destination
     return (
         source in host.own,
         bool(source and host.has(source)),
@@ -317,14 +354,20 @@ def _end(address: str, port: int) -> str:
 
 def _first(question: Question, client: Host, number: int) -> Message:
     """Return the first message of a client."""
-    protocol = question.protocol + (
-        "6" if ":" in question.destination and question.protocol in ("icmp", "dhcp") else ""
-    )
-    source, ports, data = question.source or client.address(question.destination) or "", (0, 0), b""
+    protocol = question.protocol
+    if protocol in ("icmp", "dhcp") and ":" in question.destination:
+        protocol += "6"
+    source = question.source or client.address(question.destination) or ""
+    ports = (0, 0)
+    data = b""
     if protocol in _DHCP:
-        source, ports, data = source if protocol == "dhcp6" else "0.0.0.0", _DHCP[protocol], mac_bytes(client.mac)
+        ports = _DHCP[protocol]
+        data = mac_bytes(client.mac)
+        if protocol == "dhcp":
+            source = "0.0.0.0"
     elif protocol == "dns":
-        ports, data = (number, 53), dns_question(question.name)
+        ports = (number, 53)
+        data = dns_question(question.name)
     elif protocol in ("tcp", "udp", "sctp"):
         ports = (number, question.destination_port or 0)
     elif protocol == "ip":

@@ -13,7 +13,7 @@ from itertools import count
 
 from ..._base.packets.frames import Frame
 from .conversation import ConversationResult, PortCables, Question, until_quiet
-from .flow_reports import end_of
+from .flow_reports import FlowReport, end_of
 from .ip_stack import Host
 
 _AT_ONCE = 50  # frames: an interface of Open vSwitch without a device queues 100 packets, and loses others
@@ -42,18 +42,21 @@ def deliver(
     for attempt in count(1):
         before = len(left)
         for start in range(0, before, _AT_ONCE):
-            some = left[start : start + _AT_ONCE]
-            for probe in some:
+            batch = left[start : start + _AT_ONCE]
+            for probe in batch:
                 wire.send(probe.sender, probe.frame)
-            sightings = until_quiet(wire, partial(_listen, wire, hosts, left, answers), lambda: False)
-            for probe in some:
-                own, answer = [one for one in sightings if probe.mark in one.frame], answers[probe.mark]
-                answer.choices.update(one.choice for one in own if one.choice)
-                answer.end = [] if answer.connects else end_of(own)
+            reports = until_quiet(wire, partial(_listen, wire, hosts, left, answers), lambda: False)
+            for probe in batch:
+                _note_reports(answers[probe.mark], [report for report in reports if probe.mark in report.frame])
         left = [probe for probe in left if not answers[probe.mark].connects]
         if attempt > 1 and len(left) == before:  # a router loses the first packets while it resolves a MAC address
             break
     return list(answers.values())
+
+
+def _note_reports(answer: ConversationResult, reports: Sequence[FlowReport]) -> None:
+    answer.choices.update(report.choice for report in reports if report.choice)
+    answer.end = [] if answer.connects else end_of(reports)
 
 
 def _listen(
@@ -67,14 +70,14 @@ def _listen(
     for port, data in wire.receive(time.monotonic() + seconds):
         probe = next((probe for probe in probes if probe.mark in data), None)
         if not probe:
-            for sent in (sent for host in hosts[port] for sent in host.receive(data)):
-                wire.send(port, sent)
+            for host in hosts[port]:
+                for sent in host.receive(data):
+                    wire.send(port, sent)
         elif port != probe.sender:  # an error message for the sender contains the packet
-            answer, packet = answers[probe.mark], Frame.parse(data).packet()
-            answer.connects, answer.arrived, answer.seen = (
-                True,
-                [*answer.arrived, port],
-                {"source": packet.source if packet else ""},
-            )
+            packet = Frame.parse(data).packet()
+            answer = answers[probe.mark]
+            answer.connects = True
+            answer.arrived.append(port)
+            answer.seen = {"source": packet.source if packet else ""}
         return True
     return False

@@ -25,7 +25,9 @@ _OPTIONAL: dict[str, Any] = {
     "where": [],
     "mutations": [["options", "delete", ["set", ["requested-chassis"]]]],
 }
-FEW, MOST = 6, 16  # chassis; each has three daemons
+# numbers of chassis; each has three daemons
+FEW = 6
+MOST = 16
 
 
 def use_one_chassis(northbound: Client) -> None:
@@ -38,8 +40,9 @@ def use_one_chassis(northbound: Client) -> None:
 def merge_chassis(
     northbound: Client, places: Layout, workloads: Collection[str], gateways: Collection[str], is_limited: bool
 ) -> None:
-    """Merge chassis with the same physical networks if there are many: first those without a port on the paths of the
-    requests, then those without a gateway.
+    """Merge chassis with the same physical networks if there are many.
+
+    First go those without a port on the paths of the requests, then those without a gateway.
 
     :param workloads: the ports on these paths, and `gateways` those of them that are gateways.
     :raises InvalidValue: `is_limited` is set, and too many chassis remain.
@@ -57,14 +60,14 @@ def merge_chassis(
 def _merge(northbound: Client, places: Layout, kept: Collection[str]) -> None:
     groups: dict[object, list[Place]] = {}
     for place in places.chassis:
-        groups.setdefault(place.name if place.name in kept else (*place.networks, place.has_router_macs), []).append(
-            place
-        )
-    places.chassis = [
-        replace(some[0], ports=[*dict.fromkeys(port for place in some for port in place.ports)])
-        for some in groups.values()
-    ]
+        key = place.name if place.name in kept else (*place.networks, place.has_router_macs)
+        groups.setdefault(key, []).append(place)
+    places.chassis = []
     for first, *others in groups.values():
+        ports = list(first.ports)
+        for other in others:
+            ports += other.ports
+        places.chassis.append(replace(first, ports=list(dict.fromkeys(ports))))
         if others:
             _move_gateways(northbound, {place.name for place in others}, first.name)
 
@@ -72,19 +75,17 @@ def _merge(northbound: Client, places: Layout, kept: Collection[str]) -> None:
 def _move_gateways(northbound: Client, old: Optional[Collection[str]], new: str) -> None:
     """Move the gateways of some chassis, or of all, to another one."""
     conditions = [[]] if old is None else [[["chassis_name", "==", name]] for name in old]
-    changes: list[dict[str, Any]] = [
-        {"op": "update", "table": table, "where": where, "row": {"chassis_name": new}}
-        for table in ("Gateway_Chassis", "HA_Chassis")
-        for where in conditions
-    ]
-    found = native_rows(
-        northbound, *(Select(table, where, ("_uuid", "options")) for table, where, _option in _REQUIRED)
-    )
-    for (table, _where, option), rows in zip(_REQUIRED, found):
-        mutations = [["options", "delete", ["set", [option]]], ["options", "insert", ["map", [[option, new]]]]]
+    changes: list[dict[str, Any]] = []
+    for table in ("Gateway_Chassis", "HA_Chassis"):
         changes += [
-            {"op": "mutate", "table": table, "where": [["_uuid", "==", ["uuid", row["_uuid"]]]], "mutations": mutations}
-            for row in rows
-            if option in row["options"] and (old is None or row["options"][option] in old)
+            {"op": "update", "table": table, "where": where, "row": {"chassis_name": new}} for where in conditions
         ]
+
+    selects = [Select(table, where, ("_uuid", "options")) for table, where, _option in _REQUIRED]
+    for (table, _where, option), rows in zip(_REQUIRED, native_rows(northbound, *selects)):
+        mutations = [["options", "delete", ["set", [option]]], ["options", "insert", ["map", [[option, new]]]]]
+        for row in rows:
+            if option in row["options"] and (old is None or row["options"][option] in old):
+                this_row = [["_uuid", "==", ["uuid", row["_uuid"]]]]
+                changes.append({"op": "mutate", "table": table, "where": this_row, "mutations": mutations})
     northbound.transact(changes)

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""See where OVN stops real packets: the flows that end a packet report it, and their cookies lead to the logical
-flows.
-"""
+"""See where OVN stops real packets: the OpenFlow flows that end a packet report it, with their logical flow."""
 
 from __future__ import annotations
 
@@ -42,7 +40,9 @@ _FINAL = {
     "tcp_reset",
     "sctp_abort",
 }
-_INPORT, _OUTPORT = 14, 15  # registers
+# registers
+_INPORT = 14
+_OUTPORT = 15
 
 
 class Event(Enum):
@@ -111,25 +111,28 @@ def _options(actions: str) -> int:
     return actions.partition("hash_fields")[0].count(",") + 1
 
 
-class Evidence:
+class FlowWatcher:
     """Watches the flows of all running chassis."""
 
-    def __init__(self, chassis: Iterable[CopyChassis]) -> None:
+    def __init__(self, running: Iterable[CopyChassis]) -> None:
         self._stack = ExitStack()
-        self._bridges = {one.name: self._stack.enter_context(closing(Bridge(one))) for one in chassis}
+        self._bridges = {chassis.name: self._stack.enter_context(closing(Bridge(chassis))) for chassis in running}
 
     def watch(self, southbound: Client) -> None:
         """Begin to watch, or continue with the flows that ovn-controller has changed since the last call."""
         flows, datapaths, ports = native_rows(southbound, _FLOWS, _DATAPATHS, _PORTS)
         self._flows = {int(row["_uuid"][:8], 16): row for row in flows}
-        self._events = {
-            cookie: event
-            for cookie, row in self._flows.items()
-            if (event := _event(row["external_ids"].get("stage-name", ""), row["actions"]))
-        }
+        self._events: dict[int, Event] = {}
+        options = {}
+        for cookie, row in self._flows.items():
+            event = _event(row["external_ids"].get("stage-name", ""), row["actions"])
+            if event:
+                self._events[cookie] = event
+            count = _options(row["actions"])
+            if count > 1:
+                options[cookie] = count
         self._datapaths = {row["tunnel_key"]: row["_uuid"] for row in datapaths}
         self._ports = {(row["datapath"], row["tunnel_key"]): row["logical_port"] for row in ports}
-        options = {cookie: count for cookie, row in self._flows.items() if (count := _options(row["actions"])) > 1}
         for bridge in self._bridges.values():
             bridge.watch(self._events, options)
 
@@ -143,27 +146,31 @@ class Evidence:
         for bridge in self._bridges.values():
             bridge.release()
 
-    def sightings(self) -> list[FlowReport]:
+    def flow_reports(self) -> list[FlowReport]:
         """Wait until each chassis responds, and return the frames that flows have reported since the last call."""
-        reports = [(name, report) for name, bridge in self._bridges.items() for report in bridge.reports()]
-        return [self._sighting(name, report) for name, report in reports if report.cookie in self._flows]
+        reports = []
+        for chassis, bridge in self._bridges.items():
+            reports += [
+                self._flow_report(chassis, packet) for packet in bridge.reports() if packet.cookie in self._flows
+            ]
+        return reports
 
-    def _sighting(self, chassis: str, report: PacketIn) -> FlowReport:
-        datapath, event = self._datapaths.get(report.metadata, ""), self._events.get(report.cookie, Event.CHOOSES)
-        inport, outport = (self._ports.get((datapath, report.registers[number]), "") for number in (_INPORT, _OUTPORT))
-        choice = (
-            ((chassis, report.group), self._bridges[chassis].options(report.group)) if event is Event.CHOOSES else None
-        )
-        flow = self._flows[report.cookie]
+    def _flow_report(self, chassis: str, packet: PacketIn) -> FlowReport:
+        datapath = self._datapaths.get(packet.metadata, "")
+        event = self._events.get(packet.cookie, Event.CHOOSES)
+        flow = self._flows[packet.cookie]
+        choice = None
+        if event is Event.CHOOSES:
+            choice = ((chassis, packet.group), self._bridges[chassis].options(packet.group))
         return FlowReport(
-            event,
-            report.frame,
-            flow,
-            datapath,
-            inport,
-            outport,
-            _next_hop(flow, report) if event is Event.WAITS else "",
-            choice,
+            event=event,
+            frame=packet.frame,
+            flow=flow,
+            datapath=datapath,
+            inport=self._ports.get((datapath, packet.registers[_INPORT]), ""),
+            outport=self._ports.get((datapath, packet.registers[_OUTPORT]), ""),
+            next_hop=_next_hop(flow, packet) if event is Event.WAITS else "",
+            choice=choice,
         )
 
     def close(self) -> None:
@@ -186,25 +193,22 @@ def _weight(end: FlowReport) -> tuple[bool, ...]:
     return end.event is Event.WAITS, end.is_decisive, is_routed, is_rule(end.stage), end.event is Event.DROPS
 
 
-def end_of(sightings: Sequence[FlowReport]) -> list[FlowReport]:
-    """Return the flow at which a packet ended, after that of the ACL which caused this; nothing if no flow has reported
-    its end.
+def end_of(reports: Sequence[FlowReport]) -> list[FlowReport]:
+    """Return the flow at which a packet ended, after that of the ACL which caused this.
 
-    Several chassis and ports can get copies of one packet.
+    The list is empty if no flow has reported its end. Several chassis and ports can get copies of one packet.
     """
-    flooding = {one.datapath for one in sightings if one.event is Event.FLOODS or one.frame[0] & 1}
-    ends = [
-        one._replace(is_flooded=one.datapath in flooding and one.flow["pipeline"] == "egress")
-        for one in sightings
-        if one.event in (Event.WAITS, Event.DROPS, Event.FLOODS)
-    ]
+    flooding = {report.datapath for report in reports if report.event is Event.FLOODS or report.frame[0] & 1}
+    ends = []
+    for report in reports:
+        if report.event in (Event.WAITS, Event.DROPS, Event.FLOODS):
+            is_flooded = report.datapath in flooding and report.flow["pipeline"] == "egress"
+            ends.append(report._replace(is_flooded=is_flooded))
     if not ends:
         return []
     last = max(ends, key=_weight)
-    stage = f"{last.stage.removesuffix('_action')}_eval"
-    verdicts = [
-        one
-        for one in sightings
-        if one.stage == stage and (one.datapath, one.inport, one.outport) == (last.datapath, last.inport, last.outport)
-    ]
-    return [*verdicts[-1:], last]
+    evaluation = (f"{last.stage.removesuffix('_action')}_eval", last.datapath, last.inport, last.outport)
+    for report in reversed(reports):
+        if (report.stage, report.datapath, report.inport, report.outport) == evaluation:
+            return [report, last]
+    return [last]

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The hosts of a twin. They resolve MAC addresses, route and answer as an ordinary operating system does."""
+"""The hosts of a copy. They resolve MAC addresses, route and answer as an ordinary operating system does."""
 
 from __future__ import annotations
 
@@ -32,7 +32,8 @@ class Host:
         vlan: Optional[int] = None,
         routes: Optional[Mapping[str, str]] = None,
     ) -> None:
-        self.mac, self.vlan = mac.lower(), vlan
+        self.mac = mac.lower()
+        self.vlan = vlan
         self._interfaces = [ip_interface(address) for address in (*addresses, f"{link_local(mac)}/64")]
         self.own = {str(interface.ip) for interface in self._interfaces}
         self._routes = dict(routes or {})
@@ -46,13 +47,13 @@ class Host:
         """Return the address from which the host sends to a destination."""
         to = ip_address(destination)
         usable = [interface for interface in self._interfaces if interface.version == to.version]
-        near = [
-            interface
-            for interface in usable
-            if to in interface.network or (to.is_multicast and interface.is_link_local)
-        ]
-        far = [interface for interface in usable if not interface.is_link_local]
-        return next((str(interface.ip) for interface in (*near, *far)), None)
+        for interface in usable:
+            if to in interface.network or (to.is_multicast and interface.is_link_local):
+                return str(interface.ip)
+        for interface in usable:
+            if not interface.is_link_local:
+                return str(interface.ip)
+        return None
 
     def has(self, address: str) -> bool:
         """Whether the host answers packets to an address."""
@@ -73,12 +74,11 @@ class Host:
 
     def group(self, destination: str) -> Optional[str]:
         """Return the MAC address of a multicast or broadcast address, also of that of a network of the host."""
-        own = (
-            str(interface.network.broadcast_address)
-            for interface in self._interfaces
-            if interface.network.num_addresses > 2
-        )
-        return BROADCAST if destination in own else group_mac(destination)
+        for interface in self._interfaces:
+            network = interface.network
+            if network.num_addresses > 2 and destination == str(network.broadcast_address):
+                return BROADCAST
+        return group_mac(destination)
 
     def obstacle(self, destination: str) -> str:
         """Return why the host cannot send to a destination, or an empty string."""
@@ -98,15 +98,16 @@ class Host:
 
     def send(self, packet: IpPacket) -> list[bytes]:
         """Send a packet, or first a request for the MAC address of its next hop."""
-        group, hop = self.group(packet.destination), self._next_hop(packet.destination)
+        group = self.group(packet.destination)
+        hop = self._next_hop(packet.destination)
         mac = group or self._neighbors.get(hop or "")
         if mac:
             return [packet.frame(mac, self.mac, self.vlan).pack()]
         if not hop:
             return []
         self._waiting.setdefault(hop, []).append(packet)
-        own = packet.source if packet.source in self.own else self.address(hop)
-        return [request(self.mac, own or packet.source, hop).frame(self.vlan).pack()]
+        source = packet.source if packet.source in self.own else self.address(hop)
+        return [request(self.mac, source or packet.source, hop).frame(self.vlan).pack()]
 
     def receive(self, data: bytes) -> list[bytes]:
         """Return what the host sends when it receives a frame."""
@@ -117,11 +118,9 @@ class Host:
         if resolution:
             return self._resolve(resolution)
         message = read(frame.packet())
-        return (
-            self._answer(message, frame.source)
-            if message and message.is_question and self.is_open(message.destination, message.ports[1])
-            else []
-        )
+        if message and message.is_question and self.is_open(message.destination, message.ports[1]):
+            return self._answer(message, frame.source)
+        return []
 
     def _answer(self, message: Message, dummy: str) -> list[bytes]:
         return self.send(write(message.answer()))
@@ -130,8 +129,12 @@ class Host:
         if resolution.to not in self.own:
             return []
         self._neighbors[resolution.ip] = resolution.mac
-        reply = [resolution.reply(self.mac).frame(self.vlan).pack()] if resolution.is_request else []
-        return reply + [sent for packet in self._waiting.pop(resolution.ip, ()) for sent in self.send(packet)]
+        frames = []
+        if resolution.is_request:
+            frames.append(resolution.reply(self.mac).frame(self.vlan).pack())
+        for packet in self._waiting.pop(resolution.ip, ()):
+            frames += self.send(packet)
+        return frames
 
 
 class PhysicalRouter(Host):
@@ -150,7 +153,8 @@ class PhysicalRouter(Host):
         is_elsewhere: Callable[[str], bool] = lambda dummy: False,
     ) -> None:
         super().__init__(mac, addresses, gateways, vlan, routes)
-        self._is_elsewhere, self._versions = is_elsewhere, {ip_interface(address).version for address in addresses}
+        self._is_elsewhere = is_elsewhere
+        self._versions = {ip_interface(address).version for address in addresses}
 
     def has(self, address: str) -> bool:
         """Whether the address belongs to the router, or to a network behind it."""

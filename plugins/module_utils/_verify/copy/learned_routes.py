@@ -34,20 +34,18 @@ class LearnedRoute(NamedTuple):
 
 def learned_routes(southbound: Client) -> list[LearnedRoute]:
     """Return the routes that a site has learned."""
-    (rows,) = native_rows(southbound, _LEARNED) if _LEARNED.table in southbound.schema.tables() else [[]]
-    names = (
-        {
-            row["_uuid"]: row["logical_port"]
-            for row in rows_of(southbound, _BINDINGS, {row["logical_port"] for row in rows})
-        }
-        if rows
-        else {}
-    )
-    return [
-        LearnedRoute(names[row["logical_port"]], row["ip_prefix"], row["nexthop"])
-        for row in rows
-        if row["logical_port"] in names
-    ]
+    if _LEARNED.table not in southbound.schema.tables():
+        return []
+    (rows,) = native_rows(southbound, _LEARNED)
+    if not rows:
+        return []
+    ports = rows_of(southbound, _BINDINGS, {row["logical_port"] for row in rows})
+    names = {port["_uuid"]: port["logical_port"] for port in ports}
+    routes = []
+    for row in rows:
+        if row["logical_port"] in names:
+            routes.append(LearnedRoute(names[row["logical_port"]], row["ip_prefix"], row["nexthop"]))
+    return routes
 
 
 def can_learn(router: dict[str, Any]) -> bool:
@@ -67,33 +65,30 @@ def add_learned_routes(northbound: Client, learned: Sequence[LearnedRoute]) -> N
         return
     routers, ports, routes = native_rows(northbound, *_ROUTING)
     names = {row["_uuid"]: row["name"] for row in ports}
-    static = {
-        row["_uuid"]: _network(row["ip_prefix"])
-        for row in routes
-        if row["policy"] != "src-ip" and not row["route_table"]
-    }
+    main_routes = [row for row in routes if row["policy"] != "src-ip" and not row["route_table"]]
+    static = {row["_uuid"]: _network(row["ip_prefix"]) for row in main_routes}
     changes: list[dict[str, Any]] = []
     for router in filter(can_learn, routers):
-        own, taken = {names[uuid] for uuid in router["ports"]}, {static.get(uuid) for uuid in router["static_routes"]}
-        new = {
-            f"route{number}": route
-            for number, route in enumerate(learned)
-            if route.output_port in own and _network(route.ip_prefix) not in taken
-        }
-        changes += [
-            {"op": "insert", "table": "Logical_Router_Static_Route", "uuid-name": name, "row": route._asdict()}
-            for name, route in new.items()
-        ]
-        mutation = ["static_routes", "insert", ["set", [["named-uuid", name] for name in new]]]
-        changes.append(
-            {
-                "op": "mutate",
-                "table": "Logical_Router",
-                "where": [["_uuid", "==", ["uuid", router["_uuid"]]]],
-                "mutations": [mutation],
-            }
-        )
+        router_ports = {names[uuid] for uuid in router["ports"]}
+        taken = {static.get(uuid) for uuid in router["static_routes"]}
+        new = {}
+        for number, route in enumerate(learned):
+            if route.output_port in router_ports and _network(route.ip_prefix) not in taken:
+                new[f"route{number}"] = route
+        changes += _insertions(router["_uuid"], new)
     northbound.transact(changes)
+
+
+def _insertions(router: str, routes: dict[str, LearnedRoute]) -> list[dict[str, Any]]:
+    """Return the operations that add routes, given by their names in the transaction, to the router with a uuid."""
+    operations: list[dict[str, Any]] = []
+    for name, route in routes.items():
+        row = route._asdict()
+        operations.append({"op": "insert", "table": "Logical_Router_Static_Route", "uuid-name": name, "row": row})
+    mutation = ["static_routes", "insert", ["set", [["named-uuid", name] for name in routes]]]
+    where = [["_uuid", "==", ["uuid", router]]]
+    operations.append({"op": "mutate", "table": "Logical_Router", "where": where, "mutations": [mutation]})
+    return operations
 
 
 def _network(prefix: str) -> object:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """OVN uses only the gateways, next hops and backends that it finds alive.
 
-In a twin it must find them before the first question.
+In a copy it must find them before the first question.
 """
 
 from __future__ import annotations
@@ -15,12 +15,13 @@ from itertools import chain
 
 from ..._base.ovsdb.client import Client, Select, map_mutations
 from ..._base.packets.formats import BFD
-from ..._ovn.southbound.read import native_rows
+from ..._ovn.southbound.read import Row, native_rows
 from .chassis import CopyChassis
 from .conversation import PortCables, attend
 from .ip_stack import Host
 
-ROUTES, BACKENDS = "routes", "backends"
+ROUTES = "routes"
+BACKENDS = "backends"
 _PATIENCE = 10.0  # seconds; a host that OVN has not found alive by then is dead
 _PAUSE = 0.05  # seconds between two reads of the Southbound
 _SESSIONS = Select("BFD", (), ("dst_ip", "status"))
@@ -38,11 +39,9 @@ def check_quickly(northbound: Client, failures: int = 1) -> bool:
     """
     options = {"interval": "1", "timeout": "1", "success_count": "1", "failure_count": str(failures)}
     changes = map_mutations("options", options, options)
-    return bool(
-        northbound.transact(
-            [{"op": "mutate", "table": "Load_Balancer_Health_Check", "where": [], "mutations": changes}]
-        )[0]["count"]
-    )
+    operation = {"op": "mutate", "table": "Load_Balancer_Health_Check", "where": [], "mutations": changes}
+    results = northbound.transact([operation])
+    return bool(results[0]["count"])
 
 
 def assume_alive(northbound: Client, closed: Collection[tuple[str, int]]) -> None:
@@ -51,19 +50,15 @@ def assume_alive(northbound: Client, closed: Collection[tuple[str, int]]) -> Non
     Those to the `closed` addresses and ports stay off.
     """
     (sessions,) = native_rows(northbound, Select("BFD", (), ("_uuid", "dst_ip")))
-    alive = [[["bfd", "==", ["uuid", row["_uuid"]]]] for row in sessions if (row["dst_ip"], BFD) not in closed]
-    northbound.transact(
-        [
-            {"op": "update", "table": "Logical_Router_Static_Route", "where": where, "row": {"bfd": ["set", []]}}
-            for where in alive
-        ]
-    )
+    without_bfd = {"op": "update", "table": "Logical_Router_Static_Route", "row": {"bfd": ["set", []]}}
+    alive = [row["_uuid"] for row in sessions if (row["dst_ip"], BFD) not in closed]
+    northbound.transact([{**without_bfd, "where": [["bfd", "==", ["uuid", uuid]]]} for uuid in alive])
 
 
-def is_noticed(chassis: Collection[CopyChassis]) -> bool:
+def is_noticed(running: Collection[CopyChassis]) -> bool:
     """Return whether all chassis know which others are alive."""
-    alive = [one.ip for one in chassis]
-    return all(one.knows(alive) for one in chassis)
+    alive = [chassis.ip for chassis in running]
+    return all(chassis.knows(alive) for chassis in running)
 
 
 class Liveness:
@@ -80,35 +75,40 @@ class Liveness:
         hosts: Mapping[str, Sequence[Host]],
         settle: Callable[[], None],
     ) -> None:
-        self._southbound, self._chassis, self._wire, self._hosts, self._settle = (
-            southbound,
-            chassis,
-            wire,
-            hosts,
-            settle,
-        )
-        everybody = list(chain.from_iterable(hosts.values()))
-        self._addresses = {address for host in everybody for address in host.own}
-        self._closed = {end for host in everybody for end in host.closed}
+        self._southbound = southbound
+        self._chassis = chassis
+        self._wire = wire
+        self._hosts = hosts
+        self._settle = settle
+        self._addresses: set[str] = set()
+        self._closed: set[tuple[str, int]] = set()
+        for host in chain.from_iterable(hosts.values()):
+            self._addresses.update(host.own)
+            self._closed.update(host.closed)
 
     def missing(self) -> set[str]:
-        """Return what the Southbound and the tunnels do not show as it is: `ROUTES` for next hops and gateways, and
-        `BACKENDS`.
-        """
-        sessions, monitors, gateways, places = native_rows(self._southbound, _SESSIONS, _MONITORS, _GATEWAYS, _CHASSIS)
-        failed = [row["_uuid"] for row in places if row["name"] not in [one.name for one in self._chassis]]
-        is_moved = not any(row["chassis"] in failed for row in gateways)
+        """Return what OVN does not yet see as it is: `ROUTES` for next hops and gateways, and `BACKENDS`."""
+        sessions, monitors, gateways, chassis = native_rows(self._southbound, _SESSIONS, _MONITORS, _GATEWAYS, _CHASSIS)
+        missing = set()
         are_up = all(row["status"] == "up" for row in sessions if self._is_open(row["dst_ip"], BFD))
-        probed = [
-            row for row in monitors if any(row["ip"] in host.own for host in self._hosts.get(row["logical_port"], ()))
-        ]
-        are_known = all(
-            row["status"] == ("online" if self._is_open(row["ip"], row["port"]) else "offline") for row in probed
-        )
-        return {
-            *(() if is_moved and are_up and is_noticed(self._chassis) else [ROUTES]),
-            *(() if are_known else [BACKENDS]),
-        }
+        if not (self._have_moved(gateways, chassis) and are_up and is_noticed(self._chassis)):
+            missing.add(ROUTES)
+        if not all(self._is_current(monitor) for monitor in monitors):
+            missing.add(BACKENDS)
+        return missing
+
+    def _have_moved(self, gateways: list[Row], chassis_rows: list[Row]) -> bool:
+        """Return whether no gateway is bound to a chassis that has failed."""
+        running = {chassis.name for chassis in self._chassis}
+        failed = [row["_uuid"] for row in chassis_rows if row["name"] not in running]
+        return not any(row["chassis"] in failed for row in gateways)
+
+    def _is_current(self, monitor: Row) -> bool:
+        """Return whether a Service_Monitor has the status of its backend, or the copy has no host for it."""
+        if not any(monitor["ip"] in host.own for host in self._hosts.get(monitor["logical_port"], ())):
+            return True
+        expected = "online" if self._is_open(monitor["ip"], monitor["port"]) else "offline"
+        return bool(monitor["status"] == expected)
 
     def _is_open(self, address: str, port: int) -> bool:
         return address in self._addresses and (address, port) not in self._closed
@@ -118,7 +118,8 @@ class Liveness:
 
         Return what is still missing.
         """
-        end, missing = time.monotonic() + _PATIENCE, self.missing()
+        end = time.monotonic() + _PATIENCE
+        missing = self.missing()
         if missing:
             while missing and time.monotonic() < end:
                 _attend(self._wire, self._hosts)

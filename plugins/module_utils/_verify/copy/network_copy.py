@@ -20,7 +20,7 @@ from ..proof.actions import is_rule
 from .chassis import CopyChassis
 from .conversation import CLIENT_PORTS, PORTLESS, ConversationResult, Question
 from .conversation import ask as converse  # pylint takes the method of this name for it
-from .flow_reports import Evidence
+from .flow_reports import FlowWatcher
 from .ip_stack import Host
 from .liveness import BACKENDS, ROUTES, Liveness, check_quickly, is_noticed
 from .paths import Choices, explore
@@ -62,22 +62,23 @@ class NetworkCopy:
         layout: Layout,
         answer: Callable[..., list[ConversationResult]] = converse,
     ) -> None:
-        self._site, self._answer = site, answer
+        self._site = site
+        self._answer = answer
         self._chassis = {
             place.name: CopyChassis(daemons, programs, schema, number, place)
             for number, place in enumerate(layout.chassis, 1)
         }
         self._failed: dict[str, CopyChassis] = {}
-        chassis = list(self._chassis.values())
+        running = list(self._chassis.values())
         with closing(site.client("OVN_Northbound")) as northbound:
             check_quickly(northbound)
             northbound.transact([_FREE])
-        for one in chassis:
-            one.start(site.remote)
-        for one in chassis:
-            one.join(chassis)
+        for chassis in running:
+            chassis.start(site.remote)
+        for chassis in running:
+            chassis.join(running)
         with ExitStack() as stack:
-            self.wire = stack.enter_context(closing(Wire(daemons, chassis, layout.networks, layout.parents)))
+            self.wire = stack.enter_context(closing(Wire(daemons, running, layout.networks, layout.parents)))
             self._wait()
             stack.pop_all()  # `close` disconnects the hosts
 
@@ -89,14 +90,17 @@ class NetworkCopy:
             # Now each chassis has its ports. What other chassis and ovn-northd do when a port is up follows.
             wait_until(southbound, _WAITING, [])
             self.settle()
-            working = {row["logical_port"] for rows in native_rows(southbound, _BOUND, _LOCAL) for row in rows}
-        for name in (name for one in self._chassis.values() for name in one.ports if name not in working):
-            raise InvalidValue(
-                f"ovn-controller of the copy does not bind the port {name}",
-                remedy="set answer_by to simulation",
-                table="Port_Binding",
-                object=name,
-            )
+            bound, local = native_rows(southbound, _BOUND, _LOCAL)
+        working = {row["logical_port"] for row in bound + local}
+        for chassis in self._chassis.values():
+            for name in chassis.ports:
+                if name not in working:
+                    raise InvalidValue(
+                        f"ovn-controller of the copy does not bind the port {name}",
+                        remedy="set answer_by to simulation",
+                        table="Port_Binding",
+                        object=name,
+                    )
 
     def settle(self) -> None:
         """Wait until all chassis have installed what the databases contain."""
@@ -110,47 +114,59 @@ class NetworkCopy:
         return self.ask_at_once(hosts, questions)
 
     def examine(
-        self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question], each_way: bool = True
+        self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question], each_path: bool = True
     ) -> list[list[ConversationResult]]:
         """Answer questions, and see at which flows their packets end.
 
-        :param each_way: return an answer for each backend and ECMP route, instead of one for the path that OVN chooses.
+        :param each_path: return an answer for each backend and ECMP route, and not only for those that OVN chooses.
         """
         with (
             closing(self._site.client("OVN_Southbound")) as southbound,
-            closing(Evidence(self._chassis.values())) as evidence,
+            closing(FlowWatcher(self._chassis.values())) as watcher,
         ):
             liveness = Liveness(southbound, self._chassis.values(), self.wire, hosts, self.settle)
 
-            def ask(choices: Choices, numbers: list[int]) -> list[ConversationResult]:
-                answers: dict[int, ConversationResult] = {}
-                for is_repeated in (False, True):
-                    unsure = [number for number in numbers if not is_repeated or not answers[number].is_certain]
-                    if unsure and is_repeated:  # a loss only counts after each daemon has responded
-                        liveness.settle()
-                        evidence.watch(southbound)
-                    if unsure and each_way:
-                        evidence.select(choices)
-                    answers.update(zip(unsure, self.ask_at_once(hosts, [questions[number] for number in unsure])))
-                return [answers[number] if each_way else replace(answers[number], choices={}) for number in numbers]
+            def ask_once(choices: Choices, numbers: list[int]) -> dict[int, ConversationResult]:
+                if each_path:
+                    watcher.select(choices)
+                return dict(zip(numbers, self.ask_at_once(hosts, [questions[number] for number in numbers])))
 
-            self.wire.evidence = evidence
-            try:
-                missing = liveness.wait()
-                # a late reply must not change the groups while packets are pinned to their buckets
-                if self._check_backends(_NEVER):
+            def ask(choices: Choices, numbers: list[int]) -> list[ConversationResult]:
+                answers = ask_once(choices, numbers)
+                unsure = [number for number in numbers if not answers[number].is_certain]
+                if unsure:  # a loss only counts after each daemon has responded
                     liveness.settle()
-                    missing = liveness.wait() if liveness.missing() - missing else missing
+                    watcher.watch(southbound)
+                    answers.update(ask_once(choices, unsure))
+                if each_path:
+                    return [answers[number] for number in numbers]
+                return [replace(answers[number], choices={}) for number in numbers]
+
+            self.wire.watcher = watcher
+            try:
+                missing = self._freeze_backends(liveness)
                 while True:
-                    evidence.watch(southbound)
-                    found = explore(len(questions), ask)
-                    evidence.release()
+                    watcher.watch(southbound)
+                    by_question = explore(len(questions), ask)
+                    watcher.release()
                     if liveness.missing() <= missing:  # otherwise a session went down while a daemon stalled
-                        return [[_doubted(answer, missing) for answer in some] for some in found]
+                        return [_with_doubts(answers, missing) for answers in by_question]
                     missing = liveness.wait()
             finally:
-                self.wire.evidence = None
+                self.wire.watcher = None
                 self._check_backends(1)
+
+    def _freeze_backends(self, liveness: Liveness) -> set[str]:
+        """Wait until OVN has found the hosts alive, and keep backends online then. Return what it has not found.
+
+        A late reply must not change the groups while packets are pinned to their buckets.
+        """
+        missing = liveness.wait()
+        if self._check_backends(_NEVER):
+            liveness.settle()
+            if liveness.missing() - missing:
+                return liveness.wait()
+        return missing
 
     def _check_backends(self, failures: int) -> bool:
         with closing(self._site.client("OVN_Northbound")) as northbound:
@@ -160,29 +176,30 @@ class NetworkCopy:
         self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question]
     ) -> list[ConversationResult]:
         """Answer questions without waiting until OVN has noticed failures."""
-        answers = {
-            index: answer
-            for some in self._rounds(questions)
-            for index, answer in zip(some, self._ask(hosts, [questions[index] for index in some]))
-        }
+        answers: dict[int, ConversationResult] = {}
+        for indexes in self._rounds(questions):
+            answers.update(zip(indexes, self._ask(hosts, [questions[index] for index in indexes])))
         return [answers[index] for index in range(len(questions))]
 
     def _rounds(self, questions: Sequence[Question]) -> Iterator[list[int]]:
-        """Return the questions that can be asked at once: connection tracking takes packets without ports for replies
-        to others between the same hosts.
+        """Yield the indexes of the questions that can be asked at once.
+
+        Connection tracking takes packets without ports for replies to others between the same hosts.
         """
-        limits = {"ip": PORTLESS, **({} if all(one.tracks_sctp() for one in self._chassis.values()) else {"sctp": 1})}
-        kinds = defaultdict[str, list[int]](list)
+        limits = {"ip": PORTLESS}
+        if not all(chassis.tracks_sctp() for chassis in self._chassis.values()):
+            limits["sctp"] = 1
+        by_kind = defaultdict[str, list[int]](list)
         for index, question in enumerate(questions):
-            kinds[question.protocol if question.protocol in limits else ""].append(index)
-        for kind, some in kinds.items():
+            kind = question.protocol if question.protocol in limits else ""
+            by_kind[kind].append(index)
+        for kind, indexes in by_kind.items():
             limit = limits.get(kind, CLIENT_PORTS)
-            yield from (some[start : start + limit] for start in range(0, len(some), limit))
+            for start in range(0, len(indexes), limit):
+                yield indexes[start : start + limit]
 
     def _ask(self, hosts: Mapping[str, Sequence[Host]], questions: Sequence[Question]) -> list[ConversationResult]:
-        """Find the questions whose packets only the userspace datapath has dropped, by asking smaller and smaller
-        groups.
-        """
+        """Answer questions, and find by bisection those whose packets only the userspace datapath has dropped."""
         for chassis in self._chassis.values():
             chassis.forget()
         before = self._dropped()
@@ -193,8 +210,8 @@ class NetworkCopy:
         if len(questions) == 1:
             return [replace(answers[0], doubt=_DOUBT)]
         middle = (len(lost) + 1) // 2
-        for some in filter(None, (lost[:middle], lost[middle:])):
-            for index, answer in zip(some, self._ask(hosts, [questions[index] for index in some])):
+        for half in filter(None, (lost[:middle], lost[middle:])):
+            for index, answer in zip(half, self._ask(hosts, [questions[index] for index in half])):
                 answers[index] = answer
         return answers
 
@@ -248,8 +265,15 @@ class NetworkCopy:
         self.wire.close()
 
 
-def _doubted(answer: ConversationResult, missing: Collection[str]) -> ConversationResult:
-    """Return an answer, with a doubt if its packets were lost where a route or backend can have been missing."""
+def _with_doubts(answers: list[ConversationResult], missing: Collection[str]) -> list[ConversationResult]:
+    return [replace(answer, doubt=_NOT_ALIVE) if _is_doubtful(answer, missing) else answer for answer in answers]
+
+
+def _is_doubtful(answer: ConversationResult, missing: Collection[str]) -> bool:
+    """Return whether packets were lost where a route or backend can have been missing."""
+    if answer.connects or answer.arrived:
+        return False
     stage = answer.end[-1].stage if answer.end else ""
-    depends = (ROUTES in missing and not is_rule(stage)) or (BACKENDS in missing and stage.endswith(("_lb", "_dnat")))
-    return replace(answer, doubt=_NOT_ALIVE) if depends and not answer.connects and not answer.arrived else answer
+    if ROUTES in missing and not is_rule(stage):
+        return True
+    return BACKENDS in missing and stage.endswith(("_lb", "_dnat"))

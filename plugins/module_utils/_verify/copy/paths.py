@@ -1,13 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ask each question on each of its paths: with each backend of a load balancer and each route of ECMP, also in
-combination.
-"""
+"""Ask each question on each of its paths: with each combination of load balancer backends and ECMP routes."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 
 from .bridge import MOST_BUCKETS
 from .conversation import ConversationResult
@@ -26,32 +24,43 @@ def explore(
     :param count: the number of questions.
     :param ask: answers some questions, while groups use the given options, or else their first one.
     """
-    found: list[list[ConversationResult]] = [[] for dummy in range(count)]
-    waiting: list[list[Choices]] = [[{}] for dummy in range(count)]
+    answers: list[list[ConversationResult]] = [[] for _question in range(count)]
+    waiting: list[list[Choices]] = [[{}] for _question in range(count)]
     while any(waiting):
-        shared: dict[Group, int] = {}
-        taken: dict[int, Choices] = {}
-        for number, some in enumerate(waiting):
-            fitting = next(
-                (
-                    choices
-                    for choices in some
-                    if all(shared.get(group, index) == index for group, index in choices.items())
-                ),
-                None,
-            )
-            if fitting is not None:
-                some.remove(fitting)
-                taken[number] = fitting
-                shared.update(fitting)
-        for (number, choices), answer in zip(taken.items(), ask(shared, list(taken))):
-            found[number].append(answer)
-            made = dict(choices)
-            for group, options in answer.choices.items():
-                if group not in made:
-                    made[group] = shared.get(group, 0)
-                    waiting[number] += [{**made, group: index} for index in range(options) if index != made[group]]
-            if len(found[number]) + len(waiting[number]) > MOST:
-                found[number].append(ConversationResult(doubt=_TOO_MANY))
+        pinned, taken = _take_compatible(waiting)
+        for (number, choices), answer in zip(taken.items(), ask(pinned, list(taken))):
+            answers[number].append(answer)
+            waiting[number] += _other_paths(answer, choices, pinned)
+            if len(answers[number]) + len(waiting[number]) > MOST:
+                answers[number].append(ConversationResult(doubt=_TOO_MANY))
                 waiting[number].clear()
-    return found
+    return answers
+
+
+def _take_compatible(waiting: list[list[Choices]]) -> tuple[Choices, dict[int, Choices]]:
+    """Remove at most one waiting path of each question, so that no two need different options of a group.
+
+    Return the options of all these paths together, and each path by the number of its question.
+    """
+    pinned: dict[Group, int] = {}
+    taken: dict[int, Choices] = {}
+    for number, paths in enumerate(waiting):
+        for choices in paths:
+            if all(pinned.get(group, index) == index for group, index in choices.items()):
+                paths.remove(choices)
+                taken[number] = choices
+                pinned.update(choices)
+                break
+    return pinned, taken
+
+
+def _other_paths(answer: ConversationResult, choices: Choices, pinned: Choices) -> Iterator[Choices]:
+    """Yield the paths that branch off at the groups which a packet has met without a choice of its own."""
+    made = dict(choices)
+    for group, options in answer.choices.items():
+        if group in made:
+            continue
+        made[group] = pinned.get(group, 0)
+        for index in range(options):
+            if index != made[group]:
+                yield {**made, group: index}

@@ -1,14 +1,12 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compile a Northbound as a site does: with a database server and an ovn-northd of its own, which only this task can
-reach.
-"""
+"""Compile a Northbound as a site does, with a database server and an ovn-northd that only this task can reach."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import closing, suppress
 from ipaddress import ip_address, ip_interface
 from typing import Any
@@ -19,7 +17,7 @@ from ..._base.program.daemons import PATIENCE, Daemons
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.southbound.wait import synchronise
 
-PROGRAMS = ("ovsdb-tool", "ovsdb-server", "ovn-northd")
+SITE_PROGRAMS = ("ovsdb-tool", "ovsdb-server", "ovn-northd")
 _ROUTING = (
     Select("Logical_Router_Port", (), ("name", "networks")),
     Select("Logical_Router_Static_Route", (), ("nexthop",)),
@@ -70,7 +68,8 @@ class CopyServer:
     """
 
     def __init__(self, daemons: Daemons, programs: Mapping[str, str], folder: str, schema: str, *files: str) -> None:
-        self._daemons, self._path = daemons, f"{folder}/db"
+        self._daemons = daemons
+        self._path = f"{folder}/db"
         self.remote = f"unix:{self._path}"
         new = f"{folder}/new.db"
         serve = [programs["ovsdb-server"], *QUIET, f"--remote=p{self.remote}", new, *files]
@@ -99,16 +98,8 @@ class CompiledSite(CopyServer):
     def start(self) -> None:
         """Start ovn-northd, and wait until it has compiled the Northbound."""
         with self._daemons.explained(), closing(self.client("OVN_Northbound")) as northbound:
-            northbound.transact(
-                [
-                    {
-                        "op": "mutate",
-                        "table": "NB_Global",
-                        "where": [],
-                        "mutations": [["options", "delete", ["set", list(_SLOW)]]],
-                    }
-                ]
-            )
+            mutation = ["options", "delete", ["set", list(_SLOW)]]
+            northbound.transact([{"op": "mutate", "table": "NB_Global", "where": [], "mutations": [mutation]}])
             self._daemons.start(self._folder, self._northd)
             # first, ovn-northd only writes the VLANs and addresses that it chooses into the Northbound
             for dummy in range(2):
@@ -132,23 +123,23 @@ def _resolve_next_hops(northbound: Client, southbound: Client) -> None:
     ports, routes = native_rows(northbound, *_ROUTING)
     (bindings,) = native_rows(southbound, _BINDINGS)
     datapaths = {row["logical_port"]: row["datapath"] for row in bindings}
-    hops = [hop for text in {row["nexthop"] for row in routes} for hop in _parsed(ip_address, text)]
-    rows = [
-        {"logical_port": port["name"], "ip": str(hop), "mac": _NEXT_HOP, "datapath": ["uuid", datapaths[port["name"]]]}
-        for port in ports
-        if port["name"] in datapaths
-        for text in port["networks"]
-        for interface in _parsed(ip_interface, text)
-        for hop in hops
-        if hop in interface.network
-    ]
+    hops = _parsed(ip_address, {row["nexthop"] for row in routes})
+    rows = []
+    for port in ports:
+        name = port["name"]
+        if name not in datapaths:
+            continue
+        binding = {"logical_port": name, "mac": _NEXT_HOP, "datapath": ["uuid", datapaths[name]]}
+        for interface in _parsed(ip_interface, port["networks"]):
+            rows += [{**binding, "ip": str(hop)} for hop in hops if hop in interface.network]
     if rows:
         southbound.transact([{"op": "insert", "table": "MAC_Binding", "row": row} for row in rows])
 
 
-def _parsed(parse: Callable[[str], Any], text: str) -> list[Any]:
-    """Return an address; nothing for other texts, such as `discard`."""
-    try:
-        return [parse(text)]
-    except ValueError:
-        return []
+def _parsed(parse: Callable[[str], Any], texts: Iterable[str]) -> list[Any]:
+    """Return the addresses among some texts, without others such as `discard`."""
+    addresses = []
+    for text in texts:
+        with suppress(ValueError):
+            addresses.append(parse(text))
+    return addresses

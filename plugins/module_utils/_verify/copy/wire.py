@@ -15,18 +15,25 @@ from collections import defaultdict, deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from selectors import EVENT_READ, DefaultSelector
-from typing import Optional, Union
+from typing import NamedTuple, Optional, Union
 
 from ..._base.packets.frames import mac_bytes
 from ..._base.program.daemons import DaemonFailed, Daemons
 from .chassis import CopyChassis
-from .flow_reports import Evidence, FlowReport
+from .flow_reports import FlowReport, FlowWatcher
 
 _LENGTH = struct.Struct("!H")  # precedes each frame
 _VLAN = b"\x81\x00"
 _CHUNK = 1 << 16
 Vlan = Optional[int]
 End = Union["_Cable", str]  # a cable, or a port with its hosts
+
+
+class Attachment(NamedTuple):
+    """The physical network or parent port through which the hosts of a port are reached, and their VLAN there."""
+
+    to: str
+    vlan: Vlan
 
 
 def vlan_of(frame: bytes) -> Vlan:
@@ -74,7 +81,8 @@ class _Socket:
             chunk = self._socket.recv(_CHUNK)
             if not chunk:
                 raise ConnectionResetError
-        data, start = self._rest + chunk, 0
+        data = self._rest + chunk
+        start = 0
         while len(data) >= start + _LENGTH.size:
             end = start + _LENGTH.size + _LENGTH.unpack_from(data, start)[0]
             if end > len(data):
@@ -92,7 +100,9 @@ class _Cable:
     """What leads to a chassis: a socket, or a VLAN in it."""
 
     def __init__(self, end: _Socket, segment: _Segment, vlan: Vlan) -> None:
-        self.segment, self._socket, self.path = segment, end, end.path
+        self.segment = segment
+        self._socket = end
+        self.path = end.path
         self._tag = b"" if vlan is None else _VLAN + vlan.to_bytes(2, "big")
 
     def send(self, frame: bytes) -> None:
@@ -123,18 +133,19 @@ class _Segment:
         vlan = vlan_of(frame)
         if not self.switched and isinstance(source, _Cable):
             return [*self.ports[vlan]]
-        sender, receiver = (vlan, frame[6:12]), (vlan, frame[:6])
-        if (
-            isinstance(source, _Cable)
-            and isinstance(self._learned.get(sender), _Cable)
-            and self._learned[sender] is not source
-        ):
+        sender = (vlan, frame[6:12])
+        receiver = (vlan, frame[:6])
+        previous = self._learned.get(sender)
+        if isinstance(source, _Cable) and isinstance(previous, _Cable) and previous is not source:
             self._shared.add(sender)
         self._learned[sender] = source
-        known = self._learned.get(receiver)
-        ends: list[End] = (
-            [*self.cables] if receiver in self._shared else [known] if known else [*self.cables, *self.ports[vlan]]
-        )
+        ends: list[End]
+        if receiver in self._shared:
+            ends = [*self.cables]
+        elif receiver in self._learned:
+            ends = [self._learned[receiver]]
+        else:
+            ends = [*self.cables, *self.ports[vlan]]
         return [end for end in ends if end != source]
 
     def remove(self, cable: _Cable) -> None:
@@ -144,10 +155,10 @@ class _Segment:
 
     def source(self, mac: bytes) -> Optional[str]:
         """Return the socket from which a MAC address has sent."""
-        return next(
-            (end.path for (dummy, address), end in self._learned.items() if address == mac and isinstance(end, _Cable)),
-            None,
-        )
+        for (_vlan, address), end in self._learned.items():
+            if address == mac and isinstance(end, _Cable):
+                return end.path
+        return None
 
 
 class Wire:
@@ -160,34 +171,34 @@ class Wire:
     def __init__(
         self,
         daemons: Daemons,
-        chassis: Sequence[CopyChassis],
-        networks: Mapping[str, tuple[str, Vlan]],
-        parents: Mapping[str, tuple[str, Vlan]],
+        running: Sequence[CopyChassis],
+        networks: Mapping[str, Attachment],
+        parents: Mapping[str, Attachment],
     ) -> None:
-        self.is_busy = daemons.are_busy  # whether packets can still be on their way
-        self.evidence: Optional[Evidence] = None
+        self.is_busy = daemons.are_busy  # whether packets can still be in transit
+        self.watcher: Optional[FlowWatcher] = None
         self._sockets: dict[str, _Socket] = {}  # by path
         self._segments: dict[str, _Segment] = {}  # by port
         self._arrived: deque[tuple[str, bytes]] = deque()
         tunnels = _Segment(switched=True)
         physical: dict[str, _Segment] = defaultdict(lambda: _Segment(switched=True))
-        own = {name: _Segment(switched=False) for one in chassis for name in one.ports}
+        workloads: dict[str, _Segment] = defaultdict(lambda: _Segment(switched=False))
         with ExitStack() as stack:  # a chassis can have ended
             self._selector = stack.enter_context(DefaultSelector())
-            for one in chassis:
-                self._open(one.tunnels, stack).connect(tunnels)
-                for name, path in one.networks.items():
+            for chassis in running:
+                self._open(chassis.tunnels, stack).connect(tunnels)
+                for name, path in chassis.networks.items():
                     self._open(path, stack).connect(physical[name])
-                hosts = {path: self._open(path, stack) for path in {path for path, dummy in one.ports.values()}}
-                for name, (path, number) in one.ports.items():
-                    hosts[path].connect(own[name], number)
+                for name, (path, number) in chassis.ports.items():
+                    shared = self._sockets.get(path) or self._open(path, stack)
+                    shared.connect(workloads[name], number)
             self._stack = stack.pop_all()
-        for name, segment in own.items():
+        for name, segment in workloads.items():
             self._place(name, segment, None)
         for name, (network, vlan) in networks.items():
             self._place(name, physical[network], vlan)
         for name, (parent, vlan) in parents.items():
-            self._place(name, own[parent], vlan)
+            self._place(name, workloads[parent], vlan)
 
     def _open(self, path: str, stack: ExitStack) -> _Socket:
         end = self._sockets[path] = _Socket(path, stack)
@@ -202,9 +213,9 @@ class Wire:
         """Return whether a port also receives frames for others, as in a physical network."""
         return self._segments[port].switched
 
-    def sightings(self) -> list[FlowReport]:
+    def flow_reports(self) -> list[FlowReport]:
         """Wait until each switch responds, and return the frames that its flows have reported since the last call."""
-        return self.evidence.sightings() if self.evidence else []
+        return self.watcher.flow_reports() if self.watcher else []
 
     def send(self, port: str, frame: bytes) -> None:
         """Send a frame from the host at a port. Behind a port with a VLAN, the frame has its tag."""

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Predict through which routers and uplinks the packets of a workload leave OVN, to find the workloads that depend on
-different gateways.
-"""
+"""Predict through which routers and uplinks a workload's packets leave OVN, and so on which gateways it depends."""
 
 from __future__ import annotations
 
@@ -32,7 +30,7 @@ _WORD = re.compile(r"[$\w.:/]+")
 _UNUSUAL = re.compile(r"\.dst|!|inport|pkt\.mark")
 
 
-class WayOut(NamedTuple):
+class ExitPath(NamedTuple):
     """The path of a workload's packets. Workloads with equal paths depend on the same gateways.
 
     :param uplinks: those through which the packets can leave; several for ECMP.
@@ -47,6 +45,14 @@ class WayOut(NamedTuple):
     is_routed: bool = True
 
 
+class _Transit(NamedTuple):
+    """A router that a packet passes, its ports on the path, and the uplink if the packet leaves OVN there."""
+
+    router: Router
+    ports: tuple[str, ...]
+    uplink: Optional[UplinkPort]
+
+
 class _Prefixes(Generic[T]):
     """Values by IP prefix."""
 
@@ -56,15 +62,17 @@ class _Prefixes(Generic[T]):
             with suppress(ValueError):  # OVN ignores such a row
                 network = ip_network(prefix, strict=False)
                 host_bits = network.max_prefixlen - network.prefixlen
-                self._values[network.version, host_bits].setdefault(
-                    int(network.network_address) >> host_bits, []
-                ).append(value)
+                of_length = self._values[network.version, host_bits]
+                of_length.setdefault(int(network.network_address) >> host_bits, []).append(value)
 
     def matches(self, text: str) -> list[tuple[int, T]]:
         """Return the values of the prefixes that contain an address, each with the number of host bits."""
         address = ip_address(text)
-        own = ((bits, values) for (version, bits), values in self._values.items() if version == address.version)
-        return [(bits, value) for bits, values in own for value in values.get(int(address) >> bits, ())]
+        matches = []
+        for (version, host_bits), values in self._values.items():
+            if version == address.version:
+                matches += [(host_bits, value) for value in values.get(int(address) >> host_bits, ())]
+        return matches
 
 
 class _Tables:
@@ -75,23 +83,18 @@ class _Tables:
 
     def __init__(self, router: Router, sets: dict[str, list[str]]) -> None:
         self._router = router
-        self._connected = _Prefixes(
-            (str(address.network), port) for port, own in router.ports.items() for address in own
-        )
+        connected = []
+        for port, addresses in router.ports.items():
+            connected += [(str(address.network), port) for address in addresses]
+        self._connected = _Prefixes(connected)
         self._by_source = _Prefixes((row["ip_prefix"], row) for row in router.routes if row["policy"] == "src-ip")
         self._by_destination = _Prefixes((row["ip_prefix"], row) for row in router.routes if row["policy"] != "src-ip")
-        self._nat = _Prefixes(
-            (row["logical_ip"], (is_distributed(row), router.port_of_nat(row)))
-            for row in router.nat
-            if row["type"] != "dnat"
-        )
-        named = (
-            (word, row)
-            for row in router.policies
-            for sources in _SOURCES.findall(row["match"])
-            for word in _WORD.findall(sources)
-        )
-        self._policies = _Prefixes((prefix, row) for word, row in named for prefix in sets.get(word, [word]))
+        snat = [row for row in router.nat if row["type"] != "dnat"]
+        self._nat = _Prefixes((row["logical_ip"], (is_distributed(row), router.port_of_nat(row))) for row in snat)
+        policies = []
+        for row in router.policies:
+            policies += [(prefix, row) for prefix in _source_prefixes(row["match"], sets)]
+        self._policies = _Prefixes(policies)
 
     def rules(self, source: str) -> list[object]:
         """Return what the router can do differently for a source address."""
@@ -102,31 +105,42 @@ class _Tables:
 
     def hops(self, inport: str, source: str, destination: str) -> list[Hop]:
         """Return the next hops of the best routes, or those of a policy that reroutes all packets of the source."""
-        table = self._router.route_tables.get(inport, "")
-        found: list[tuple[tuple[int, int], Hop]] = [
-            ((bits, 0), (destination, port)) for bits, port in self._connected.matches(destination)
-        ]
-        for order, (routes, address) in enumerate(((self._by_destination, destination), (self._by_source, source)), 1):
-            found += [
-                ((bits, order), (row["nexthop"], row["output_port"]))
-                for bits, row in routes.matches(address)
-                if row["route_table"] == table
-            ]
-        if not found:
+        routed = self._best_routes(inport, source, destination)
+        if not routed:
             return []
         policies = [row for _bits, row in self._policies.matches(source) if not _UNUSUAL.search(row["match"])]
         policy = max(policies, key=lambda row: int(row["priority"]), default=None)
         if policy and policy["action"] == "reroute":
             return [(hop, None) for hop in policy["nexthops"] or [policy["nexthop"]] if hop]
-        best = min(rank for rank, _hop in found)
-        return [hop for rank, hop in found if rank == best]
+        return routed
+
+    def _best_routes(self, inport: str, source: str, destination: str) -> list[Hop]:
+        """Return the next hops for the longest prefix: of a connected network, a destination, or else a source."""
+        table = self._router.route_tables.get(inport, "")
+        by_rank = defaultdict[tuple[int, int], list[Hop]](list)
+        for host_bits, port in self._connected.matches(destination):
+            by_rank[host_bits, 0].append((destination, port))
+        for order, routes in ((1, self._by_destination.matches(destination)), (2, self._by_source.matches(source))):
+            for host_bits, row in routes:
+                if row["route_table"] == table:
+                    by_rank[host_bits, order].append((row["nexthop"], row["output_port"]))
+        return by_rank[min(by_rank)] if by_rank else []
 
 
-class WaysOut:
+def _source_prefixes(match: str, sets: dict[str, list[str]]) -> Iterator[str]:
+    """Yield the addresses and networks with which a match compares the source address."""
+    for sources in _SOURCES.findall(match):
+        for word in _WORD.findall(sources):
+            yield from sets.get(word, [word])
+
+
+class ExitPaths:
     """The paths from workloads to the outside. They only choose the questions: packets give the answers."""
 
     def __init__(self, southbound: Client, network: Network, routers: Routers) -> None:
-        self._southbound, self._network, self._routers = southbound, network, routers
+        self._southbound = southbound
+        self._network = network
+        self._routers = routers
         self._in_front: dict[str, list[Router]] = {}
 
     @cached_property
@@ -134,56 +148,53 @@ class WaysOut:
         sets = {f"${row['name']}": row["addresses"] for row in native_rows(self._southbound, _SETS)[0]}
         return {router.datapath: _Tables(router, sets) for router in self._routers}
 
-    def of(self, workload: Row, source: str, destination: str) -> Optional[WayOut]:
+    def of(self, workload: Row, source: str, destination: str) -> Optional[ExitPath]:
         """Return the path of a packet; `None` if no router of OVN takes it to the outside."""
-        switch, first = workload["datapath"], self._first_port(workload, source, destination)
-        if first is None or any(
-            uplink.port == first["logical_port"] for uplink in self._routers[first["datapath"]].uplinks
-        ):
+        first = self._first_port(workload, source, destination)
+        if first is None or _uplink_at(self._routers[first["datapath"]], first["logical_port"]):
             return None
-        steps = [*self._follow(first, source, destination, ())]
-        uplinks = [uplink for _router, _ports, uplink in steps if uplink]
-        is_routed = bool(uplinks)
+        transits = list(self._follow(first, source, destination, ()))
+        is_routed = any(transit.uplink for transit in transits)
         if not is_routed:
-            steps += self._nearest(switch, source)
-            uplinks = [uplink for _router, _ports, uplink in steps if uplink]
-        gateways = dict.fromkeys(
-            router.gateways[port] for router, ports, _uplink in steps for port in ports if port in router.gateways
-        )
-        rules = frozenset(
-            rule for router, _ports, _uplink in steps for rule in self._tables[router.datapath].rules(source)
-        )
-        return (
-            WayOut(tuple(sorted(set(uplinks), key=lambda uplink: uplink.port)), tuple(gateways), rules, is_routed)
-            if uplinks
-            else None
+            transits += self._nearest(workload["datapath"], source)
+        uplinks = {transit.uplink for transit in transits if transit.uplink}
+        if not uplinks:
+            return None
+
+        gateways = []
+        rules = []
+        for router, ports, _uplink in transits:
+            gateways += [router.gateways[port] for port in ports if port in router.gateways]
+            rules += self._tables[router.datapath].rules(source)
+        return ExitPath(
+            uplinks=tuple(sorted(uplinks, key=lambda uplink: uplink.port)),
+            gateways=tuple(dict.fromkeys(gateways)),
+            rules=frozenset(rules),
+            is_routed=is_routed,
         )
 
     def _first_port(self, workload: Row, source: str, destination: str) -> Optional[Row]:
         """Return the router port to which a workload sends: that of DHCP, or else one in its network."""
-        ports = self._network.routers(workload["datapath"])
+        routers = self._network.routers(workload["datapath"])
         hop = next_hop(self._network.routes.get(workload["logical_port"], {}), destination)
-        by_dhcp = [port for port, own in ports if hop and any(address.ip == hop for address in own)]
-        near = [port for port, own in ports if any(address.is_neighbor(source) for address in own)]
-        return next(iter([*by_dhcp, *near, *(port for port, _own in ports)]), None)
+        for port, addresses in routers:
+            if hop and any(address.ip == hop for address in addresses):
+                return port
+        for port, addresses in routers:
+            if any(address.is_neighbor(source) for address in addresses):
+                return port
+        return routers[0][0] if routers else None
 
-    def _follow(
-        self, inport: Row, source: str, destination: str, passed: tuple[str, ...]
-    ) -> Iterator[tuple[Router, tuple[str, ...], Optional[UplinkPort]]]:
-        """Yield the routers that a packet passes, each with the ports that it passes, and the uplink if it leaves OVN
-        there.
-        """
-        router, name = self._routers[inport["datapath"]], inport["logical_port"]
+    def _follow(self, inport: Row, source: str, destination: str, passed: tuple[str, ...]) -> Iterator[_Transit]:
+        """Yield the routers that a packet passes from a router port on."""
+        router = self._routers[inport["datapath"]]
+        name = inport["logical_port"]
         for hop, output_port in self._tables[router.datapath].hops(name, source, destination):
             port = router.port_to(hop, output_port)
             if port is None or port not in router.ports:
                 continue
             following = self._next_router(port, hop)
-            yield (
-                router,
-                (name, port),
-                None if following else next((uplink for uplink in router.uplinks if uplink.port == port), None),
-            )
+            yield _Transit(router, (name, port), None if following else _uplink_at(router, port))
             if following and following["datapath"] not in passed:
                 yield from self._follow(following, source, destination, (*passed, router.datapath))
 
@@ -192,20 +203,28 @@ class WaysOut:
         peer = self._network.find(self._network.port(port, "router")["options"].get("peer", ""))
         if peer is None or self._network.datapath(peer["datapath"])[1] == "router":
             return peer
-        others = ((row, own) for row, own in self._network.routers(peer["datapath"]) if row["logical_port"] != port)
-        return next(
-            (row for row, own in others if any(hop in (address.ip, link_local(address.mac)) for address in own)), None
-        )
+        for other, addresses in self._network.routers(peer["datapath"]):
+            has_hop = any(hop in (address.ip, link_local(address.mac)) for address in addresses)
+            if has_hop and other["logical_port"] != port:
+                return other
+        return None
 
-    def _nearest(self, switch: str, source: str) -> list[tuple[Router, tuple[str, ...], Optional[UplinkPort]]]:
-        """Return the uplinks of the nearest router that has some for the IP version, as steps.
+    def _nearest(self, switch: str, source: str) -> list[_Transit]:
+        """Return the uplinks of the nearest router that has some for the IP version.
 
         Routes can be missing, or be learned by BGP.
         """
         if switch not in self._in_front:
             self._in_front[switch] = self._routers.in_front_of(switch)
         for router in self._in_front[switch]:
-            found = [uplink for uplink in router.uplinks if ip_address(source).version in uplink.versions]
-            if found:
-                return [(router, (uplink.port,), uplink) for uplink in found]
+            uplinks = [uplink for uplink in router.uplinks if ip_address(source).version in uplink.versions]
+            if uplinks:
+                return [_Transit(router, (uplink.port,), uplink) for uplink in uplinks]
         return []
+
+
+def _uplink_at(router: Router, port: str) -> Optional[UplinkPort]:
+    for uplink in router.uplinks:
+        if uplink.port == port:
+            return uplink
+    return None

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let the gateways of a twin fail, one at a time, and measure which services continue."""
+"""Let the gateways of a copy fail, one at a time, and measure which services continue."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
 from ..._base.program.daemons import DaemonFailed
@@ -51,10 +51,28 @@ class ServiceState:
     is_unknown: bool = False
 
 
-class FailureTest:
-    """The failures of a twin.
+class _Attempt(NamedTuple):
+    """Questions that must all connect to prove that a service works.
 
-    :param hosts: those of the twin, to which the clients in the physical networks are added.
+    :param service: the service itself, or one of its substitutes.
+    """
+
+    service: GatewayService
+    questions: list[Question]
+
+
+class _GatewayPort(NamedTuple):
+    """The port binding of a gateway, the chassis that it is bound to, and the chassis of its HA chassis group."""
+
+    name: str
+    active: Optional[str]
+    candidates: list[str]
+
+
+class FailureTest:
+    """The failures of a copy.
+
+    :param hosts: those of the copy, to which the clients in the physical networks are added.
     :param homes: the chassis of each workload.
     :param taken: addresses that belong to OVN.
     :param far: an address that does not, by IP version.
@@ -64,7 +82,7 @@ class FailureTest:
 
     def __init__(
         self,
-        twin: NetworkCopy,
+        copy: NetworkCopy,
         southbound: Client,
         places: Layout,
         hosts: Mapping[str, list[Host]],
@@ -74,8 +92,15 @@ class FailureTest:
         patience: float,
         inside: Collection[tuple[str, str]],
     ) -> None:
-        self._twin, self._southbound, self._places, self._hosts, self._homes = twin, southbound, places, hosts, homes
-        self._taken, self._far, self._patience, self._inside = taken, far, patience, inside
+        self._copy = copy
+        self._southbound = southbound
+        self._places = places
+        self._hosts = hosts
+        self._homes = homes
+        self._taken = taken
+        self._far = far
+        self._patience = patience
+        self._inside = inside
         self._clients: dict[str, dict[int, str]] = {}  # the addresses of the client behind each port of a router
         self._questions: dict[GatewayService, list[Question]] = {}
         self._before: dict[GatewayService, ServiceState] = {}
@@ -91,25 +116,35 @@ class FailureTest:
         """
         for uplink in dict.fromkeys(service.uplink for service in services):
             self._clients[uplink.port] = self._client(uplink)
-        possible = {service: self._possible(service) for service in services}
-        found = {service: ServiceState(service) for service in services}
-        for first, last in ((0, 1), (1, None)):
-            asked = [
-                (service, *attempt)
-                for service, some in possible.items()
-                if not found[service].answers
-                for attempt in some[first:last]
-            ]
-            for (service, chosen, questions), answer in zip(
-                asked, self._ask_all(self._examine, [questions for _service, _chosen, questions in asked])
-            ):
-                if not found[service].answers and (answer.connects or not first):
-                    found[service], self._questions[chosen] = (
-                        self._outcome(chosen, answer) if answer.connects else judge(chosen, answer),
-                        questions,
-                    )
-        self._before = {outcome.service: outcome for outcome in found.values() if outcome.answers}
-        return [*found.values()]
+        attempts = {service: self._attempts(service) for service in services}
+        states = {service: ServiceState(service) for service in services}
+
+        first_attempts = {service: possible[:1] for service, possible in attempts.items()}
+        for service, attempt, answer in self._try(first_attempts):
+            self._questions[attempt.service] = attempt.questions
+            if answer.connects:
+                states[service] = self._state(attempt.service, answer)
+            else:
+                states[service] = judge(attempt.service, answer)
+
+        others = {service: possible[1:] for service, possible in attempts.items() if not states[service].answers}
+        for service, attempt, answer in self._try(others):
+            if answer.connects and not states[service].answers:
+                self._questions[attempt.service] = attempt.questions
+                states[service] = self._state(attempt.service, answer)
+
+        self._before = {state.service: state for state in states.values() if state.answers}
+        return list(states.values())
+
+    def _try(
+        self, attempts: Mapping[GatewayService, list[_Attempt]]
+    ) -> list[tuple[GatewayService, _Attempt, ConversationResult]]:
+        """Make all attempts at once, and return each with its service and its answer."""
+        asked = []
+        for service, of_service in attempts.items():
+            asked += [(service, attempt) for attempt in of_service]
+        answers = self._ask_all(self._examine, [attempt.questions for _service, attempt in asked])
+        return [(service, attempt, answer) for (service, attempt), answer in zip(asked, answers)]
 
     def test(self, failure: Failure) -> list[ServiceState]:
         """Let a chassis fail or lose a network, and return what happens to the services.
@@ -119,45 +154,51 @@ class FailureTest:
         chassis, network = failure
         services = [*self._before]
         if network:
-            self._twin.lose_network(chassis, network)
+            self._copy.lose_network(chassis, network)
         else:
-            self._twin.stop_chassis(chassis)
-            # A workload that fails itself says nothing about the path to the outside, if there is another one behind
-            # the router.
-            lost = [
-                service for service in services if not service.address and self._homes[service.workloads[0]] == chassis
-            ]
-            others = {service.uplink.router for service in services if not service.address and service not in lost}
-            services = [service for service in services if service not in lost or service.uplink.router not in others]
-        found = self._wait(services, failure)
-        for outcome in found:
-            if not outcome.answers:
-                outcome.reason = self._reason(outcome, failure)
+            self._copy.stop_chassis(chassis)
+            services = self._without_lost_senders(services, chassis)
+        states = self._wait(services, failure)
+        for state in states:
+            if state.answers:
+                self._behind_host(state)
             else:
-                self._behind_host(outcome)
+                state.reason = self._reason(state, failure)
         if network:
-            self._twin.regain_network(chassis, network)
+            self._copy.regain_network(chassis, network)
         else:
-            self._twin.continue_chassis(chassis)
+            self._copy.continue_chassis(chassis)
         self._restore()
-        return found
+        return states
 
-    def _behind_host(self, outcome: ServiceState) -> None:
+    def _without_lost_senders(self, services: list[GatewayService], chassis: str) -> list[GatewayService]:
+        """Leave out the workloads on a failed chassis if their router has others.
+
+        They say nothing about its path to the outside.
+        """
+        outbound = [service for service in services if not service.address]
+        lost = [service for service in outbound if self._homes[service.workloads[0]] == chassis]
+        with_others = {service.uplink.router for service in outbound if service not in lost}
+        return [service for service in services if service not in lost or service.uplink.router not in with_others]
+
+    def _behind_host(self, state: ServiceState) -> None:
         """Correct a service that has left an uplink through the host.
 
-        The twin has one physical network for all chassis, and no host with addresses.
+        The copy has one physical network for all chassis, and no host with addresses.
         """
-        service, old, new = outcome.service, self._before[outcome.service].gateway, outcome.gateway
+        service = state.service
+        old = self._before[state.service].gateway
+        new = state.gateway
         if old == new or not any((chassis, service.uplink.physical) in self._inside for chassis in (old, new)):
             return
-        outcome.answers = not service.address
+        state.answers = not service.address
         if service.address:
-            outcome.reason = (
+            state.reason = (
                 f"{service.uplink.physical} goes through the host, "
                 f"so clients must change from the address of {old} to that of {new}"
             )
         else:
-            outcome.reason = f"open connections break, since packets now leave with the address of {new}"
+            state.reason = f"open connections break, since packets now leave with the address of {new}"
 
     def _wait(self, services: Sequence[GatewayService], failure: Failure) -> list[ServiceState]:
         """Ask until OVN has noticed the failure and all services answer, or until time is up.
@@ -166,34 +207,36 @@ class FailureTest:
         """
         # Without BFD sessions to next hops, OVN never notices that a physical network is lost.
         patience = 0.0 if failure.network and not native_rows(self._southbound, _SESSIONS)[0] else self._patience
-        start, found, was_noticed = time.monotonic(), dict[GatewayService, ServiceState](), bool(failure.network)
+        start = time.monotonic()
+        states: dict[GatewayService, ServiceState] = {}
+        was_noticed = bool(failure.network)
         while services:
-            is_noticed = bool(failure.network) or self._twin.has_noticed()
+            is_noticed = bool(failure.network) or self._copy.has_noticed()
             waited = time.monotonic() - start
-            seconds = waited if found else 0.0
+            seconds = waited if states else 0.0
             for service, answer in zip(services, self._ask(services)):
-                if not (answer.connects and service in found and found[service].answers):
-                    outcome = found[service] = self._outcome(service, answer, seconds)
-                    # A failover can end before the first probe does. A service that has left the chassis was still
-                    # interrupted.
-                    if (
-                        outcome.answers
-                        and not outcome.seconds
-                        and self._before[service].gateway == failure.chassis != outcome.gateway
-                    ):
-                        outcome.seconds = max(round(time.monotonic() - start, 1), 0.1)
-            if waited >= patience + (0 if was_noticed else RETURN) or (
-                is_noticed and all(outcome.answers for outcome in found.values())
-            ):
+                still_answers = answer.connects and service in states and states[service].answers
+                if not still_answers:
+                    states[service] = self._state(service, answer, seconds)
+                    self._note_quick_failover(states[service], failure, start)
+            if waited >= (patience if was_noticed else patience + RETURN):
+                break
+            if is_noticed and all(state.answers for state in states.values()):
                 break
             was_noticed = is_noticed
-        return [*found.values()]
+        return list(states.values())
+
+    def _note_quick_failover(self, state: ServiceState, failure: Failure, start: float) -> None:
+        """Give a service that has left the failed chassis an interruption, even if it ended before the first probe."""
+        has_moved = self._before[state.service].gateway == failure.chassis and state.gateway != failure.chassis
+        if state.answers and has_moved and not state.seconds:
+            state.seconds = max(round(time.monotonic() - start, 1), 0.1)
 
     def _ask(self, services: Iterable[GatewayService]) -> list[ConversationResult]:
-        return self._ask_all(self._twin.ask_at_once, [self._questions[service] for service in services])
+        return self._ask_all(self._copy.ask_at_once, [self._questions[service] for service in services])
 
     def _examine(self, hosts: Mapping[str, list[Host]], questions: Sequence[Question]) -> list[ConversationResult]:
-        return [answer for (answer,) in self._twin.examine(hosts, questions, each_way=False)]
+        return [answer for (answer,) in self._copy.examine(hosts, questions, each_path=False)]
 
     def _ask_all(
         self, ask: Callable[..., list[ConversationResult]], groups: Sequence[Sequence[Question]]
@@ -205,58 +248,67 @@ class FailureTest:
     def _restore(self) -> None:
         """Wait until each service answers through the same gateway as before the failure."""
         end = time.monotonic() + RETURN
-        self._twin.ask(self._hosts, [])  # until the chassis know each other again
-        while not all(
-            answer.connects and self._gateway(one.service) == one.gateway
-            for one, answer in zip(self._before.values(), self._ask(self._before))
-        ):
+        self._copy.ask(self._hosts, [])  # until the chassis know each other again
+        while not self._works_as_before():
             if time.monotonic() > end:
                 raise DaemonFailed("the gateways do not work as before, although the failure is over")
 
-    def _reason(self, outcome: ServiceState, failure: Failure) -> str:
-        """Return why a service has ended."""
-        service, (failed, lost) = outcome.service, failure
-        if lost:
-            is_gateway = self._before[service].gateway == failed
-            return (
-                f"{failed} stays the gateway, since OVN does not check physical networks"
-                if is_gateway
-                else outcome.reason
-            )
-        if {self._homes.get(name) for name in service.workloads} == {failed}:
-            return f"the workload is on {failed}"
-        chassis, ports, groups, members = native_rows(self._southbound, _CHASSIS, _BOUND, HA_GROUPS, HA_CHASSIS)
-        names, rows = {row["_uuid"]: row["name"] for row in chassis}, {row["_uuid"]: row for row in members}
-        left = {place.name: place.networks for place in self._places.chassis if place.name != failed}
-        for port in (row for row in ports if row["logical_port"] in service.gateways):
-            active = names.get(port["chassis"] or "")
-            gateways = [
-                one["name"]
-                for group in groups
-                if group["_uuid"] == port["ha_chassis_group"]
-                for one in candidates(group, rows, names)
-            ]
-            if active == failed and not left.keys() & gateways:
-                is_spread = len(self._questions[service]) > 1
-                return (
-                    f"ECMP still uses the route through {failed}"
-                    if is_spread
-                    else "the router has no other gateway chassis"
-                )
-            if len(left) == 1 and len(gateways) > 1:
-                return (
-                    f"{next(iter(left))} is the only chassis left, "
-                    "and stops since it assumes that it has lost its own links; use a third chassis"
-                )
-            if (
-                active in left
-                and port["logical_port"].removeprefix("cr-") == service.uplink.port
-                and service.uplink.physical not in left[active]
-            ):
-                return f"{active} is now the gateway, and has no bridge for {service.uplink.physical}"
-        return outcome.reason
+    def _works_as_before(self) -> bool:
+        for before, answer in zip(self._before.values(), self._ask(self._before)):
+            if not answer.connects or self._gateway(before.service) != before.gateway:
+                return False
+        return True
 
-    def _outcome(self, service: GatewayService, answer: ConversationResult, seconds: float = 0.0) -> ServiceState:
+    def _reason(self, state: ServiceState, failure: Failure) -> str:
+        """Return why a service has ended."""
+        service = state.service
+        if failure.network:
+            if self._before[service].gateway == failure.chassis:
+                return f"{failure.chassis} stays the gateway, since OVN does not check physical networks"
+            return state.reason
+        if {self._homes.get(name) for name in service.workloads} == {failure.chassis}:
+            return f"the workload is on {failure.chassis}"
+        for port in self._gateway_ports(service):
+            reason = self._why_no_failover(service, port, failure.chassis)
+            if reason:
+                return reason
+        return state.reason
+
+    def _gateway_ports(self, service: GatewayService) -> list[_GatewayPort]:
+        """Return the gateways of a service as they are now."""
+        chassis, bindings, groups, members = native_rows(self._southbound, _CHASSIS, _BOUND, HA_GROUPS, HA_CHASSIS)
+        names = {row["_uuid"]: row["name"] for row in chassis}
+        groups_by_uuid = {row["_uuid"]: row for row in groups}
+        members_by_uuid = {row["_uuid"]: row for row in members}
+        ports = []
+        for row in bindings:
+            if row["logical_port"] not in service.gateways:
+                continue
+            group = groups_by_uuid.get(row["ha_chassis_group"])
+            entries = candidates(group, members_by_uuid, names) if group else []
+            active = names.get(row["chassis"] or "")
+            ports.append(_GatewayPort(row["logical_port"], active, [entry["name"] for entry in entries]))
+        return ports
+
+    def _why_no_failover(self, service: GatewayService, port: _GatewayPort, failed: str) -> str:
+        """Return why a gateway does not work after a chassis has failed; empty if nothing is known."""
+        running = {place.name: place.networks for place in self._places.chassis if place.name != failed}
+        if port.active == failed and running.keys().isdisjoint(port.candidates):
+            if len(self._questions[service]) > 1:
+                return f"ECMP still uses the route through {failed}"
+            return "the router has no other gateway chassis"
+        if len(running) == 1 and len(port.candidates) > 1:
+            (last,) = running
+            return (
+                f"{last} is the only chassis left, "
+                "and stops since it assumes that it has lost its own links; use a third chassis"
+            )
+        is_uplink = port.name.removeprefix("cr-") == service.uplink.port
+        if is_uplink and port.active in running and service.uplink.physical not in running[port.active]:
+            return f"{port.active} is now the gateway, and has no bridge for {service.uplink.physical}"
+        return ""
+
+    def _state(self, service: GatewayService, answer: ConversationResult, seconds: float = 0.0) -> ServiceState:
         if not answer.connects:
             return ServiceState(service, reason=answer.doubt or answer.reason)
         return ServiceState(service, True, round(seconds, 1), self._gateway(service))
@@ -264,56 +316,81 @@ class FailureTest:
     def _gateway(self, service: GatewayService) -> Optional[str]:
         """Return the chassis through which a service has answered.
 
-        One chassis of the twin can have the workloads of several.
+        One chassis of the copy can have the workloads of several.
         """
-        found = (self._twin.sender(self._places.others.get(port, port), mac) for port, mac in service.exits)
-        chassis = next(filter(None, found), None)
-        here = [
-            name
-            for place in self._places.chassis
-            if place.name == chassis
-            for name in place.ports
-            if name in service.workloads
-        ]
-        return self._homes[here[0]] if here else chassis
+        chassis = self._last_sender(service)
+        for place in self._places.chassis:
+            if place.name != chassis:
+                continue
+            for port in place.ports:
+                if port in service.workloads:
+                    return self._homes[port]
+        return chassis
+
+    def _last_sender(self, service: GatewayService) -> Optional[str]:
+        """Return the chassis of the copy that has last sent packets of a service into a physical network."""
+        for localnet, mac in service.exits:
+            chassis = self._copy.sender(self._places.host_port(localnet), mac)
+            if chassis:
+                return chassis
+        return None
 
     def _port(self, uplink: UplinkPort) -> str:
-        return self._places.others.get(uplink.localnet, uplink.localnet)
+        return self._places.host_port(uplink.localnet)
 
     def _client(self, uplink: UplinkPort) -> dict[int, str]:
         """Add a host outside that uses the router as its gateway, and return its addresses by IP version.
 
         For a full network, it is far away.
         """
-        port, interfaces, found = self._port(uplink), list[str](), dict[int, str]()
+        port = self._port(uplink)
         hosts = self._hosts[port]
-        taken = {*self._taken, *(address for host in hosts for address in host.own)}
+        taken = set(self._taken)
+        for host in hosts:
+            taken.update(host.own)
         routers = [address for address in uplink.addresses if address.network is not None and not address.is_link_local]
+        interfaces = []
+        by_version: dict[int, str] = {}
         for router in routers:
             network = router.network
-            free = next(
-                (str(network[-index]) for index in range(2, network.size) if str(network[-index]) not in taken), None
-            )
-            interfaces += [f"{free}/{network.prefixlen}"] if free else []
-            found.setdefault(network.version, free or self._far.get(network.version, ""))
+            free = _last_free(network, taken)
+            if free:
+                interfaces.append(f"{free}/{network.prefixlen}")
+            by_version.setdefault(network.version, free or self._far.get(network.version, ""))
         number = len(self._clients)
-        mac, gateways = f"0e:02:00:00:{number >> 8:02x}:{number & 255:02x}", [str(router.ip) for router in routers]
-        hosts.append(Host(mac, interfaces, gateways, self._places.networks[port][1]))
-        return found
+        mac = f"0e:02:00:00:{number >> 8:02x}:{number & 255:02x}"
+        hosts.append(Host(mac, interfaces, [str(router.ip) for router in routers], self._places.networks[port].vlan))
+        return by_version
 
-    def _possible(self, service: GatewayService) -> list[tuple[GatewayService, list[Question]]]:
-        """Return the ways in which a service or a substitute can prove that it works, each with the questions that must
-        all connect.
-        """
+    def _attempts(self, service: GatewayService) -> list[_Attempt]:
+        """Return how a service or a substitute can prove that it works, the best attempt first."""
         client = self._clients[service.uplink.port].get(service.version)
+        attempts = []
         if service.address:
-            return [
-                (service, [Question(self._port(service.uplink), client, service.address, *request)])
-                for request in service.requests
-            ]
-        return [
-            (one, [Question(one.workloads[0], None, to, *request) for to in destinations])
-            for destinations in filter(None, (service.destinations, [client] if client else []))
-            for one in (service, *service.substitutes)
-            for request in service.requests
-        ]
+            for protocol, port in service.requests:
+                question = Question(self._port(service.uplink), client, service.address, protocol, port)
+                attempts.append(_Attempt(service, [question]))
+            return attempts
+        if service.destinations:
+            attempts += _outbound_attempts(service, service.destinations)
+        if client:
+            attempts += _outbound_attempts(service, [client])
+        return attempts
+
+
+def _outbound_attempts(service: GatewayService, destinations: Sequence[str]) -> list[_Attempt]:
+    attempts = []
+    for sender in (service, *service.substitutes):
+        for protocol, port in service.requests:
+            questions = [Question(sender.workloads[0], None, to, protocol, port) for to in destinations]
+            attempts.append(_Attempt(sender, questions))
+    return attempts
+
+
+def _last_free(network: Any, taken: Collection[str]) -> Optional[str]:
+    """Return the highest host address of a `netaddr.IPNetwork` that is not taken."""
+    for index in range(2, network.size):
+        address = str(network[-index])
+        if address not in taken:
+            return address
+    return None

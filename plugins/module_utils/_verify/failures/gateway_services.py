@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the services of a network whose packets pass a gateway: floating IPs, load balancers, and the path of workloads
-to the outside.
-"""
+"""Find the services whose packets pass a gateway: floating IPs, load balancers, and outbound paths of workloads."""
 
 from __future__ import annotations
 
@@ -13,19 +11,21 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from ipaddress import ip_address, ip_network
 from itertools import chain
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from ..._base.addresses import host, is_address, split_endpoint
 from ..._base.ovsdb.client import Client
-from ..._ovn.graph import names as _names
-from ..._ovn.graph.names import WORKLOAD, Names
+from ..._ovn.graph.names import LOAD_BALANCER, WORKLOAD, Names
 from ..._ovn.graph.ports import GROUPS, Network, Row
 from ..._ovn.graph.routers import Router, Routers, UplinkPort, is_distributed
 from ..._ovn.southbound.read import native_rows
-from .exit_paths import WayOut, WaysOut
+from .exit_paths import ExitPath, ExitPaths
 from .open_ports import OpenPorts, Request
 
-FLOATING_IP, LOAD_BALANCER, OUTBOUND = "floating_ip", "load_balancer", "outbound"
+# the kinds of services
+_FLOATING = "floating_ip"
+_BALANCED = "load_balancer"
+_OUTBOUND = "outbound"
 # reserved for examples and tests
 _FAR = ("203.0.113.254", "198.51.100.254", "192.0.2.254", "198.19.255.254", "2001:db8:ffff:ffff::fffe")
 _SPREAD = 12  # destinations for each route of ECMP: all of them miss a route with a probability below 1 in 100,000
@@ -70,7 +70,7 @@ class _Senders(NamedTuple):
     :param source: the address of the first one.
     """
 
-    way: WayOut
+    path: ExitPath
     source: str
     ports: list[Row]
 
@@ -94,77 +94,69 @@ class GatewayServices:
         homes: Mapping[str, str],
         gateways: Collection[str],
     ) -> None:
-        self._network, self._homes, self._gateways = network, homes, gateways
+        self._network = network
+        self._homes = homes
+        self._gateways = gateways
         self._routers = Routers(network)
-        self._ways = WaysOut(southbound, network, self._routers)
-        self._owners = defaultdict[str, list[Row]](list)
-        for row in network.load():
-            for ip in (
-                [row["options"]["virtual-ip"]]
-                if row["type"] == "virtual"
-                else [address.ip for address in network.addresses(row) if address.ip]
-            ):
-                self._owners[ip].append(row)
+        self._paths = ExitPaths(southbound, network, self._routers)
+        self._owners = _ports_by_address(network)
         names = Names(northbound)
-        balancers, ports = names.rows(_names.LOAD_BALANCER), names.rows(WORKLOAD)
-        self._backends = defaultdict[str, list[str]](list)
-        for vip, backends in chain.from_iterable(row["vips"].items() for row in balancers):
-            self._backends[host(vip)] += map(host, backends.split(","))
-        self._groups = defaultdict[str, set[str]](set)
-        for group in native_rows(southbound, GROUPS)[0]:
-            for name in group["ports"]:
-                self._groups[name].add(group["name"])
-        # OpenStack has names of its own.
-        self._titles = {row["name"]: row["external_ids"].get("neutron:port_name") for row in ports}
-        self._titles |= {router.name: router.external_ids.get("neutron:router_name") for router in self._routers}
-        self._titles |= names.of_ports
-        self._balancers = {
-            row["_uuid"]: names.label(_names.LOAD_BALANCER, row)
-            for rows in names.named(_names.LOAD_BALANCER).values()
-            for row in rows
-        }
+        self._backends = _backends_by_address(names.rows(LOAD_BALANCER))
+        self._groups = _groups_by_port(southbound)
+        self._titles = _titles(names, self._routers)
+        self._balancers: dict[str, str] = {}  # the names that users have given, by uuid
+        for row in chain.from_iterable(names.named(LOAD_BALANCER).values()):
+            self._balancers[row["_uuid"]] = names.label(LOAD_BALANCER, row)
         self._open = OpenPorts(northbound)
         # those of OVN
-        self.addresses = {
-            *self._owners,
-            *(row["external_ip"] for router in self._routers for row in router.nat),
-            *self._backends,
-        }
+        self.addresses = {*self._owners, *self._backends}
+        for router in self._routers:
+            self.addresses.update(row["external_ip"] for row in router.nat)
         # in no network of OVN, by IP version
         self.far: dict[int, str] = {ip_address(ip).version: ip for ip in reversed(_FAR) if self._is_free(ip)}
 
     def find(self) -> list[GatewayService]:
         """Return all services. Those of each router and kind take turns, so that the first ones have some of each."""
-        found = defaultdict[tuple[str, str], list[GatewayService]](list)
+        by_router_and_kind = defaultdict[tuple[str, str], list[GatewayService]](list)
         for service in chain(self._inbound(), self._outbound()):
-            found[service.uplink.router, service.kind].append(service)
-        ordered = (sorted(some, key=lambda service: (service.is_repetition, service.title)) for some in found.values())
-        ranked = [(rank, service.router, service) for some in ordered for rank, service in enumerate(some)]
-        return [service for _rank, _router, service in sorted(ranked, key=lambda entry: entry[:2])]
+            by_router_and_kind[service.uplink.router, service.kind].append(service)
+        turns: list[tuple[int, GatewayService]] = []
+        for services in by_router_and_kind.values():
+            services.sort(key=lambda service: (service.is_repetition, service.title))
+            turns += enumerate(services)
+        turns.sort(key=lambda turn: (turn[0], turn[1].router))
+        return [service for _turn, service in turns]
 
     def _is_free(self, ip: str) -> bool:
         return ip not in self.addresses and not any(ip in subnet for subnet in self._routers.subnets)
 
     def _service(
-        self, kind: str, what: str, uplink: UplinkPort, workloads: Sequence[str], **more: Any
+        self,
+        kind: str,
+        what: str,
+        uplink: UplinkPort,
+        workloads: Sequence[str],
+        version: int,
+        address: Optional[str] = None,
     ) -> GatewayService:
-        router, titles = self._routers[uplink.router], [*map(self._title, workloads)]
-        names = frozenset(
-            {router.name, self._title(router.name), *workloads, *titles, more.get("address") or router.name}
-        )
-        own = {
-            "gateways": (router.gateways.get(uplink.port, uplink.port),),
-            "exits": (_exit(uplink),),
-            "requests": self._open.requests(workloads),
-        }
+        """Return a service whose packets pass one uplink, with the requests that the ACLs of its workloads allow."""
+        router = self._routers[uplink.router]
+        titles = [self._title(name) for name in workloads]
+        names = {router.name, self._title(router.name), *workloads, *titles}
+        if address:
+            names.add(address)
         return GatewayService(
-            kind,
-            f"{what} ({', '.join(titles) or 'no workload'})",
-            names,
-            router.name,
-            uplink,
-            tuple(workloads),
-            **{**own, **more},
+            kind=kind,
+            title=f"{what} ({', '.join(titles) or 'no workload'})",
+            names=frozenset(names),
+            router=router.name,
+            uplink=uplink,
+            workloads=tuple(workloads),
+            version=version,
+            gateways=(router.gateways.get(uplink.port, uplink.port),),
+            exits=(_exit(uplink),),
+            requests=self._open.requests(workloads),
+            address=address,
         )
 
     def _title(self, name: str) -> str:
@@ -179,53 +171,65 @@ class GatewayServices:
 
     def _floating(self, router: Router, behind: Collection[str]) -> Iterator[GatewayService]:
         for row in router.nat:
-            address, inner = row["external_ip"], row["logical_ip"]
-            if row["type"] == "dnat_and_snat" and is_address(address):
-                uplink, workloads = (
-                    _uplink(router, router.port_of_nat(row), address),
-                    self._workloads(behind, inner, *self._backends.get(inner, ())),
-                )
-                exits = ((uplink.localnet, row["external_mac"]),) if is_distributed(row) else ()
-                more = {"address": address, "version": ip_address(address).version, "exits": (*exits, _exit(uplink))}
-                yield self._service(FLOATING_IP, f"floating IP {address}", uplink, workloads, **more)
+            address = row["external_ip"]
+            if row["type"] != "dnat_and_snat" or not is_address(address):
+                continue
+            uplink = _uplink(router, router.port_of_nat(row), address)
+            workloads = self._workloads(behind, row["logical_ip"], *self._backends.get(row["logical_ip"], ()))
+            version = ip_address(address).version
+            service = self._service(_FLOATING, f"floating IP {address}", uplink, workloads, version, address)
+            if is_distributed(row):
+                service = replace(service, exits=((uplink.localnet, row["external_mac"]), *service.exits))
+            yield service
 
     def _balanced(self, router: Router, behind: Collection[str]) -> Iterator[GatewayService]:
-        inside = self._routers.subnets - {
-            one.network.cidr for uplink in router.uplinks for one in uplink.addresses if one.network is not None
-        }
+        inside = set(self._routers.subnets)
+        for uplink in router.uplinks:
+            inside -= {address.network.cidr for address in uplink.addresses if address.network is not None}
         for row in router.balancers:
-            protocol, own = row["protocol"] or "tcp", [*filter(None, [self._balancers.get(row["_uuid"])])]
-            for vip, backends in row["vips"].items():
-                address, port = split_endpoint(vip)
+            for vip in row["vips"]:
+                address, _port = split_endpoint(vip)
                 if is_address(address) and not any(address in subnet for subnet in inside):
-                    what = " ".join(["load balancer", *own, f"{vip}{'' if protocol == 'tcp' else f'/{protocol}'}"])
-                    workloads = self._workloads(behind, *map(host, backends.split(",")))
-                    more = {
-                        "address": address,
-                        "version": ip_address(address).version,
-                        **({"requests": ((protocol, int(port)),)} if port else {}),
-                    }
-                    service = self._service(
-                        LOAD_BALANCER, what, _uplink(router, router.port_to(address), address), workloads, **more
-                    )
-                    yield replace(service, names=service.names.union(own))
+                    yield self._of_balancer(router, behind, row, vip)
+
+    def _of_balancer(self, router: Router, behind: Collection[str], balancer: Row, vip: str) -> GatewayService:
+        address, port = split_endpoint(vip)
+        protocol = balancer["protocol"] or "tcp"
+        name = self._balancers.get(balancer["_uuid"])
+        what = f"load balancer {name} {vip}" if name else f"load balancer {vip}"
+        if protocol != "tcp":
+            what += f"/{protocol}"
+        uplink = _uplink(router, router.port_to(address), address)
+        workloads = self._workloads(behind, *map(host, balancer["vips"][vip].split(",")))
+        service = self._service(_BALANCED, what, uplink, workloads, ip_address(address).version, address)
+        if port:
+            service = replace(service, requests=((protocol, int(port)),))
+        if name:
+            service = replace(service, names=service.names | {name})
+        return service
 
     def _workloads(self, behind: Collection[str], *addresses: str) -> list[str]:
         """Return the workload ports behind a router that have one of the addresses."""
-        rows = [row for address in addresses for row in self._owners.get(address, ()) if row["datapath"] in behind]
-        return [*dict.fromkeys(row["logical_port"] for row in rows if row["type"] in ("", "virtual"))]
+        names = []
+        for address in addresses:
+            for row in self._owners.get(address, ()):
+                if row["datapath"] in behind and row["type"] in ("", "virtual"):
+                    names.append(row["logical_port"])
+        return list(dict.fromkeys(names))
 
     def _outbound(self) -> Iterator[GatewayService]:
-        """Return a service for each path to the outside, and for each uplink with a gateway that only leads to certain
-        networks.
-        """
-        groups, known = self._senders(), set[tuple[WayOut, int]]()
+        """Yield a service for each path to the outside, and for each gateway that only leads to certain networks."""
+        groups = self._senders()
+        known = set[tuple[ExitPath, int]]()
         for senders in groups:
-            destinations = self._spread(self.far[senders.version], len(senders.way.uplinks))
+            destinations = self._spread(self.far[senders.version], len(senders.path.uplinks))
             for service in self._from(senders, "the outside", destinations):
-                yield replace(service, is_repetition=(senders.way, senders.version) in known)
-            known.add((senders.way, senders.version))
-        used = {uplink for senders in groups for uplink in senders.way.uplinks[: None if senders.way.is_routed else 1]}
+                yield replace(service, is_repetition=(senders.path, senders.version) in known)
+            known.add((senders.path, senders.version))
+        used: set[UplinkPort] = set()
+        for senders in groups:
+            uplinks = senders.path.uplinks
+            used.update(uplinks if senders.path.is_routed else uplinks[:1])
         for router in self._routers:
             for uplink in router.uplinks:
                 if uplink not in used and uplink.port in router.gateways:
@@ -233,78 +237,79 @@ class GatewayServices:
 
     def _senders(self) -> list[_Senders]:
         """Return the workloads by switch, IP version and path."""
-        found: dict[tuple[str, int, WayOut], _Senders] = {}
+        groups: dict[tuple[str, int, ExitPath], _Senders] = {}
         for name in sorted(self._homes):
             port = self._network.port(name, "only")
-            sources = {own.version: own.ip for own in reversed(self._network.addresses(port)) if not own.is_link_local}
+            routable = [address for address in self._network.addresses(port) if not address.is_link_local]
+            first_by_version = {address.version: address.ip for address in reversed(routable)}
             for version, far in self.far.items():
-                source = sources.get(version)
-                if source and (way := self._ways.of(port, source, far)):
-                    found.setdefault((port["datapath"], version, way), _Senders(way, source, [])).ports.append(port)
-        return [*found.values()]
+                source = first_by_version.get(version)
+                if not source:
+                    continue
+                path = self._paths.of(port, source, far)
+                if path:
+                    senders = groups.setdefault((port["datapath"], version, path), _Senders(path, source, []))
+                    senders.ports.append(port)
+        return list(groups.values())
 
     def _spread(self, far: str, routes: int) -> list[str]:
         """Return enough destinations to use each route."""
-        addresses = (
-            str(ip_address(far) - offset) for offset in range(1 if routes == 1 else min(_SPREAD * routes, 250))
-        )
-        return [*filter(self._is_free, addresses)]
+        count = 1 if routes == 1 else min(_SPREAD * routes, 250)
+        addresses = [str(ip_address(far) - offset) for offset in range(count)]
+        return [address for address in addresses if self._is_free(address)]
 
     def _through(self, router: Router, uplink: UplinkPort, groups: Sequence[_Senders]) -> list[GatewayService]:
         """Return the service for the first workloads whose packets to a network behind an uplink pass it."""
-        routed = list[str]()
-        for route in router.routes:
-            if route["policy"] != "src-ip" and router.port_to(route["nexthop"], route["output_port"]) == uplink.port:
-                with suppress(ValueError):  # OVN ignores such a route
-                    routed.append(str(next(iter(ip_network(route["ip_prefix"], strict=False).hosts()))))
+        routed = _routed_through(router, uplink)
+        of_uplink = [address.ip for address in uplink.addresses if address.ip and not address.is_link_local]
         behind = set(self._routers.behind(router))
-        for to in [*routed, *(own.ip for own in uplink.addresses if own.ip and not own.is_link_local)]:
+        for to in routed + of_uplink:
             for senders in groups:
                 port = senders.ports[0]
-                way = (
-                    self._ways.of(port, senders.source, to)
-                    if port["datapath"] in behind and senders.version == ip_address(to).version
-                    else None
-                )
-                if way and way.is_routed and way.uplinks == (uplink,):
-                    return [
-                        *self._from(
-                            senders._replace(way=way),
-                            self._network.datapath(uplink.switch)[0],
-                            [to] if to in routed else [],
-                        )
-                    ]
+                if port["datapath"] not in behind or senders.version != ip_address(to).version:
+                    continue
+                path = self._paths.of(port, senders.source, to)
+                if path and path.is_routed and path.uplinks == (uplink,):
+                    switch_name = self._network.datapath(uplink.switch)[0]
+                    destinations = [to] if to in routed else []
+                    return list(self._from(senders._replace(path=path), switch_name, destinations))
         return []
 
     def _from(self, senders: _Senders, where: str, destinations: Sequence[str]) -> Iterator[GatewayService]:
         """Return the service for a workload that is not on a gateway, or else for one on each of two gateways."""
-        places = defaultdict[Optional[str], list[str]](list)
-        for name in (port["logical_port"] for port in senders.ports):
-            places[self._homes[name] if self._homes[name] in self._gateways else None].append(name)
-        way, (uplink, *_others) = senders.way, senders.way.uplinks
-        router = self._routers[uplink.router]
-        what = f"{self._title(router.name)} to {where}{' over IPv6' if senders.version == 6 else ''}"
-        more = {"version": senders.version, "gateways": way.gateways, "destinations": tuple(destinations)}
-        for names in [places[None]] if None in places else [*places.values()][:2]:
-            first, *others = (
-                self._service(
-                    OUTBOUND,
-                    what,
-                    uplink,
-                    [name],
-                    exits=(*self._own_exits(router, name), *map(_exit, (*way.uplinks, *router.uplinks))),
-                    **more,
-                )
-                for name in self._diverse(names)[: 1 + _SUBSTITUTES]
-            )
+        elsewhere = []
+        on_gateways = defaultdict[str, list[str]](list)
+        for port in senders.ports:
+            name = port["logical_port"]
+            if self._homes[name] in self._gateways:
+                on_gateways[self._homes[name]].append(name)
+            else:
+                elsewhere.append(name)
+        groups = [elsewhere] if elsewhere else list(on_gateways.values())[:2]
+        for names in groups:
+            chosen = self._diverse(names)[: 1 + _SUBSTITUTES]
+            first, *others = (self._of_sender(name, senders, where, destinations) for name in chosen)
             yield replace(first, substitutes=tuple(others))
+
+    def _of_sender(self, workload: str, senders: _Senders, where: str, destinations: Sequence[str]) -> GatewayService:
+        path = senders.path
+        uplink = path.uplinks[0]
+        router = self._routers[uplink.router]
+        what = f"{self._title(router.name)} to {where}"
+        if senders.version == 6:
+            what += " over IPv6"
+        exits = self._own_exits(router, workload) + [_exit(each) for each in (*path.uplinks, *router.uplinks)]
+        service = self._service(_OUTBOUND, what, uplink, [workload], senders.version)
+        return replace(service, gateways=path.gateways, exits=tuple(exits), destinations=tuple(destinations))
 
     def _own_exits(self, router: Router, workload: str) -> list[tuple[str, str]]:
         """Return where the packets of a workload's distributed floating IPs leave."""
-        own = [row for row in router.nat if row["logical_port"] == workload and is_distributed(row)]
-        return [
-            (_uplink(router, router.port_of_nat(row), row["external_ip"]).localnet, row["external_mac"]) for row in own
-        ]
+        exits = []
+        for row in router.nat:
+            if row["logical_port"] == workload and is_distributed(row):
+                uplink = _uplink(router, router.port_of_nat(row), row["external_ip"])
+                exits.append((uplink.localnet, row["external_mac"]))
+        return exits
 
     def _diverse(self, workloads: Sequence[str]) -> list[str]:
         """Return some workloads, first one for each combination of port groups, since these have different ACLs."""
@@ -312,6 +317,54 @@ class GatewayServices:
         for name in workloads:
             first.setdefault(frozenset(self._groups[name]), name)
         return [*dict.fromkeys([*first.values(), *workloads])]
+
+
+def _ports_by_address(network: Network) -> dict[str, list[Row]]:
+    ports = defaultdict[str, list[Row]](list)
+    for row in network.load():
+        if row["type"] == "virtual":
+            ports[row["options"]["virtual-ip"]].append(row)
+            continue
+        for address in network.addresses(row):
+            if address.ip:
+                ports[address.ip].append(row)
+    return ports
+
+
+def _backends_by_address(balancers: Sequence[Row]) -> dict[str, list[str]]:
+    backends = defaultdict[str, list[str]](list)
+    for row in balancers:
+        for vip, of_vip in row["vips"].items():
+            backends[host(vip)] += map(host, of_vip.split(","))
+    return backends
+
+
+def _groups_by_port(southbound: Client) -> defaultdict[str, set[str]]:
+    (port_groups,) = native_rows(southbound, GROUPS)
+    groups = defaultdict[str, set[str]](set)
+    for group in port_groups:
+        for name in group["ports"]:
+            groups[name].add(group["name"])
+    return groups
+
+
+def _titles(names: Names, routers: Routers) -> dict[str, Optional[str]]:
+    """Return the names that OpenStack and the module `network` have for ports and routers."""
+    titles = {row["name"]: row["external_ids"].get("neutron:port_name") for row in names.rows(WORKLOAD)}
+    titles.update({router.name: router.external_ids.get("neutron:router_name") for router in routers})
+    titles.update(names.of_ports)
+    return titles
+
+
+def _routed_through(router: Router, uplink: UplinkPort) -> list[str]:
+    """Return the first host address of each network that a router routes through an uplink."""
+    addresses = []
+    for route in router.routes:
+        if route["policy"] != "src-ip" and router.port_to(route["nexthop"], route["output_port"]) == uplink.port:
+            with suppress(ValueError):  # OVN ignores such a route
+                hosts = ip_network(route["ip_prefix"], strict=False).hosts()
+                addresses.append(str(next(iter(hosts))))
+    return addresses
 
 
 def _uplink(router: Router, port: Optional[str], address: str) -> UplinkPort:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
+from itertools import chain
 from typing import Optional
 
 from ..._base.ovsdb.client import Client, Select
@@ -26,34 +27,33 @@ _ROWS = (
 _ALWAYS: tuple[Request, ...] = (("icmp", None), ("tcp", 80))
 _TRIED = 20  # of the destination ports that rules allow
 _ANY_PORT = 53
+_OFFSETS = {">": 1, "<": -1, "!=": 1}  # from the number in a comparison to a port for which it is true
 
 
 class OpenPorts:
     """The destination ports that the ACLs of workloads allow."""
 
     def __init__(self, northbound: Client) -> None:
-        acls, ports, *owners = native_rows(northbound, *_ROWS)
-        allowing, names = (
-            {row["_uuid"]: row["match"] for row in acls if row["action"].startswith("allow")},
-            {row["_uuid"]: row["name"] for row in ports},
-        )
+        acls, ports, switches, groups = native_rows(northbound, *_ROWS)
+        allowing = {row["_uuid"]: row["match"] for row in acls if row["action"].startswith("allow")}
+        names = {row["_uuid"]: row["name"] for row in ports}
         # by port: those of its switch and of each of its groups
         self._matches = defaultdict[str, list[list[str]]](list)
-        for row in (row for some in owners for row in some):
+        for row in switches + groups:
             matches = sorted(allowing[uuid] for uuid in row["acls"] if uuid in allowing)
-            for uuid in row["ports"] if matches else ():
+            if not matches:
+                continue
+            for uuid in row["ports"]:
                 self._matches[names.get(uuid, "")].append(matches)
 
     def requests(self, workloads: Iterable[str]) -> tuple[Request, ...]:
         """Return what to send to some workloads, or from them."""
-        found = Counter(
-            request
-            for name in workloads
-            for matches in self._matches.get(name, ())
-            for match in matches
-            for request in _allowed(match)
-        )
-        return tuple(dict.fromkeys([*_ALWAYS, *(request for request, dummy in found.most_common(_TRIED))]))
+        counts: Counter[Request] = Counter()
+        for name in workloads:
+            matches = chain.from_iterable(self._matches.get(name, ()))
+            counts.update(chain.from_iterable(map(_allowed, matches)))
+        most_common = [request for request, _count in counts.most_common(_TRIED)]
+        return tuple(dict.fromkeys([*_ALWAYS, *most_common]))
 
 
 @cache
@@ -68,12 +68,13 @@ def _allowed(match: str) -> list[Request]:
 
 def _compared(comparisons: list[Cmp]) -> Iterator[Request]:
     for protocol in ("tcp", "udp", "sctp"):
-        own = [one for one in comparisons if one.field.name == f"{protocol}.dst"]
-        ports = [
-            constant.value + {">": 1, "<": -1, "!=": 1}.get(one.relation, 0)
-            for one in own
-            for constant in one.constants
-            if isinstance(constant, NumberToken)
-        ]
-        is_named = any(one.field.name.partition(".")[0] == protocol for one in comparisons)
-        yield from ((protocol, port) for port in ports or [_ANY_PORT] * is_named if 0 < port < 65536)
+        ports = []
+        for comparison in comparisons:
+            if comparison.field.name == f"{protocol}.dst":
+                offset = _OFFSETS.get(comparison.relation, 0)
+                ports += [number.value + offset for number in comparison.constants if isinstance(number, NumberToken)]
+        if not ports and any(comparison.field.name.partition(".")[0] == protocol for comparison in comparisons):
+            ports = [_ANY_PORT]
+        for port in ports:
+            if 0 < port < 65536:
+                yield protocol, port

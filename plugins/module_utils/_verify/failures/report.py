@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test in a twin which services of a network a single failure takes down, and report it."""
+"""Test in a copy which services of a network a single failure takes down, and report it."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from ..._ovn.graph.ports import Network
 from ..copy.conversation import ConversationResult
 from ..copy.hosts import Population
 from ..copy.network_copy import NetworkCopy
-from ..copy.placement import SiteBindings, gateway_chassis, layout, witnesses, workload_homes
+from ..copy.placement import Layout, SiteBindings, gateway_chassis, layout, witnesses, workload_homes
 from ..copy.site import CompiledSite
 from ..reachability.explanation import Explainer
 from ..reachability.in_copy import claim
@@ -61,6 +61,11 @@ class FailureReport:
     after: dict[Failure, list[ServiceState]] = field(default_factory=dict)
     untested: list[Failure] = field(default_factory=list)
 
+    @property
+    def working(self) -> list[ServiceState]:
+        """The services that answer before anything fails."""
+        return [state for state in self.before if state.answers]
+
 
 def run_failure_test(
     daemons: Daemons,
@@ -80,59 +85,78 @@ def run_failure_test(
         closing(databases.client("OVN_Southbound")) as southbound,
     ):
         network = Network(southbound, northbound)
-        gateways, homes = gateway_chassis(southbound, network, site), workload_homes(southbound, network, site)
+        gateways = gateway_chassis(southbound, network, site)
+        homes = workload_homes(southbound, network, site)
         _check(scope.chassis, gateways, "chassis", "gateway chassis")
         finder = GatewayServices(northbound, southbound, network, homes, gateways)
-        found = finder.find()
-        if not found or not gateways:
-            raise NotFound(
-                "the network has no gateway chassis, or no router with a port in a physical network, "
-                "so there is nothing to test"
-            )
-        _check(
-            scope.only,
-            {name for service in found for name in service.names},
-            "only",
-            "router, address or workload with a service",
-        )
-        found = [service for service in found if not scope.only or service.names & {*scope.only}]
-        services = found[: scope.limit]
-        silent = [service for service in services if service.workloads and not homes.keys() & service.workloads]
-        asked = [service for service in services if service not in silent]
-        needed = [
-            name
-            for service in asked
-            for one in (service, *service.substitutes)
-            for name in one.workloads
-            if name in homes
-        ]
-        places = layout(southbound, network, [*needed, *witnesses(network, homes, gateways)], site, gateways=gateways)
-        with closing(NetworkCopy(daemons, programs, schema, databases, places)) as twin:
-            if claim(twin, network, places):
+        selected = _selected(finder.find(), gateways, scope)
+        services = selected[: scope.limit]
+        unbound = [service for service in services if service.workloads and homes.keys().isdisjoint(service.workloads)]
+        asked = [service for service in services if service not in unbound]
+        needed = [*_workloads(asked, homes), *witnesses(network, homes, gateways)]
+        places = layout(southbound, network, needed, site, gateways=gateways)
+
+        with closing(NetworkCopy(daemons, programs, schema, databases, places)) as copy:
+            if claim(copy, network, places):
                 network = Network(southbound, northbound)
-            hosts = Population(northbound, network, places, []).hosts()
             test = FailureTest(
-                twin,
+                copy,
                 southbound,
                 places,
-                hosts,
-                homes,
-                finder.addresses,
-                finder.far,
-                scope.patience,
-                site.inside if site else (),
+                hosts=Population(northbound, network, places, []).hosts(),
+                homes=homes,
+                taken=finder.addresses,
+                far=finder.far,
+                patience=scope.patience,
+                inside=site.inside if site else (),
             )
-            off = [ServiceState(service, reason="bound to no chassis") for service in silent]
             judge = partial(_without_answer, Explainer(southbound, network, site is not None), network)
-            report = FailureReport([*test.begin(asked, judge), *off], len(found) - len(services))
-            networks = {place.name: place.networks for place in places.chassis}
-            for chassis in (scope.chassis or gateways) if any(outcome.answers for outcome in report.before) else ():
-                for failure in (Failure(chassis), *(Failure(chassis, name) for name in networks[chassis])):
-                    if daemons.left < scope.patience + RETURN:
-                        report.untested.append(failure)
-                    else:
-                        report.after[failure] = test.test(failure)
+            before = test.begin(asked, judge)
+            before += [ServiceState(service, reason="bound to no chassis") for service in unbound]
+            report = FailureReport(before, left_out=len(selected) - len(services))
+            if not report.working:
+                return report
+            for failure in _failures(scope.chassis or gateways, places):
+                if daemons.left < scope.patience + RETURN:
+                    report.untested.append(failure)
+                else:
+                    report.after[failure] = test.test(failure)
             return report
+
+
+def _selected(services: list[GatewayService], gateways: Collection[str], scope: FailureScope) -> list[GatewayService]:
+    """Return the services that the option `only` selects."""
+    if not services or not gateways:
+        raise NotFound(
+            "the network has no gateway chassis, or no router with a port in a physical network, "
+            "so there is nothing to test"
+        )
+    if not scope.only:
+        return services
+    names: set[str] = set()
+    for service in services:
+        names.update(service.names)
+    _check(scope.only, names, "only", "router, address or workload with a service")
+    return [service for service in services if not service.names.isdisjoint(scope.only)]
+
+
+def _workloads(services: Sequence[GatewayService], homes: Collection[str]) -> list[str]:
+    """Return the ports that can answer for some services or their substitutes."""
+    names = []
+    for service in services:
+        for candidate in (service, *service.substitutes):
+            names += [name for name in candidate.workloads if name in homes]
+    return names
+
+
+def _failures(gateways: Collection[str], places: Layout) -> list[Failure]:
+    """Return the failure of each chassis, followed by the loss of each of its physical networks."""
+    networks = {place.name: place.networks for place in places.chassis}
+    failures = []
+    for chassis in gateways:
+        failures.append(Failure(chassis))
+        failures += [Failure(chassis, network) for network in networks[chassis]]
+    return failures
 
 
 def _without_answer(
@@ -149,15 +173,7 @@ def _without_answer(
 
 def as_data(report: FailureReport) -> dict[str, Any]:
     """Return the result of the module."""
-    failures = [
-        {
-            "name": _title(failure),
-            **failure._asdict(),
-            "ended": [outcome.service.title for outcome in outcomes if not outcome.answers],
-            "services": [*map(_entry, outcomes)],
-        }
-        for failure, outcomes in report.after.items()
-    ]
+    failures = [_failure_entry(failure, states) for failure, states in report.after.items()]
     return {
         "summary": _lines(report),
         "services": [*map(_entry, report.before)],
@@ -174,51 +190,64 @@ def problems(report: FailureReport, fail_on: Collection[str], allowed: Collectio
         answer.
     :param allowed: routers, addresses and workloads whose services may go down.
     """
-    found = {
-        _title(failure): outcomes
-        for failure, outcomes in report.after.items()
-        if ("network" if failure.network else "chassis") in fail_on
-    }
-    found |= {"no failure": report.before} if "silent" in fail_on else {}
-    ended = {
-        name: [one.service.title for one in outcomes if not one.answers and not one.service.names & {*allowed}]
-        for name, outcomes in found.items()
-    }
-    if fail_on and not any(outcome.answers for outcome in report.before):
+    if fail_on and not report.working:
         return ["no service answers, even without a failure, so nothing was tested"]
-    untested = (
-        ["the time ran out before all failures were tested; raise timeout, or select some with chassis"]
-        if report.untested
-        else []
-    )
-    unknown = (
-        [one.service.title for one in report.before if one.is_unknown and not one.service.names & {*allowed}]
-        if fail_on
-        else []
-    )
-    untested += (
-        [f"not tested, since it is unknown why they do not answer in the copy: {few(unknown)}"] if unknown else []
-    )
-    return untested + [
-        f"{name}: {len(services)} services are down and not listed in allowed"
-        for name, services in ended.items()
-        if services
-    ]
+    lines = []
+    if report.untested:
+        lines.append("the time ran out before all failures were tested; raise timeout, or select some with chassis")
+    unknown = [state.service.title for state in _not_allowed(report.before, allowed) if state.is_unknown]
+    if fail_on and unknown:
+        lines.append(f"not tested, since it is unknown why they do not answer in the copy: {few(unknown)}")
+    for title, states in _counted(report, fail_on).items():
+        down = _down(_not_allowed(states, allowed))
+        if down:
+            lines.append(f"{title}: {len(down)} services are down and not listed in allowed")
+    return lines
 
 
-def _entry(outcome: ServiceState) -> dict[str, Any]:
-    """Return an outcome as data."""
-    service = outcome.service
+def _counted(report: FailureReport, fail_on: Collection[str]) -> dict[str, list[ServiceState]]:
+    """Return the states of the services after each failure that `fail_on` selects, by its title."""
+    counted = {}
+    for failure, states in report.after.items():
+        kind = "network" if failure.network else "chassis"
+        if kind in fail_on:
+            counted[_title(failure)] = states
+    if "silent" in fail_on:
+        counted["no failure"] = report.before
+    return counted
+
+
+def _not_allowed(states: Sequence[ServiceState], allowed: Collection[str]) -> list[ServiceState]:
+    return [state for state in states if state.service.names.isdisjoint(allowed)]
+
+
+def _down(states: Sequence[ServiceState]) -> list[ServiceState]:
+    return [state for state in states if not state.answers]
+
+
+def _failure_entry(failure: Failure, states: Sequence[ServiceState]) -> dict[str, Any]:
+    return {
+        "name": _title(failure),
+        "chassis": failure.chassis,
+        "network": failure.network,
+        "ended": [state.service.title for state in _down(states)],
+        "services": [_entry(state) for state in states],
+    }
+
+
+def _entry(state: ServiceState) -> dict[str, Any]:
+    """Return the state of a service as data."""
+    service = state.service
     return {
         "name": service.title,
         "kind": service.kind,
         "router": service.router,
         "address": service.address,
         "workloads": [*service.workloads],
-        "answers": outcome.answers,
-        "seconds": outcome.seconds if outcome.answers else None,
-        "gateway": outcome.gateway,
-        "reason": outcome.reason,
+        "answers": state.answers,
+        "seconds": state.seconds if state.answers else None,
+        "gateway": state.gateway,
+        "reason": state.reason,
     }
 
 
@@ -229,50 +258,50 @@ def _title(failure: Failure) -> str:
 
 def _lines(report: FailureReport) -> list[str]:
     """Return the results for people."""
-    working = [outcome for outcome in report.before if outcome.answers]
-    ending = [failure for failure, outcomes in report.after.items() if not all(outcome.answers for outcome in outcomes)]
-    found = [f"{len(working)} services answer. {len(ending)} of {len(report.after)} failures take some of them down."]
-    harmless = list[str]()
-    for failure, outcomes in report.after.items():
-        ended, moved = [one for one in outcomes if not one.answers], defaultdict[Optional[str], list[float]](list)
-        for one in outcomes:
-            if one.answers and one.seconds:
-                moved[one.gateway].append(one.seconds)
-        parts = [f"{len(ended)} down"] if ended else []
-        parts += [
-            f"{len(seconds)} continue through {gateway} after {max(seconds)} seconds"
-            for gateway, seconds in moved.items()
-        ]
-        found += (
-            [
-                f"{_title(failure)}: {', '.join(parts)}",
-                *_reasons([one for one in outcomes if one.reason or not one.answers]),
-            ]
-            if parts
-            else []
-        )
-        harmless += [] if parts else [_title(failure)]
-    found += [f"no interruption: {', '.join(harmless)}"] if harmless else []
-    silent = [outcome for outcome in report.before if not outcome.answers]
-    found += [f"never answer: {len(silent)}", *_reasons(silent)] if silent else []
-    found += (
-        [f"{report.left_out} more services were not tested; raise limit, or select some with only"]
-        if report.left_out
-        else []
-    )
-    return (
-        [*found, f"not tested for lack of time: {', '.join(map(_title, report.untested))}; raise timeout"]
-        if report.untested
-        else found
-    )
+    ending = sum(1 for states in report.after.values() if _down(states))
+    lines = [f"{len(report.working)} services answer. {ending} of {len(report.after)} failures take some of them down."]
+    harmless = []
+    for failure, states in report.after.items():
+        effects = _effects(states)
+        if effects:
+            lines.append(f"{_title(failure)}: {', '.join(effects)}")
+            lines += _reasons([state for state in states if state.reason or not state.answers])
+        else:
+            harmless.append(_title(failure))
+    if harmless:
+        lines.append(f"no interruption: {', '.join(harmless)}")
+    silent = _down(report.before)
+    if silent:
+        lines.append(f"never answer: {len(silent)}")
+        lines += _reasons(silent)
+    if report.left_out:
+        lines.append(f"{report.left_out} more services were not tested; raise limit, or select some with only")
+    if report.untested:
+        lines.append(f"not tested for lack of time: {', '.join(map(_title, report.untested))}; raise timeout")
+    return lines
 
 
-def _reasons(outcomes: Sequence[ServiceState]) -> list[str]:
+def _effects(states: Sequence[ServiceState]) -> list[str]:
+    """Return how many services a failure takes down, and how many it moves to each other gateway."""
+    effects = []
+    down = _down(states)
+    if down:
+        effects.append(f"{len(down)} down")
+    interruptions = defaultdict[Optional[str], list[float]](list)
+    for state in states:
+        if state.answers and state.seconds:
+            interruptions[state.gateway].append(state.seconds)
+    for gateway, seconds in interruptions.items():
+        effects.append(f"{len(seconds)} continue through {gateway} after {max(seconds)} seconds")
+    return effects
+
+
+def _reasons(states: Sequence[ServiceState]) -> list[str]:
     """Return a line for each reason, with the services."""
     names = defaultdict[str, list[str]](list)
-    for outcome in outcomes:
-        names[outcome.reason].append(outcome.service.title)
-    return [f"  {few(some)}: {reason}" for reason, some in names.items()]
+    for state in states:
+        names[state.reason].append(state.service.title)
+    return [f"  {few(titles)}: {reason}" for reason, titles in names.items()]
 
 
 def _check(names: Collection[str], known: Collection[str], option: str, what: str) -> None:

@@ -50,56 +50,73 @@ def affected(before: Model, after: Model) -> Affected:
     every = sorted({*ends(before.ports.values()), *ends(after.ports.values())})
     if _shape(before) != _shape(after):
         return Affected(every, every)
-    groups = [_groups(model) for model in (before, after)]
-    # Each ovn-northd chooses the address from which it checks the health of backends.
-    sets = [
-        {f"${name}": addresses for name, addresses in model.addresses.items() if name != OWN_MAC}
-        for model in (before, after)
-    ]
-    changed = {
-        key for one, other in (groups, sets) for key in one.keys() | other.keys() if one.get(key) != other.get(key)
-    }
-    pattern = re.compile("|".join([rf"{re.escape(name)}\b" for name in changed]) or "(?!)")
-    one, other = (set(_rules(model)) for model in (before, after))
-    different = (one ^ other).union(rule for rule in one if pattern.search(rule.match))
-    # A set or group with other members can concern different packets in each network.
-    rules = None if changed else {rule.match: before if rule in one else after for rule in different}
-    found: dict[bool, set[str]] = {True: set(), False: set()}
+    groups = [_groups(before), _groups(after)]
+    changed_names = _changed(*groups) | _changed(_address_sets(before), _address_sets(after))
+    old_rules = set(_rules(before))
+    different = old_rules ^ set(_rules(after))
+    if changed_names:
+        # A set or group with other members can concern different packets in each network.
+        different |= _mentioning(old_rules, changed_names)
+        rules = None
+    else:
+        rules = {rule.match: before if rule in old_rules else after for rule in different}
+
+    senders: set[str] = set()
+    receivers: set[str] = set()
     for rule in different:
-        leaves = rule.pipeline == EGRESS
-        ports = _ports(rule.match, "outport" if leaves else "inport", groups)
-        if ports is None or any(
-            name not in before.ports or before.ports[name].type not in ("", "localport") for name in ports
-        ):
+        ports = _ports(rule.match, "outport" if rule.pipeline == EGRESS else "inport", groups)
+        if ports is None or not _are_workloads(before, ports):
             return Affected(every, every, rules)
-        found[leaves] |= ports
-    if found[True] and found[False]:
+        if rule.pipeline == EGRESS:
+            receivers |= ports
+        else:
+            senders |= ports
+
+    if senders and receivers:
         return Affected(every, every, rules)
-    return (
-        Affected(sorted(found[False]) or every, sorted(found[True]) or every, rules)
-        if found[True] or found[False]
-        else Affected((), ())
-    )
+    if senders:
+        return Affected(sorted(senders), every, rules)
+    if receivers:
+        return Affected(every, sorted(receivers), rules)
+    return Affected((), ())
+
+
+def _address_sets(model: Model) -> dict[str, Collection[NumberToken]]:
+    """Return the addresses of each address set, without the one that each ovn-northd chooses for health checks."""
+    return {f"${name}": addresses for name, addresses in model.addresses.items() if name != OWN_MAC}
+
+
+def _changed(before: Mapping[str, object], after: Mapping[str, object]) -> set[str]:
+    """Return the names of the sets or groups that have other members, or exist in one network only."""
+    return {name for name in before.keys() | after.keys() if before.get(name) != after.get(name)}
+
+
+def _mentioning(rules: Collection[_Rule], names: Collection[str]) -> set[_Rule]:
+    pattern = re.compile("|".join(rf"{re.escape(name)}\b" for name in names))
+    return {rule for rule in rules if pattern.search(rule.match)}
+
+
+def _are_workloads(model: Model, names: Collection[str]) -> bool:
+    return all(name in model.ports and model.ports[name].type in ("", "localport") for name in names)
 
 
 def _shape(model: Model) -> Any:
     """Return the ports and their connections."""
     ports = {replace(port, datapath=model.origins[port.datapath]) for port in model.ports.values()}
-    several = {
-        (model.origins[datapath], name): frozenset(members)
-        for datapath, some in model.multicast.items()
-        for name, members in some.items()
-    }
-    return ports, several
+    multicast = {}
+    for datapath, groups in model.multicast.items():
+        for name, members in groups.items():
+            multicast[model.origins[datapath], name] = frozenset(members)
+    return ports, multicast
 
 
 def _groups(model: Model) -> dict[str, set[str]]:
     """Return the ports of each port group."""
-    found: dict[str, set[str]] = {}
+    ports: dict[str, set[str]] = {}
     for groups in model.groups.values():
         for name, members in groups.items():
-            found.setdefault(f"@{name}", set()).update(members)
-    return found
+            ports.setdefault(f"@{name}", set()).update(members)
+    return ports
 
 
 def _rules(model: Model) -> Iterator[_Rule]:
@@ -111,15 +128,17 @@ def _rules(model: Model) -> Iterator[_Rule]:
 def _ports(match: str, field: str, groups: Collection[dict[str, set[str]]]) -> Optional[set[str]]:
     """Return the only ports for which a rule can match, in one of the networks; `None` for any."""
     expression = parsed(match)
-    for term in _terms(expression.tree) if expression else ():
+    if not expression:
+        return None
+    for term in _terms(expression.tree):
         if term.field.name == field and term.relation == "==":
-            found: set[str] = set()
+            ports: set[str] = set()
             for constant in term.constants:
                 if isinstance(constant, Name):
-                    found.update(*(some.get(f"@{constant.name}", ()) for some in groups))
+                    ports.update(*(of_network.get(f"@{constant.name}", ()) for of_network in groups))
                 elif not isinstance(constant, NumberToken):
-                    found.add(constant)
-            return found
+                    ports.add(constant)
+            return ports
     return None
 
 

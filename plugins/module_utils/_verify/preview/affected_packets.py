@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping
+from itertools import chain
 from typing import Optional
 
 from ..._ovn.match.tree import Cmp
@@ -33,9 +34,7 @@ Values = Mapping[str, Optional[Collection[int]]]  # the values that a network wr
 
 
 class _Anywhere(Conditions):
-    """The packets that match a rule somewhere on their path, with the values that they had when they were sent or that
-    the network has written.
-    """
+    """The packets that match a rule somewhere on their path, with their sent values or those that are written."""
 
     def __init__(self, model: Model, sets: Sets, ports: PortNumbers, written: Values) -> None:
         super().__init__(sets, ports, model.groups, model.addresses)
@@ -50,10 +49,10 @@ class _Anywhere(Conditions):
             return self._joined(MAYBE, self._predicate(cmp.field.needs, header), True) if cmp.field.needs else MAYBE
         can, must = super()._compared(cmp, positive, header)
         for value in values:
-            other = super()._compared(
-                cmp, positive, header.write(root, 0, [value >> bit & 1 for bit in range(width(root))])
-            )
-            can, must = self._sets.either(can, other[0]), self._sets.both(must, other[1])
+            written = header.write(root, 0, [value >> bit & 1 for bit in range(width(root))])
+            can_then, must_then = super()._compared(cmp, positive, written)
+            can = self._sets.either(can, can_then)
+            must = self._sets.both(must, must_then)
         return can, must
 
 
@@ -72,28 +71,33 @@ class Relevant:
         ports: PortNumbers,
         version: int,
     ) -> None:
-        self._header, self._sets = Header.sent(version), sets
+        self._header = Header.sent(version)
+        self._sets = sets
         conditions = [Conditions(sets, ports, model.groups, model.addresses) for model in models]
         written: dict[str, Optional[set[int]]] = {
             root: set() for root in (f"ip{version}.src", f"ip{version}.dst", "l4.src", "l4.dst")
         }
         for model, of_model in zip(models, conditions):
-            effects = Effects(sets, ports, of_model, Security(sets, ports, of_model, {}, {}))
-            for actions in {
-                flow.actions for flows in model.flows.values() for flow in flows if _WRITES.search(flow.actions)
-            }:
-                for _target, after, packets in effects.of(actions, self._header):
-                    for root, value in _changes(after, sets.only(packets), written):
-                        known = written[root]
-                        written[root] = None if known is None or value is None else known | {value}
+            self._add_written(written, model, Effects(sets, ports, of_model, Security(sets, ports, of_model, {}, {})))
         self._conditions = {id(model): _Anywhere(model, sets, ports, written) for model in models}
-        pointless = [
-            one.of(match, self._header)[0]
-            for one in conditions
-            for match in (_POINTLESS[version], f"eth.src == ${OWN_MAC}")
-        ]
+        pointless = []
+        for of_model in conditions:
+            for match in (_POINTLESS[version], f"eth.src == ${OWN_MAC}"):
+                pointless.append(of_model.of(match, self._header)[0])
         every = ALL if rules is None else sets.any_of(self._matching(model, match) for match, model in rules.items())
         self.packets = sets.without(every, sets.any_of(pointless))
+
+    def _add_written(self, written: dict[str, Optional[set[int]]], model: Model, effects: Effects) -> None:
+        """Add the values that the flows of a network write to the fields of `written`."""
+        flows = chain.from_iterable(model.flows.values())
+        for actions in {flow.actions for flow in flows if _WRITES.search(flow.actions)}:
+            for _target, after, packets in effects.of(actions, self._header):
+                for root, value in _changes(after, self._sets.only(packets), written):
+                    known = written[root]
+                    if known is None or value is None:
+                        written[root] = None
+                    else:
+                        known.add(value)
 
     def meets(self, model: Model, match: str) -> bool:
         """Return whether some of the packets can match a rule."""
@@ -108,8 +112,8 @@ def _changes(
 ) -> Iterator[tuple[str, Optional[int]]]:
     """Return the fields that actions have written, each with its value; `None` for any value."""
     for root in roots:
-        found = after.read(root, 0, width(root))
-        if found != stored(root):
-            known = [bit if bit < 2 else (bits or {}).get(bit, -1) for bit in found]
-            certain = not any(bit < 0 for bit in known) and not any(bit > 1 and is_sent(bit) for bit in found)
+        entries = after.read(root, 0, width(root))
+        if entries != stored(root):
+            known = [bit if bit < 2 else (bits or {}).get(bit, -1) for bit in entries]
+            certain = not any(bit < 0 for bit in known) and not any(bit > 1 and is_sent(bit) for bit in entries)
             yield root, sum(bit << position for position, bit in enumerate(known)) if certain else None

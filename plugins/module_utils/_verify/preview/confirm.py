@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection
 from contextlib import ExitStack, closing
 from functools import cached_property
 from typing import Any, NamedTuple, Optional
@@ -17,11 +17,11 @@ from ..copy.site import CompiledSite
 from ..proof.model import OUTSIDE
 from ..proof.question import Example
 from ..reachability.every_packet import traces
-from ..reachability.rule import PACKETS, SIMULATION, Observation, who_is_right
+from ..reachability.rule import PACKETS, SIMULATION, Observation, Ruling, who_is_right
 from ..trace.program import Program, TracedServer
 from ..trace.reader import Reader
 from ..trace.report import deciding_step
-from ..trace.rows import hints, read_rows, rows_of
+from ..trace.rows import hints, read_rows, rows_met, rows_of
 from ..trace.tracer import Traced, Tracer
 from ..trace.verdict import ANSWERED, DELIVERED, DROPPED, UNKNOWN, UNRESOLVED, Verdict, translated
 
@@ -51,8 +51,9 @@ class PacketPath(NamedTuple):
 
 
 class Witness:
-    """Tells the paths of packets through a compiled network: ovn-trace knows the rules, and real packets whether they
-    arrive.
+    """Tells the paths of packets through a compiled network.
+
+    ovn-trace knows the rules, and real packets show whether they arrive.
 
     :param timeout: returns the seconds that are left.
     """
@@ -60,8 +61,12 @@ class Witness:
     def __init__(
         self, stack: ExitStack, site: CompiledSite, run: Run, executable: Optional[str], timeout: Callable[[], float]
     ) -> None:
-        self.site, self.seen = site, dict[str, list[Observation]]()  # by the matches of the examples
-        self._stack, self._run, self._executable, self._timeout = stack, run, executable, timeout
+        self.site = site
+        self.seen: dict[str, list[Observation]] = {}  # by the matches of the examples
+        self._stack = stack
+        self._run = run
+        self._executable = executable
+        self._timeout = timeout
 
     @cached_property
     def _southbound(self) -> Reader:
@@ -73,7 +78,7 @@ class Witness:
 
     @cached_property
     def _tracer(self) -> Tracer:
-        """An ovn-trace that starts when it is first needed, and so knows all MAC addresses that real packets have
+        """An ovn-trace that starts when first needed, and so knows the MAC addresses that real packets have
         resolved.
         """
         program = Program(self._run, self._executable, TracedServer((self.site.remote,)), self._southbound)
@@ -81,87 +86,108 @@ class Witness:
         network = Network(self._southbound, self._northbound)
         return self._stack.enter_context(closing(Tracer(self._southbound, network, program, ["new"], 1, daemon.trace)))
 
-    def way(self, example: Example, receivers: Collection[str]) -> Optional[PacketPath]:
+    def path(self, example: Example, receivers: Collection[str]) -> Optional[PacketPath]:
         """Return the path of a packet to one of the ports; `None` if nothing can tell it."""
-        found = traces(self._tracer, example)
-        way, observed = self._traced(found, receivers), self.seen.get(example.match)
+        all_traces = traces(self._tracer, example)
+        simulated = self._traced(all_traces, receivers)
+        observed = self.seen.get(example.match)
         if not observed:
-            return way
-        rules, end = (way.rules, way.end) if way else ([], None)
-        for seen in (seen for seen in observed if not set(seen.arrived).isdisjoint(receivers)):
-            return PacketPath(
-                True,
-                rules,
-                end,
-                None if seen.source == example.text(f"ip{example.version}.src") else seen.source,
-                False,
-                PACKETS,
-            )
-        # Here, a packet only passes if it reaches the receivers.
-        verdicts = [
-            one.verdict if _arrives(one, receivers) or one.verdict.verdict == UNKNOWN else Verdict(DROPPED)
-            for one in found
-        ]
-        judged = [who_is_right(seen, verdicts) for seen in observed]
-        right, why = next((one for one in judged if not one[0]), None) or next(
-            (one for one in judged if one[0] == SIMULATION), (PACKETS, "")
-        )
-        if right == SIMULATION:
-            return way and way._replace(simulated_because=why)
-        return PacketPath(False, rules, end, shown_by=PACKETS) if right else None
+            return simulated
+        rules = simulated.rules if simulated else []
+        end = simulated.end if simulated else None
+        for seen in observed:
+            if not set(seen.arrived).isdisjoint(receivers):
+                translated_source = None if seen.source == example.source else seen.source
+                return PacketPath(True, rules, end, translated_source, shown_by=PACKETS)
 
-    def _traced(self, found: list[Traced], receivers: Collection[str]) -> Optional[PacketPath]:
-        arrived = next((traced for traced in found if _arrives(traced, receivers)), None)
-        traced = arrived or next(iter(found), None)
-        if traced is None or (not arrived and any(one.verdict.verdict == UNKNOWN for one in found)):
+        ruling = _weakest_ruling(observed, all_traces, receivers)
+        if ruling.right == PACKETS:
+            return PacketPath(False, rules, end, shown_by=PACKETS)
+        if ruling.right == SIMULATION and simulated:
+            return simulated._replace(simulated_because=ruling.why)
+        return None
+
+    def _traced(self, all_traces: list[Traced], receivers: Collection[str]) -> Optional[PacketPath]:
+        """Return the path of the first trace that arrives, or else of the first one if it is certain that none does."""
+        for traced in all_traces:
+            if _arrives(traced, receivers):
+                return self._path_of(traced, arrives=True)
+        if not all_traces or any(traced.verdict.verdict == UNKNOWN for traced in all_traces):
             return None
+        return self._path_of(all_traces[0], arrives=False)
+
+    def _path_of(self, traced: Traced, arrives: bool) -> PacketPath:
         steps = [step for step in traced.path if not step.generated and step.flow]
         rows = rows_of(self._northbound, steps, hints(self._southbound, steps)) if steps else {}
         last = deciding_step(traced.path, traced.verdict.step, rows)
-        met = {
-            row["uuid"]: row
-            for step in reversed(steps)
-            if (row := rows.get(step.flow or "")) and row["table"] in _RULES
-        }
-        sources = [change["address"] for step in steps for change in translated(step) if change["type"] == "snat"]
+        source = None
+        for step in steps:
+            for change in translated(step):
+                if change["type"] == "snat":
+                    source = change["address"]
         return PacketPath(
-            arrived is not None,
-            list(met.values()),
-            rows.get(last.flow or "") if last else None,
-            next(reversed(sources), None),
-            traced.verdict.verdict == UNRESOLVED,
+            arrives=arrives,
+            rules=[row for row in rows_met(reversed(steps), rows) if row["table"] in _RULES],
+            end=rows.get(last.flow or "") if last else None,
+            source=source,
+            waits=traced.verdict.verdict == UNRESOLVED,
         )
 
     def has(self, row: Row) -> bool:
         """Return whether this network has the same row."""
         key = (row["table"], row["uuid"])
-        found = read_rows(self._northbound, [key]).get(key)
-        return found is not None and found["row"] == row["row"]
+        here = read_rows(self._northbound, [key]).get(key)
+        return here is not None and here["row"] == row["row"]
+
+
+def _weakest_ruling(observed: list[Observation], all_traces: list[Traced], receivers: Collection[str]) -> Ruling:
+    """Return who is right about packets that have reached no receiver: real packets only if they are on all paths."""
+    verdicts = []
+    for traced in all_traces:
+        # Here, a packet only passes if it reaches the receivers.
+        counts = _arrives(traced, receivers) or traced.verdict.verdict == UNKNOWN
+        verdicts.append(traced.verdict if counts else Verdict(DROPPED))
+    rulings = [who_is_right(seen, verdicts) for seen in observed]
+    for right in (None, SIMULATION):
+        for ruling in rulings:
+            if ruling.right == right:
+                return ruling
+    return Ruling(PACKETS)
 
 
 def _arrives(traced: Traced, receivers: Collection[str]) -> bool:
     verdict = traced.verdict
-    # OVN has the MAC addresses of its own ports. It only has to ask other networks.
-    waits = verdict.verdict == UNRESOLVED
-    return (waits or verdict.verdict in (DELIVERED, ANSWERED)) and any(
-        output.port in receivers and (output.type in OUTSIDE or not waits) for output in verdict.outputs
-    )
+    outputs = [output for output in verdict.outputs if output.port in receivers]
+    if verdict.verdict == UNRESOLVED:
+        # OVN has the MAC addresses of its own ports. It only has to ask other networks.
+        return any(output.type in OUTSIDE for output in outputs)
+    return verdict.verdict in (DELIVERED, ANSWERED) and bool(outputs)
 
 
-def changed(one: tuple[Witness, PacketPath], other: tuple[Witness, PacketPath]) -> Iterator[Row]:
-    """Return the rules that a packet meets in one of two networks, and that the other does not have."""
-    for (_witness, way), (elsewhere, _way) in ((one, other), (other, one)):
-        yield from (row for row in way.rules if not elsewhere.has(row))
+class WitnessedPath(NamedTuple):
+    """The path of a packet in one of the two networks."""
+
+    witness: Witness
+    path: PacketPath
 
 
-def responsible(here: tuple[Witness, PacketPath], there: tuple[Witness, PacketPath], opened: bool) -> Optional[Row]:
-    """Return the rule that lets a packet arrive in one network only.
+def changed_rule(first: WitnessedPath, second: WitnessedPath) -> Optional[Row]:
+    """Return the first rule that a packet meets in one of two networks, and that the other does not have."""
+    for here, there in ((first, second), (second, first)):
+        for row in here.path.rules:
+            if not there.witness.has(row):
+                return row
+    return None
 
-    :param here: the network in which the packet arrives.
-    """
-    passing, stopping = here[1], there[1]
-    first = next(changed(here, there), None)
-    if first or not stopping.end:
-        return first
-    met = {row["uuid"] for row in stopping.rules}
-    return next((row for row in passing.rules if opened and row["uuid"] not in met), stopping.end)
+
+def responsible(passing: WitnessedPath, stopping: WitnessedPath, opened: bool) -> Optional[Row]:
+    """Return the rule that lets a packet arrive in one network only."""
+    changed = changed_rule(passing, stopping)
+    if changed or not stopping.path.end:
+        return changed
+    if opened:
+        met = {row["uuid"] for row in stopping.path.rules}
+        for row in passing.path.rules:
+            if row["uuid"] not in met:
+                return row
+    return stopping.path.end

@@ -20,11 +20,8 @@ from .senders import equivalent_senders
 
 _PROTOCOLS = {1: "icmp", 58: "icmp", 6: "tcp", 17: "udp", 132: "sctp"}
 # What a sender can choose for the same connection, such as another path through its switch or router.
-_CHOSEN = {
-    bit
-    for root in ("eth.dst", "eth.src", "ip.ttl", "ip.dscp", "ip.ecn", "ip6.label", "tcp.flags", "l4.src")
-    for bit in stored(root)
-}
+_CHOSEN_FIELDS = ("eth.dst", "eth.src", "ip.ttl", "ip.dscp", "ip.ecn", "ip6.label", "tcp.flags", "l4.src")
+_CHOSEN = {bit for root in _CHOSEN_FIELDS for bit in stored(root)}
 _SHOWN = ("ip.proto", "l4.dst", IN)  # the fields of packets that tell connections apart
 
 
@@ -53,15 +50,16 @@ class PacketComparison:
     def __init__(
         self, before: Model, after: Model, ports: Affected, own: Collection[str], version: int, deadline: float
     ) -> None:
-        self.version, self.sets, self._ports = version, Sets(), PortNumbers(sorted({*before.ports, *after.ports}))
+        self.version = version
+        self.sets = Sets()
+        self._ports = PortNumbers(sorted({*before.ports, *after.ports}))
         models = (before, after)
         relevant = Relevant(ports.rules, models, self.sets, self._ports, version)
         self._alike = equivalent_senders(models, ports.senders, relevant, version)
         senders = self.sets.rows(row(stored(IN), self._ports.number(name)) for name in self._alike)
         shared = (self.sets, self._ports, self.sets.both(relevant.packets, senders))
-        self.before, self.after = (
-            IsolationQuestion(model, list(self._alike), ports.receivers, version, deadline, shared) for model in models
-        )
+        self.before = IsolationQuestion(before, list(self._alike), ports.receivers, version, deadline, shared)
+        self.after = IsolationQuestion(after, list(self._alike), ports.receivers, version, deadline, shared)
         ignored = (
             self.before.astray(models),
             self.before.spoofed(own),
@@ -80,7 +78,8 @@ class PacketComparison:
 
     def _only(self, one: IsolationQuestion, other: IsolationQuestion) -> list[PortConnection]:
         sets = self.sets
-        here, there = (sets.without(question.arrivals, self.ignored) for question in (one, other))
+        here = sets.without(one.arrivals, self.ignored)
+        there = sets.without(other.arrivals, self.ignored)
         different = sets.forget(sets.without(here, there), _CHOSEN)
         new = sets.without(different, sets.forget(sets.both(there, different), _CHOSEN))
         return self._joined(self._connections(sets.both(here, new)))
@@ -88,44 +87,61 @@ class PacketComparison:
     def _connections(self, packets: int) -> Iterator[PortConnection]:
         sets = self.sets
         shown = sets.forget(packets, {bit for root in PACKET if root not in _SHOWN for bit in stored(root)})
-        receiver, (protocol, port, sender) = sorted(RECEIVER), (sorted(stored(root)) for root in _SHOWN)
+        receiver = sorted(RECEIVER)
+        protocol = sorted(stored("ip.proto"))
+        port = sorted(stored("l4.dst"))
+        sender = sorted(stored(IN))
         for for_receivers, receivers in sets.parts(shown, receiver).items():
             for of_protocols, protocols in sets.parts(for_receivers, protocol).items():
                 for to_ports, ports in sets.parts(of_protocols, port).items():
                     ((_all, senders),) = sets.parts(to_ports, sender).items()
-                    some = packets
+                    of_connection = packets
                     for bits, ranges in ((receiver, receivers), (protocol, protocols), (port, ports)):
-                        some = sets.both(some, self.within(bits[::-1], ranges))
+                        of_connection = sets.both(of_connection, self.within(bits[::-1], ranges))
                     yield PortConnection(
-                        self.senders(senders), self.names(receivers), _protocol(protocols), _texts(ports, 65535), some
+                        self.senders(senders),
+                        self.names(receivers),
+                        _protocol(protocols),
+                        _texts(ports, 65535),
+                        of_connection,
                     )
 
     def _joined(self, connections: Iterable[PortConnection]) -> list[PortConnection]:
         """Join the connections between the members of a group, which differ only because no port sends to itself."""
-        from_same: dict[object, PortConnection] = {}
-        for one in connections:
-            key = (one.senders, one.protocol, one.ports)
-            known = from_same.get(key, one)
-            from_same[key] = one._replace(
-                receivers=one.receivers | known.receivers, packets=self.sets.either(one.packets, known.packets)
-            )
         alike: dict[object, list[PortConnection]] = {}
-        for one in from_same.values():
-            members = one.senders | one.receivers if len(one.receivers) == 1 else one.senders
-            alike.setdefault((members, one.protocol, one.ports), []).append(one)
-        found = []
-        for some in alike.values():
-            senders = frozenset(name for one in some for name in one.senders)
-            receivers = frozenset(name for one in some for name in one.receivers)
-            if all(one.senders == senders - one.receivers for one in some if len(one.receivers) == 1) and len(some) > 1:
-                found.append(
-                    some[0]._replace(
-                        senders=senders, receivers=receivers, packets=self.sets.any_of(one.packets for one in some)
-                    )
-                )
-            else:
-                found += some
-        return found
+        for connection in self._by_senders(connections):
+            members = connection.senders
+            if len(connection.receivers) == 1:
+                members |= connection.receivers
+            alike.setdefault((members, connection.protocol, connection.ports), []).append(connection)
+        joined = []
+        for group in alike.values():
+            joined += self._within_group(group)
+        return joined
+
+    def _by_senders(self, connections: Iterable[PortConnection]) -> list[PortConnection]:
+        """Join the connections that differ only in their receivers."""
+        by_senders: dict[object, PortConnection] = {}
+        for connection in connections:
+            key = (connection.senders, connection.protocol, connection.ports)
+            known = by_senders.get(key, connection)
+            by_senders[key] = connection._replace(
+                receivers=connection.receivers | known.receivers,
+                packets=self.sets.either(connection.packets, known.packets),
+            )
+        return list(by_senders.values())
+
+    def _within_group(self, group: list[PortConnection]) -> list[PortConnection]:
+        """Return one connection for several if each single receiver gets packets from all other senders."""
+        if len(group) == 1:
+            return group
+        senders = frozenset[str]().union(*(connection.senders for connection in group))
+        receivers = frozenset[str]().union(*(connection.receivers for connection in group))
+        for connection in group:
+            if len(connection.receivers) == 1 and connection.senders != senders - connection.receivers:
+                return group
+        packets = self.sets.any_of(connection.packets for connection in group)
+        return [group[0]._replace(senders=senders, receivers=receivers, packets=packets)]
 
     def within(self, bits: Sequence[int], ranges: Iterable[Range]) -> int:
         """Return the packets whose value is in one of the ranges."""
@@ -145,13 +161,13 @@ class PacketComparison:
 
 
 def _protocol(ranges: list[Range]) -> str:
-    names = [_PROTOCOLS.get(first, "") if first == last else "" for first, last in ranges]
-    return ", ".join(names) if all(names) else " ".join(["ip", *filter(None, [", ".join(_texts(ranges, 255))])])
+    if all(first == last and first in _PROTOCOLS for first, last in ranges):
+        return ", ".join(_PROTOCOLS[first] for first, _last in ranges)
+    numbers = ", ".join(_texts(ranges, 255))
+    return f"ip {numbers}" if numbers else "ip"
 
 
 def _texts(ranges: list[Range], highest: int) -> tuple[str, ...]:
-    return (
-        ()
-        if ranges == [(0, highest)]
-        else tuple(str(first) if first == last else f"{first}-{last}" for first, last in ranges)
-    )
+    if ranges == [(0, highest)]:
+        return ()
+    return tuple(str(first) if first == last else f"{first}-{last}" for first, last in ranges)

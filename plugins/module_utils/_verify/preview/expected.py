@@ -13,27 +13,34 @@ from .findings import CompiledNetwork
 Row = Mapping[str, Any]
 
 
-def _is_expected(row: Mapping[str, Any], expected: Sequence[Mapping[str, Any]]) -> bool:
+def _is_expected(row: Row, expected: Sequence[Row]) -> bool:
     """Return whether one of the expected connections contains a connection."""
+    return bool(row["from"]) and any(_contains(entry, row) for entry in expected)
 
-    def has(one: Mapping[str, Any], key: str) -> bool:
-        return one[key] is None or (
-            one[key] == row.get(key) if key == "protocol" else set(row.get(key) or ()) <= set(one[key])
-        )
 
-    return bool(row["from"]) and any(all(has(one, key) for key in one) for one in expected)
+def _contains(expected: Row, row: Row) -> bool:
+    for key, allowed in expected.items():
+        if allowed is None:
+            continue
+        if key == "protocol":
+            if allowed != row.get(key):
+                return False
+        elif not set(row.get(key) or ()) <= set(allowed):
+            return False
+    return True
 
 
 def with_labels(expected: Row, networks: Sequence[CompiledNetwork]) -> Row:
     """Return an expected connection with all labels that its names stand for."""
-    ends = {end: expected[end] for end in ("from", "to") if expected[end]}
-    return {
-        **expected,
-        **{
-            end: [label for name in names for one in networks for label in one.labels.meant_by(name)]
-            for end, names in ends.items()
-        },
-    }
+    labeled = dict(expected)
+    for end in ("from", "to"):
+        if not expected[end]:
+            continue
+        labeled[end] = []
+        for name in expected[end]:
+            for network in networks:
+                labeled[end] += network.labels.meant_by(name)
+    return labeled
 
 
 def unexpected(
@@ -41,5 +48,6 @@ def unexpected(
 ) -> dict[str, list[Row]]:
     """Return the connections that let the task fail. One that may be opened counts as opened."""
     unknown = [row for row in rows["unknown"] if "unknown" in fail_on or not set(fail_on).isdisjoint(row["may_be"])]
-    found = {**{kind: rows[kind] for kind in fail_on}, "unknown": unknown}
-    return {kind: [row for row in some if not _is_expected(row, expected)] for kind, some in found.items()}
+    counted = {kind: rows[kind] for kind in fail_on}
+    counted["unknown"] = unknown
+    return {kind: [row for row in of_kind if not _is_expected(row, expected)] for kind, of_kind in counted.items()}

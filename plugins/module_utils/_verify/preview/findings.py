@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
-from itertools import islice
+from itertools import chain, islice
 from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of
@@ -21,14 +21,17 @@ from ..proof.source import FlowSource
 from ..reachability.every_packet import reason
 from ..reachability.rule import SIMULATION
 from .affected import affected
-from .confirm import PacketPath, Witness, changed, responsible
+from .confirm import PacketPath, Witness, WitnessedPath, changed_rule, responsible
 from .connections import PacketComparison, PortConnection
 from .labels import Labels
 from .packets import Packets, Sample
 from .snat_changes import Move, moves
 
 Row = dict[str, Any]
-OPENED, CLOSED, MOVED, UNKNOWN = "opened", "closed", "moved", "unknown"
+OPENED = "opened"
+CLOSED = "closed"
+MOVED = "moved"
+UNKNOWN = "unknown"
 _TRANSLATED = Select("NAT", (), ("external_ip",))
 _BALANCED = Select("Load_Balancer", (), ("vips",))
 _NO_PROGRAMS = "ovn-controller or ovs-vswitchd is not installed on the host that runs this task"
@@ -43,10 +46,10 @@ class CompiledNetwork(NamedTuple):
     labels: Labels
     witness: Witness
 
-    def ends(self, one: PortConnection | Move) -> Row:
+    def ends(self, connection: PortConnection | Move) -> Row:
         """Return the names of the senders and receivers of a connection."""
         known = frozenset(name for name, port in self.model.ports.items() if port.type in ("", "localport"))
-        return {"from": self.labels.of(one.senders, known), "to": self.labels.of(one.receivers, known)}
+        return {"from": self.labels.of(connection.senders, known), "to": self.labels.of(connection.receivers, known)}
 
 
 class ChangedConnection(NamedTuple):
@@ -57,33 +60,40 @@ class ChangedConnection(NamedTuple):
     packets: list[tuple[IsolationQuestion, int]]
 
 
-def _joined(found: Iterable[ChangedConnection]) -> list[ChangedConnection]:
+def _opened_and_closed(comparison: PacketComparison) -> Iterator[ChangedConnection]:
+    for connection in comparison.opened():
+        yield ChangedConnection(OPENED, connection, [(comparison.after, connection.packets)])
+    for connection in comparison.closed():
+        yield ChangedConnection(CLOSED, connection, [(comparison.before, connection.packets)])
+
+
+def _joined(connections: Iterable[ChangedConnection]) -> list[ChangedConnection]:
     """Leave out connections of one IP version that are part of others with the same protocol and ports."""
-    several: dict[Any, list[ChangedConnection]] = {}
-    for entry in sorted(found, key=lambda entry: len(entry.connection.senders) * len(entry.connection.receivers)):
-        several.setdefault((entry.kind, entry.connection.protocol, entry.connection.ports), []).append(entry)
-    for some in several.values():
-        for entry in list(some):
-            others = [other for other in some if other is not entry]
+    alike: dict[Any, list[ChangedConnection]] = {}
+    for entry in sorted(connections, key=lambda entry: len(entry.connection.senders) * len(entry.connection.receivers)):
+        alike.setdefault((entry.kind, entry.connection.protocol, entry.connection.ports), []).append(entry)
+    for group in alike.values():
+        for entry in list(group):
+            others = [other for other in group if other is not entry]
             if _is_part(entry.connection, [other.connection for other in others]):
-                some.remove(entry)
+                group.remove(entry)
                 for other in others:
                     other.packets.extend(entry.packets)
-    return [entry for some in several.values() for entry in some]
+    return [entry for group in alike.values() for entry in group]
 
 
-def _is_part(one: PortConnection, others: Sequence[PortConnection]) -> bool:
+def _is_part(connection: PortConnection, others: Sequence[PortConnection]) -> bool:
     """Return whether each sender reaches each other receiver by one of the other connections."""
-    alike: dict[tuple[int, ...], set[str]] = {}
-    for receiver in one.receivers:
-        alike.setdefault(
-            tuple([place for place, other in enumerate(others) if receiver in other.receivers]), set()
-        ).add(receiver)
-    missing = [
-        (one.senders.difference(*(others[place].senders for place in places)), receivers)
-        for places, receivers in alike.items()
-    ]
-    return all(not senders or (senders == receivers and len(receivers) == 1) for senders, receivers in missing)
+    by_others: dict[tuple[int, ...], set[str]] = {}  # the receivers, by the other connections that have them
+    for receiver in connection.receivers:
+        indexes = tuple([index for index, other in enumerate(others) if receiver in other.receivers])
+        by_others.setdefault(indexes, set()).add(receiver)
+    for indexes, receivers in by_others.items():
+        missing = connection.senders.difference(*(others[index].senders for index in indexes))
+        is_only_itself = missing == receivers and len(receivers) == 1
+        if missing and not is_only_itself:
+            return False
+    return True
 
 
 class ConnectionChanges:
@@ -106,51 +116,53 @@ class ConnectionChanges:
         self.rows: dict[str, list[Row]] = {OPENED: [], CLOSED: [], MOVED: [], UNKNOWN: []}
         self.left_out: Counter[str] = Counter()
         self.simulated_because = ""  # why real packets have not confirmed each connection
-        found: list[ChangedConnection] = []
+        changed: list[ChangedConnection] = []
         moved: list[tuple[IsolationQuestion, Move]] = []
         ports = affected(before.model, after.model)
+        addresses = before.addresses | after.addresses
         with many_frames():
             for version in (4, 6):
-                comparison = PacketComparison(
-                    before.model, after.model, ports, before.addresses | after.addresses, version, deadline
-                )
-                for kind, question, connections in (
-                    (OPENED, comparison.after, comparison.opened()),
-                    (CLOSED, comparison.before, comparison.closed()),
-                ):
-                    found += [ChangedConnection(kind, one, [(question, one.packets)]) for one in connections]
-                moved += [(comparison.after, one) for one in moves(comparison)]
+                comparison = PacketComparison(before.model, after.model, ports, addresses, version, deadline)
+                changed += _opened_and_closed(comparison)
+                moved += [(comparison.after, move) for move in moves(comparison)]
                 self._note_obstacles([*comparison.before.obstacles, *comparison.after.obstacles])
                 comparison.sets.settle()
-            ordered = sorted(_joined(found), key=self._importance)
-            chosen = [
-                (entry, [sample for some in entry.packets for sample in _samples(*some)]) for entry in ordered[:limit]
-            ]
-            chosen_moves = [
-                (one, _samples(question, one.packets)) for question, one in moved[: max(0, limit - len(ordered))]
-            ]
-            if packets and (chosen or chosen_moves):
-                self._send(packets, [sample for _one, samples in (*chosen, *chosen_moves) for sample in samples])
-            for entry, samples in chosen:
-                self._add(entry.kind, entry.connection, samples)
-            for one, samples in chosen_moves:
-                self._add_move(one, samples)
-            self.left_out.update(entry.kind for entry in ordered[limit:])
-            self.left_out[MOVED] = len(moved) - max(0, min(len(moved), limit - len(ordered)))
+            self._confirm(sorted(_joined(changed), key=self._importance), moved, limit, packets)
 
-    def _importance(self, found: ChangedConnection) -> tuple[Any, ...]:
+    def _confirm(
+        self,
+        changed: list[ChangedConnection],
+        moved: list[tuple[IsolationQuestion, Move]],
+        limit: int,
+        packets: Optional[Packets],
+    ) -> None:
+        """Confirm the first connections by examples, and count the others."""
+        chosen = changed[:limit]
+        chosen_moves = moved[: limit - len(chosen)]
+        samples = [_samples(entry.packets) for entry in chosen]
+        move_samples = [_samples([(question, move.packets)]) for question, move in chosen_moves]
+        if packets and (chosen or chosen_moves):
+            self._send(packets, list(chain(*samples, *move_samples)))
+        for entry, of_entry in zip(chosen, samples):
+            self._add(entry.kind, entry.connection, of_entry)
+        for (_question, move), of_move in zip(chosen_moves, move_samples):
+            self._add_move(move, of_move)
+        self.left_out.update(entry.kind for entry in changed[limit:])
+        self.left_out[MOVED] = len(moved) - len(chosen_moves)
+
+    def _importance(self, changed: ChangedConnection) -> tuple[Any, ...]:
         """Order what concerns other networks first, and then what concerns many ports."""
-        kind, one, _packets = found
+        kind, connection, _packets = changed
         ports = self._networks[kind][0].model.ports
-        outside = any(ports[name].type in OUTSIDE for name in one.senders | one.receivers)
+        outside = any(ports[name].type in OUTSIDE for name in connection.senders | connection.receivers)
         return (
             kind != OPENED,
             not outside,
-            -len(one.senders) * len(one.receivers),
-            sorted(one.senders),
-            sorted(one.receivers),
-            one.protocol,
-            one.ports,
+            -len(connection.senders) * len(connection.receivers),
+            sorted(connection.senders),
+            sorted(connection.receivers),
+            connection.protocol,
+            connection.ports,
         )
 
     def _note_obstacles(self, flows: Iterable[Any]) -> None:
@@ -166,75 +178,84 @@ class ConnectionChanges:
 
     def _send(self, packets: Packets, samples: Sequence[Sample]) -> None:
         """Send the examples through both networks."""
-        networks = self._networks[OPENED]
-        known = networks[0].addresses | networks[1].addresses
-        for network, found in zip(
-            networks, packets.send([network.witness.site for network in networks], samples, known)
-        ):
-            network.witness.seen.update(found)
+        after, before = self._networks[OPENED]
+        sites = [after.witness.site, before.witness.site]
+        seen_after, seen_before = packets.send(sites, samples, after.addresses | before.addresses)
+        after.witness.seen.update(seen_after)
+        before.witness.seen.update(seen_before)
 
-    def _confirmed_by(self, way: PacketPath) -> str:
+    def _confirmed_by(self, path: PacketPath) -> str:
         """Return what has shown that a packet arrives, and note why real packets have not."""
-        if way.shown_by == SIMULATION:
-            self.simulated_because = self.simulated_because or way.simulated_because or _NO_PROGRAMS
-        return way.shown_by
+        if path.shown_by == SIMULATION:
+            self.simulated_because = self.simulated_because or path.simulated_because or _NO_PROGRAMS
+        return path.shown_by
 
-    def _add(self, kind: str, one: PortConnection, samples: Sequence[Sample]) -> None:
+    def _add(self, kind: str, connection: PortConnection, samples: Sequence[Sample]) -> None:
         here, there = self._networks[kind]
         versions = {sample.question.version for sample in samples}
         row = {
-            **here.ends(one),
-            "protocol": one.protocol,
-            "ports": list(one.ports),
+            **here.ends(connection),
+            "protocol": connection.protocol,
+            "ports": list(connection.ports),
             "ip_version": versions.pop() if len(versions) == 1 else None,
         }
         doubt = None
         for question, example, _receivers in samples:
-            way = here.witness.way(example, one.receivers)
-            other = (
-                there.witness.way(example, one.receivers)
-                if example.sender in there.model.ports
-                else PacketPath(False, [], None)
-            )
-            if way and other and way.arrives and not other.arrives:
-                rule = responsible((here.witness, way), (there.witness, other), kind == OPENED)
+            path = here.witness.path(example, connection.receivers)
+            if example.sender in there.model.ports:
+                other = there.witness.path(example, connection.receivers)
+            else:
+                other = PacketPath(False, [], None)
+            if path and other and path.arrives and not other.arrives:
+                passing = WitnessedPath(here.witness, path)
+                rule = responsible(passing, WitnessedPath(there.witness, other), kind == OPENED)
                 self.rows[kind].append(
-                    {**row, "example": example.match, "rule": rule, "confirmed_by": self._confirmed_by(way)}
+                    {**row, "example": example.match, "rule": rule, "confirmed_by": self._confirmed_by(path)}
                 )
                 return
             doubt = doubt or reason(here.model, question.doubts(example), example)
         self.rows[UNKNOWN].append({**row, "may_be": [kind], "reason": f"may be {kind}: {doubt}"})
 
-    def _add_move(self, one: Move, samples: Sequence[Sample]) -> None:
+    def _add_move(self, move: Move, samples: Sequence[Sample]) -> None:
         after, before = self._networks[OPENED]
         for _question, example, _receivers in samples:
-            new, old = after.witness.way(example, one.receivers), before.witness.way(example, one.receivers)
-            if new and old and all(way.arrives and (way.source or not way.waits) for way in (new, old)):
-                if new.source != old.source:
-                    rule = next(changed((after.witness, new), (before.witness, old)), None)
-                    found = {
-                        "before": old.source,
-                        "after": new.source,
-                        "example": example.match,
-                        "rule": rule,
-                        "confirmed_by": self._confirmed_by(new),
-                    }
-                    self.rows[MOVED].append({**after.ends(one), **found})
-                return
-        row: Row = {**after.ends(one), "protocol": "ip", "ports": [], "ip_version": None}
+            new = after.witness.path(example, move.receivers)
+            old = before.witness.path(example, move.receivers)
+            if not (new and old and _shows_source(new) and _shows_source(old)):
+                continue
+            if new.source != old.source:
+                rule = changed_rule(WitnessedPath(after.witness, new), WitnessedPath(before.witness, old))
+                confirmed = {
+                    "before": old.source,
+                    "after": new.source,
+                    "example": example.match,
+                    "rule": rule,
+                    "confirmed_by": self._confirmed_by(new),
+                }
+                self.rows[MOVED].append({**after.ends(move), **confirmed})
+            return
+        row: Row = {**after.ends(move), "protocol": "ip", "ports": [], "ip_version": None}
         self.rows[UNKNOWN].append({**row, "may_be": [MOVED], "reason": "may leave with another source address"})
 
 
-def _samples(question: IsolationQuestion, packets: int) -> list[Sample]:
-    return [
-        Sample(question, example, question.receivers(example, packets))
-        for example in islice(question.examples(packets), _TRIES)
-    ]
+def _shows_source(path: PacketPath) -> bool:
+    """Return whether a packet arrives, and its path tells with which source address."""
+    return path.arrives and (bool(path.source) or not path.waits)
+
+
+def _samples(sets: Iterable[tuple[IsolationQuestion, int]]) -> list[Sample]:
+    """Return some examples of each set of packets."""
+    samples = []
+    for question, packets in sets:
+        for example in islice(question.examples(packets), _TRIES):
+            samples.append(Sample(question, example, question.receivers(example, packets)))
+    return samples
 
 
 def leaves(row: Mapping[str, Any]) -> str:
     """Describe a changed source address."""
-    new, old = (row[key] or "its own address" for key in ("after", "before"))
+    new = row["after"] or "its own address"
+    old = row["before"] or "its own address"
     return f"leaves as {new} instead of {old}"
 
 
@@ -242,12 +263,13 @@ def compiled(site: CompiledSite, witness: Witness) -> CompiledNetwork:
     """Read a compiled network."""
     with closing(site.client("OVN_Southbound")) as southbound, closing(site.client("OVN_Northbound")) as northbound:
         model = FlowSource(southbound).everything()
-        entries = [entry for port in model.ports.values() for entry in (*port.addresses, *port.security)]
-        translated, balanced = northbound.select(_TRANSLATED, _BALANCED)
+        addresses: set[str] = set()
+        for port in model.ports.values():
+            addresses.update(ips_of([*port.addresses, *port.security]))
+        nats, balancers = northbound.select(_TRANSLATED, _BALANCED)
+        addresses.update(row["external_ip"] for row in nats)
         to_native = northbound.schema.column("Load_Balancer", "vips").to_native
-        addresses = set(ips_of(entries))
-        addresses.update(row["external_ip"] for row in translated)
-        addresses.update(
-            address for row in balanced for vip in to_native(row["vips"]) for address, _port in backends(vip)
-        )
+        for row in balancers:
+            for vip in to_native(row["vips"]):
+                addresses.update(address for address, _port in backends(vip))
         return CompiledNetwork(model, addresses, Labels(northbound), witness)

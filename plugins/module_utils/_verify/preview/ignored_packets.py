@@ -1,8 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Packets that no connection needs: to an address that no host has, to one host in a frame for many, and TCP to many
-hosts.
+"""Packets that no connection needs.
+
+They go to an address that no host has, to one host in a multicast frame, or with TCP to many hosts.
 """
 
 from __future__ import annotations
@@ -32,13 +33,12 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
         for network, complete in _networks(model):
             if network.version == version:
                 networks[network] = complete and networks.get(network, True)
-    for_many = [
-        *map(ipaddress.ip_network, _FOR_MANY[version]),
-        *(ipaddress.ip_network(network.broadcast_address) for network in networks if version == 4),
-    ]
+    for_many = [ipaddress.ip_network(text) for text in _FOR_MANY[version]]
+    if version == 4:
+        for_many += [ipaddress.ip_network(network.broadcast_address) for network in networks]
     hosts = [ipaddress.ip_network(address) for address in ips_of(taken)]
     to_many = _to(sets, for_many)
-    to_hosts = _to(sets, (one for one in hosts if one.version == version))
+    to_hosts = _to(sets, (host for host in hosts if host.version == version))
     unused = sets.without(
         _to(sets, (network for network, complete in networks.items() if complete)), sets.either(to_hosts, to_many)
     )
@@ -50,19 +50,19 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
 def _networks(model: Model) -> Iterator[tuple[Network, bool]]:
     """Return the networks of router ports, and whether the addresses of all hosts there are known."""
     entries = {port: [ip for entry in port.addresses for ip in parse_entry(entry).ips] for port in model.ports.values()}
-    incomplete = {port.datapath for port, some in entries.items() if not port.peer and not some}
-    for port, some in entries.items():
-        if port.peer in model.ports:
-            for ip in some:
-                if ip.length is not None:
-                    yield (
-                        ipaddress.ip_interface(ip.interface).network,
-                        model.ports[port.peer].datapath not in incomplete,
-                    )
+    incomplete = {port.datapath for port, ips in entries.items() if not port.peer and not ips}
+    for port, ips in entries.items():
+        if port.peer not in model.ports:
+            continue
+        is_complete = model.ports[port.peer].datapath not in incomplete
+        for ip in ips:
+            if ip.length is not None:
+                yield ipaddress.ip_interface(ip.interface).network, is_complete
 
 
 def _to(sets: Sets, networks: Iterable[Network]) -> int:
     """Return the packets to some networks."""
     return sets.rows(
-        row(stored(f"ip{one.version}.dst"), int(one.network_address), int(one.netmask)) for one in networks
+        row(stored(f"ip{network.version}.dst"), int(network.network_address), int(network.netmask))
+        for network in networks
     )

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import NamedTuple
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn import marks
@@ -17,6 +18,13 @@ _LOCALNETS = Select("Logical_Switch_Port", (("type", "==", "localnet"),), ("_uui
 _PREFIXES = {GROUP: "group", SUBNET: "subnet"}  # a group and a subnet often have the same name
 
 
+class _PortGroup(NamedTuple):
+    """A port group or a switch."""
+
+    label: str
+    members: frozenset[str]
+
+
 class Labels:
     """The port groups and switches of a Northbound with at least two ports."""
 
@@ -26,21 +34,28 @@ class Labels:
         ports = {row["_uuid"]: row["name"] for row in names.rows(WORKLOAD)}
         self._ports = {**names.of_ports, **_internet(northbound, names)}
         self._aliases = {port: {label} for port, label in self._ports.items()}
-        found = []
-        for kind, prefix in _PREFIXES.items():
+        self._groups: list[_PortGroup] = []
+        for kind in _PREFIXES:
             for row in names.rows(kind):
-                label, network = row["name"], network_of(row)
+                label = row["name"]
+                network = network_of(row)
                 if network in networks and kind.mark in row["external_ids"]:
-                    label = f"{prefix} {names.label(kind, row)}"
-                    for alias in (
-                        row["name"],
-                        row["external_ids"][kind.mark],
-                        f"{network}/{row['external_ids'][kind.mark]}",
-                    ):
-                        self._aliases.setdefault(alias, set()).add(label)
-                if label and not (network in networks and label == f"{network}_sg"):  # the user has not named this one
-                    found.append((label, frozenset(ports[port] for port in row["ports"] if port in ports)))
-        self._groups = sorted((group for group in found if len(group[1]) > 1), key=lambda group: -len(group[1]))
+                    label = f"{_PREFIXES[kind]} {names.label(kind, row)}"
+                    short_name = row["external_ids"][kind.mark]
+                    self._add_aliases(label, [row["name"], short_name, f"{network}/{short_name}"])
+                is_internal = network in networks and label == f"{network}_sg"  # the user has not named this one
+                if label and not is_internal:
+                    self._add_group(label, row["ports"], ports)
+        self._groups.sort(key=lambda group: -len(group.members))
+
+    def _add_aliases(self, label: str, aliases: Iterable[str]) -> None:
+        for alias in aliases:
+            self._aliases.setdefault(alias, set()).add(label)
+
+    def _add_group(self, label: str, uuids: Iterable[str], names_by_uuid: dict[str, str]) -> None:
+        members = frozenset(names_by_uuid[uuid] for uuid in uuids if uuid in names_by_uuid)
+        if len(members) > 1:
+            self._groups.append(_PortGroup(label, members))
 
     def meant_by(self, name: str) -> set[str]:
         """Return the labels that a name in the option `expected` stands for."""
@@ -51,13 +66,14 @@ class Labels:
 
         :param known: the ports that can send and receive. Others, such as those to routers, do not count as members.
         """
-        left, found = set(ports), []
+        left = set(ports)
+        labels = []
         for name, members in self._groups:
-            some = members & known
-            if len(some) > 1 and some <= left:
-                found.append(name)
-                left -= some
-        return sorted(found) + sorted(self._ports.get(port, port) for port in left)
+            workloads = members & known
+            if len(workloads) > 1 and workloads <= left:
+                labels.append(name)
+                left -= workloads
+        return sorted(labels) + sorted(self._ports.get(port, port) for port in left)
 
 
 def _internet(northbound: Client, names: Names) -> dict[str, str]:
@@ -65,5 +81,5 @@ def _internet(northbound: Client, names: Names) -> dict[str, str]:
     routers, localnets = native_rows(northbound, _ROUTERS, _LOCALNETS)
     uplinks = {row["external_ids"].get(marks.UPLINK) for row in routers}
     members = {port for row in names.rows(SUBNET) if row["name"] in uplinks for port in row["ports"]}
-    found = [row["name"] for row in localnets if row["_uuid"] in members]
-    return {found[0]: INTERNET} if len(found) == 1 else {}
+    ports = [row["name"] for row in localnets if row["_uuid"] in members]
+    return {ports[0]: INTERNET} if len(ports) == 1 else {}

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send the examples of a comparison as real packets through a twin of a network."""
+"""Send the examples of a comparison as real packets through a copy of a network."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from ..reachability.observation import observation
 from ..reachability.rule import Observation, is_unavailable
 
 _INIT = 1  # of SCTP
-_ENDS = ("", "localport", "localnet", "l2gateway")  # types of ports behind which a twin has hosts
+_ENDS = ("", "localport", "localnet", "l2gateway")  # types of ports behind which a copy has hosts
 _NO_HOST = "the copy has no hosts at ports of other zones and hardware switches"
 
 
@@ -52,7 +52,9 @@ class Packets:
     """
 
     def __init__(self, programs: Mapping[str, str], schema: str, daemons: Daemons) -> None:
-        self._programs, self._schema, self._daemons = programs, schema, daemons
+        self._programs = programs
+        self._schema = schema
+        self._daemons = daemons
 
     def send(
         self, sites: Sequence[CompiledSite], samples: Sequence[Sample], known: Collection[str]
@@ -68,7 +70,7 @@ class Packets:
         except OvsdbError as e:
             if not is_unavailable(e, self._daemons.deadline):
                 raise
-            return [{one.example.match: [Observation(doubt=e.message)] for one in samples} for dummy in sites]
+            return [{sample.example.match: [Observation(doubt=e.message)] for sample in samples} for dummy in sites]
         finally:
             self._daemons.deadline = deadline
 
@@ -78,33 +80,40 @@ class Packets:
         with closing(site.client("OVN_Northbound")) as northbound, closing(site.client("OVN_Southbound")) as southbound:
             network = Network(southbound, northbound)
             types = {row["logical_port"]: row["type"] for row in network.load()}
-            some = [
-                one
-                for one in samples
-                if one.example.sender in types and all(types.get(name, "") in _ENDS for name in one.ports)
-            ]
-            places = layout(southbound, network, sorted({name for one in some for name in one.ports if name in types}))
-            strangers = [
-                ExternalHost(address, None, one.receivers[0])
-                for one in some
-                if (address := _destination(one.example)) not in known
-            ]
+            sendable = [sample for sample in samples if _has_hosts(sample, types)]
+            ports = set(chain.from_iterable(sample.ports for sample in sendable))
+            places = layout(southbound, network, sorted(ports.intersection(types)))
             with (
-                self._daemons.inner() as own,
-                closing(NetworkCopy(own, self._programs, self._schema, site, places, deliver)) as twin,
+                self._daemons.inner() as daemons,
+                closing(NetworkCopy(daemons, self._programs, self._schema, site, places, deliver)) as copy,
             ):
-                hosts = Population(northbound, network, places, strangers).hosts()
-                answers = twin.examine(hosts, [probe(one.example, places, number) for number, one in enumerate(some)])
+                hosts = Population(northbound, network, places, _unknown_receivers(sendable, known)).hosts()
+                probes = [probe(sample.example, places, number) for number, sample in enumerate(sendable)]
+                answers = copy.examine(hosts, probes)
+
             for answer in chain.from_iterable(answers):
-                answer.arrived += [name for name, other in places.others.items() if other in answer.arrived]
-            found = {one.example.match: [Observation(doubt=_NO_HOST)] for one in samples}
-            return found | {
-                one.example.match: [observation(network, answer) for answer in ways] for one, ways in zip(some, answers)
-            }
+                answer.arrived += [name for name, host_port in places.others.items() if host_port in answer.arrived]
+            observations = {sample.example.match: [Observation(doubt=_NO_HOST)] for sample in samples}
+            for sample, of_sample in zip(sendable, answers):
+                observations[sample.example.match] = [observation(network, answer) for answer in of_sample]
+            return observations
 
 
-def _destination(example: Example) -> str:
-    return example.text(f"ip{example.version}.dst")
+def _has_hosts(sample: Sample, types: Mapping[str, str]) -> bool:
+    """Return whether a network has the sender of an example, and its copy a host at each port that it needs.
+
+    :param types: those of the ports of the network.
+    """
+    return sample.example.sender in types and all(types.get(name, "") in _ENDS for name in sample.ports)
+
+
+def _unknown_receivers(samples: Sequence[Sample], known: Collection[str]) -> list[ExternalHost]:
+    """Return a host at the first receiver of each example whose destination OVN does not know."""
+    hosts = []
+    for sample in samples:
+        if sample.example.destination not in known:
+            hosts.append(ExternalHost(sample.example.destination, None, sample.receivers[0]))
+    return hosts
 
 
 def probe(example: Example, places: Layout, number: int) -> FrameQuestion:
@@ -112,9 +121,12 @@ def probe(example: Example, places: Layout, number: int) -> FrameQuestion:
 
     Its number is where connection tracking distinguishes connections, if the example does not need another value there.
     """
-    port = places.others.get(example.sender, example.sender)
-    _place, vlan = {**places.parents, **places.networks}.get(port, ("", None))
-    values, protocol, mark = example.values, example.values["ip.proto"], b"example%08d" % number
+    port = places.host_port(example.sender)
+    attachment = places.networks.get(port) or places.parents.get(port)
+    vlan = attachment.vlan if attachment else None
+    values = example.values
+    protocol = example.values["ip.proto"]
+    mark = b"example%08d" % number
     ports = values["l4.src"] + (number if values["l4.src"] == CLIENT_PORT else 0), values["l4.dst"]
     if protocol == TCP:
         payload = tcp(ports, number, 0, values["tcp.flags"], mark)
@@ -126,9 +138,7 @@ def probe(example: Example, places: Layout, number: int) -> FrameQuestion:
         payload = struct.pack("!BBxxHH", values["icmp.type"], values["icmp.code"], number, 1) + mark
     else:
         payload = mark
-    packet = IpPacket(
-        example.text(f"ip{example.version}.src"), _destination(example), protocol, payload, values["ip.ttl"]
-    )
+    packet = IpPacket(example.source, example.destination, protocol, payload, values["ip.ttl"])
     frame = packet.frame(example.text("eth.dst"), example.text("eth.src"), vlan)
     return FrameQuestion(
         port,

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from itertools import chain
 from typing import Any, Optional
 
 from ..._ovn.match.lexer import NumberToken
@@ -23,23 +24,24 @@ class _Sources:
     """How the rules of a network tell the senders of packets apart."""
 
     def __init__(self, model: Model, relevant: Relevant, version: int) -> None:
-        self._model, self._version = model, version
+        self._model = model
+        self._version = version
         self._names: set[str] = set()  # of ports and port groups
         self._sets: dict[int, set[str]] = {}  # the compared address sets of each address
         self._masks: dict[str, dict[int, set[int]]] = {"eth.src": {}, f"ip{version}.src": {}}
         self._limits: dict[str, set[int]] = {root: set() for root in self._masks}
         self.known = True  # whether all rules can be read
-        for match in {
-            flow.match
-            for flows in model.flows.values()
-            for flow in flows
-            if "src" in flow.match or "inport" in flow.match or "^" in flow.match
-        }:
+        matches = {flow.match for flow in chain.from_iterable(model.flows.values())}
+        for match in matches:
+            can_read_source = "src" in match or "inport" in match or "^" in match
+            if not can_read_source or not relevant.meets(model, match):
+                continue
             expression = parsed(match)
-            if relevant.meets(model, match):
-                self.known = self.known and expression is not None
-                for cmp in expression.comparisons if expression else ():
-                    self._add(cmp)
+            if expression is None:
+                self.known = False
+                continue
+            for cmp in expression.comparisons:
+                self._add(cmp)
 
     def _add(self, cmp: Cmp) -> None:
         root, low = place(cmp.field, cmp.low)
@@ -73,10 +75,11 @@ class _Sources:
 
     def _rule(self, rule: str) -> Any:
         macs, addresses = parts_of_rule(rule, True, self._version)
+        of_macs = tuple(self._value("eth.src", mac) for mac in macs)
+        if addresses is None:
+            return of_macs, None
         root = f"ip{self._version}.src"
-        return tuple(self._value("eth.src", one) for one in macs), addresses if addresses is None else frozenset(
-            self._value(root, one) for one in addresses
-        )
+        return of_macs, frozenset(self._value(root, address) for address in addresses)
 
     def _value(self, root: str, allowed: Masked) -> Any:
         value, mask = allowed
@@ -98,9 +101,16 @@ def equivalent_senders(
     :param names: the senders. Ports to other networks only stand for themselves.
     """
     sources = [_Sources(model, relevant, version) for model in models]
-    found: dict[Any, list[str]] = {}
+    can_compare = all(of_model.known for of_model in sources)
+    alike: dict[Any, list[str]] = {}
     for name in names:
         ports = [model.ports.get(name) for model in models]
-        same = all(one.known for one in sources) and all(port is None or port.type == "" for port in ports)
-        found.setdefault(tuple([one.of(port) for one, port in zip(sources, ports)]) if same else name, []).append(name)
-    return {name: frozenset(some) for some in found.values() for name in some[:_ENOUGH]}
+        key: Any = name
+        if can_compare and all(port is None or port.type == "" for port in ports):
+            key = tuple([of_model.of(port) for of_model, port in zip(sources, ports)])
+        alike.setdefault(key, []).append(name)
+    representatives = {}
+    for group in alike.values():
+        for name in group[:_ENOUGH]:
+            representatives[name] = frozenset(group)
+    return representatives

@@ -8,12 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ..proof.bdd import NOTHING
+from ..proof.bdd import NOTHING, Range, Sets
 from ..proof.header import IN, PACKET, stored
 from ..proof.question import RECEIVER, SOURCE
 from .connections import PacketComparison
 
 _SENT = frozenset(bit for root in PACKET for bit in stored(root))
+_SENT_AND_RECEIVER = _SENT.union(RECEIVER)
 _SENDER = sorted(stored(IN))
 
 
@@ -30,25 +31,37 @@ class Move(NamedTuple):
 
 def moves(comparison: PacketComparison) -> Iterator[Move]:
     """Return the packets whose source address may change."""
-    sets, source = comparison.sets, SOURCE[comparison.version]
-    before, after = several = (comparison.before.sources, comparison.after.sources)
-    different = sets.either(sets.without(before, after), sets.without(after, before))
-    left = sets.without(
-        sets.both(sets.forget(different, source), sets.both(*(sets.forget(some, source) for some in several))),
-        comparison.ignored,
-    )
+    sets = comparison.sets
+    source = SOURCE[comparison.version]
+    before = comparison.before.sources
+    after = comparison.after.sources
+    different = sets.forget(sets.either(sets.without(before, after), sets.without(after, before)), source)
+    leaving_in_both = sets.both(sets.forget(before, source), sets.forget(after, source))
+    left = sets.without(sets.both(different, leaving_in_both), comparison.ignored)
     left = sets.without(left, comparison.after.foreign())
     while left != NOTHING:
-        example = sets.example(left)
-        packet = sets.where({bit: example.get(bit, 0) for bit in _SENT.union(RECEIVER)})
-        alike = left
-        for some in several:
-            ((_all, addresses),) = sets.parts(
-                sets.forget(sets.both(some, packet), _SENT.union(RECEIVER)), sorted(source)
-            ).items()
-            for one in addresses:
-                alike = sets.both(alike, sets.forget(sets.both(some, comparison.within(source, [one])), source))
+        alike = _with_same_sources(comparison, left)
         left = sets.without(left, alike)
-        ((_all, senders),) = sets.parts(sets.forget(alike, (_SENT - set(_SENDER)).union(RECEIVER)), _SENDER).items()
-        ((_all, receivers),) = sets.parts(sets.forget(alike, _SENT), sorted(RECEIVER)).items()
+        senders = _values(sets, sets.forget(alike, _SENT_AND_RECEIVER - set(_SENDER)), _SENDER)
+        receivers = _values(sets, sets.forget(alike, _SENT), sorted(RECEIVER))
         yield Move(comparison.senders(senders), comparison.names(receivers), alike)
+
+
+def _with_same_sources(comparison: PacketComparison, packets: int) -> int:
+    """Return those of the packets that can get the same source addresses as one example of them, in both networks."""
+    sets = comparison.sets
+    source = SOURCE[comparison.version]
+    values = sets.example(packets)
+    example = sets.where({bit: values.get(bit, 0) for bit in _SENT_AND_RECEIVER})
+    for leaving in (comparison.before.sources, comparison.after.sources):
+        of_example = sets.forget(sets.both(leaving, example), _SENT_AND_RECEIVER)
+        for addresses in _values(sets, of_example, sorted(source)):
+            with_addresses = sets.both(leaving, comparison.within(source, [addresses]))
+            packets = sets.both(packets, sets.forget(with_addresses, source))
+    return packets
+
+
+def _values(sets: Sets, packets: int, bits: list[int]) -> list[Range]:
+    """Return the values that some bits have in a set which depends on no other bits."""
+    (ranges,) = sets.parts(packets, bits).values()
+    return ranges

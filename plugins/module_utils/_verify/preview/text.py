@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._ovn.picture.mermaid import arrows, code
+from ..trace.rows import title_of
 from .findings import CLOSED, MOVED, OPENED, UNKNOWN, leaves
 
 Rows = Mapping[str, Sequence[Mapping[str, Any]]]
@@ -22,59 +23,63 @@ _STYLES = {
 }
 
 
-def _cells(rows: Rows) -> Iterator[list[str]]:
-    for kind, some in rows.items():
-        for row in some:
-            rule = row.get("rule")
-            named = (
-                f"{rule['table']} {rule['name']}" + (f" of {rule['of']['name']}" if rule["of"] else "") if rule else ""
-            )
-            yield [
-                _TITLES[kind],
-                ", ".join(row["from"]),
-                ", ".join(row["to"]),
-                _packets(row),
-                row.get("reason") or named,
-            ]
+class _Line(NamedTuple):
+    """The texts of one connection. `rule` is the responsible rule, or the reason why it is unknown."""
+
+    kind: str
+    senders: str
+    receivers: str
+    packets: str
+    rule: str
+
+
+def _lines(rows: Rows) -> Iterator[_Line]:
+    for kind, of_kind in rows.items():
+        for row in of_kind:
+            rule = title_of(row["rule"]) if row.get("rule") else ""
+            yield _Line(kind, ", ".join(row["from"]), ", ".join(row["to"]), _packets(row), row.get("reason") or rule)
 
 
 def _packets(row: Mapping[str, Any]) -> str:
-    return (
-        leaves(row)
-        if "after" in row
-        else " ".join(filter(None, ["IPv6" * (row["ip_version"] == 6), row["protocol"], ", ".join(row["ports"])]))
-    )
+    if "after" in row:
+        return leaves(row)
+    version = "IPv6" if row["ip_version"] == 6 else ""
+    return " ".join(filter(None, [version, row["protocol"], ", ".join(row["ports"])]))
 
 
 def summary(rows: Rows) -> list[str]:
     """Return a line for each connection."""
-    return [
-        f"{title} {senders} -> {receivers}, {packets}" + (f": {rule}" if rule else "")
-        for title, senders, receivers, packets, rule in _cells(rows)
-    ]
+    texts = []
+    for line in _lines(rows):
+        text = f"{_TITLES[line.kind]} {line.senders} -> {line.receivers}, {line.packets}"
+        texts.append(f"{text}: {line.rule}" if line.rule else text)
+    return texts
 
 
 def markdown(rows: Rows, left_out: int) -> str:
     """Return the connections as a picture and a table in Markdown."""
-    lines = [f"| {' | '.join([title, *map(code, cells)])} |" for title, *cells in _cells(rows)]
+    lines = list(_lines(rows))
     if not lines:
         return "No connection opens or closes.\n"
-    more = ["", f"And {left_out} more."] if left_out else []
-    return "\n".join(
-        [*_picture(rows), "", "| | from | to | packets | rule |", "| --- | --- | --- | --- | --- |", *lines, *more, ""]
-    )
+    texts = [*_picture(lines), "", "| | from | to | packets | rule |", "| --- | --- | --- | --- | --- |"]
+    for line in lines:
+        cells = [_TITLES[line.kind], code(line.senders), code(line.receivers), code(line.packets), code(line.rule)]
+        texts.append(f"| {' | '.join(cells)} |")
+    if left_out:
+        texts += ["", f"And {left_out} more."]
+    return "\n".join(texts) + "\n"
 
 
-def _picture(rows: Rows) -> list[str]:
+def _picture(lines: Sequence[_Line]) -> list[str]:
     """Draw the connections as a Mermaid flowchart, which GitHub and GitLab show in Markdown."""
-    found: dict[tuple[str, str, str], list[str]] = {}
-    for kind, some in rows.items():
-        for row in some:
-            found.setdefault((kind, ", ".join(row["from"]), ", ".join(row["to"])), []).append(_packets(row))
-    names = dict.fromkeys(name for _kind, *ends in found for name in ends)
-    labelled = [
-        (sender, receiver, f"{_TITLES[kind]} {', '.join(packets)}")
-        for (kind, sender, receiver), packets in found.items()
-    ]
-    styles = [f"    linkStyle {number} {_STYLES[kind]}" for number, (kind, *_ends) in enumerate(found)]
-    return ["```mermaid", *arrows(names, labelled), *styles, "```"]
+    packets_by_arrow: dict[tuple[str, str, str], list[str]] = {}
+    for line in lines:
+        packets_by_arrow.setdefault((line.kind, line.senders, line.receivers), []).append(line.packets)
+    nodes = []
+    labeled = []
+    styles = []
+    for number, ((kind, senders, receivers), packets) in enumerate(packets_by_arrow.items()):
+        nodes += [senders, receivers]
+        labeled.append((senders, receivers, f"{_TITLES[kind]} {', '.join(packets)}"))
+        styles.append(f"    linkStyle {number} {_STYLES[kind]}")
+    return ["```mermaid", *arrows(dict.fromkeys(nodes), labeled), *styles, "```"]

@@ -17,31 +17,27 @@ _NAME = re.compile(r'[^"({]* = (\w+)\(.*|(\w+) ?[({;].*', re.DOTALL)
 REFUSES = re.compile(r"reg8\[1[78]\] = 1")
 # Actions after which a packet continues unchanged in the next action.
 WITHOUT_EFFECT = frozenset(
-    (
-        *(
-            "ct_commit",
-            "log",
-            "sample",
-            "set_meter",
-            "set_queue",
-            "put_arp",
-            "put_nd",
-            "put_fdb",
-            "mac_cache_use",
-            "bind_vport",
-            "trigger_event",
-        ),
-        *(
-            "commit_lb_aff",
-            "commit_ecmp_nh",
-            "igmp",
-            "drop",
-            "push",
-            "handle_svc_check",
-            "handle_dhcpv6_reply",
-            "handle_bfd_msg",
-        ),
-    )
+    {
+        "ct_commit",
+        "log",
+        "sample",
+        "set_meter",
+        "set_queue",
+        "put_arp",
+        "put_nd",
+        "put_fdb",
+        "mac_cache_use",
+        "bind_vport",
+        "trigger_event",
+        "commit_lb_aff",
+        "commit_ecmp_nh",
+        "igmp",
+        "drop",
+        "push",
+        "handle_svc_check",
+        "handle_dhcpv6_reply",
+        "handle_bfd_msg",
+    }
 )
 # Actions that create another packet, which is not counted.
 GENERATED = frozenset(
@@ -76,30 +72,31 @@ TRACKED = frozenset(
 )
 # Functions that only return a value, or turn the packet into an answer to its sender.
 FUNCTIONS = frozenset(
-    (
-        *(
-            "check_pkt_larger",
-            "chk_ecmp_nh",
-            "chk_ecmp_nh_mac",
-            "chk_lb_aff",
-            "chk_lb_hairpin",
-            "chk_lb_hairpin_reply",
-            "ct_ip6_dst",
-            "ct_nw_dst",
-        ),
-        *(
-            "ct_proto",
-            "ct_state_save",
-            "ct_tp_dst",
-            "dhcp_relay_req_chk",
-            "dhcp_relay_resp_chk",
-            "dns_lookup",
-            "lookup_arp",
-            "lookup_arp_ip",
-            "lookup_fdb",
-        ),
-        *("lookup_nd", "lookup_nd_ip", "put_dhcp_opts", "put_dhcpv6_opts", "put_nd_ra_opts", "chk_evpn_arp"),
-    )
+    {
+        "check_pkt_larger",
+        "chk_ecmp_nh",
+        "chk_ecmp_nh_mac",
+        "chk_lb_aff",
+        "chk_lb_hairpin",
+        "chk_lb_hairpin_reply",
+        "ct_ip6_dst",
+        "ct_nw_dst",
+        "ct_proto",
+        "ct_state_save",
+        "ct_tp_dst",
+        "dhcp_relay_req_chk",
+        "dhcp_relay_resp_chk",
+        "dns_lookup",
+        "lookup_arp",
+        "lookup_arp_ip",
+        "lookup_fdb",
+        "lookup_nd",
+        "lookup_nd_ip",
+        "put_dhcp_opts",
+        "put_dhcpv6_opts",
+        "put_nd_ra_opts",
+        "chk_evpn_arp",
+    }
 )
 
 
@@ -117,29 +114,33 @@ def actions_of(text: str) -> list[Action]:
 
 
 def _read(pieces: Iterator[str]) -> list[Action]:
-    found, words, depth = [], "", 0
+    actions = []
+    words = ""
+    depth = 0
     for piece in pieces:
         depth += (piece == "(") - (piece == ")")
         if depth:  # arguments can have braces and semicolons
             words += piece
         elif piece == "{":
-            found.append(Action(words.strip(), _read(pieces)))
+            actions.append(Action(words.strip(), _read(pieces)))
             words = ""
         elif piece in (";", "}"):
             if words.strip():
-                found.append(Action(words.strip()))
+                actions.append(Action(words.strip()))
             words = ""
             if piece == "}":
-                return found
+                return actions
         else:
             words += piece
-    return [*found, Action(words.strip())] if words.strip() else found
+    return [*actions, Action(words.strip())] if words.strip() else actions
 
 
 def name_of(text: str) -> Optional[str]:
     """Return the name of an action, or of the function whose result it assigns; `None` for other assignments."""
     match = _NAME.fullmatch(text)
-    return match[1] or match[2] if match else None
+    if not match:
+        return None
+    return match[1] or match[2]
 
 
 def is_rule(stage: str) -> bool:

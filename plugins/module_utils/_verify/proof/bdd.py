@@ -14,7 +14,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from types import MappingProxyType
 from typing import Optional
 
-ALL, NOTHING = 0, 1
+ALL = 0
+NOTHING = 1
 LIMIT = 4_000_000  # nodes, which take about 2 GB
 _END = 1 << 62
 Range = tuple[int, int]  # the first and the last value
@@ -40,11 +41,12 @@ class Sets:
         if zero == one:
             return zero
         flip = one & 1  # a set and its complement share a node
-        zero, one = zero ^ flip, one ^ flip
+        zero = zero ^ flip
+        one = one ^ flip
         key = (bit << 32 | zero) << 32 | one
-        found = self._known.get(key)
-        if found is None:
-            found = self._known[key] = len(self._bits) << 1
+        known = self._known.get(key)
+        if known is None:
+            known = self._known[key] = len(self._bits) << 1
             if len(self._bits) > self._limit:
                 raise TooLarge(
                     f"the rules need more than {self._limit:,} nodes of decision diagrams; use smaller groups"
@@ -52,7 +54,7 @@ class Sets:
             self._bits.append(bit)
             self._zero.append(zero)
             self._one.append(one)
-        return found ^ flip
+        return known ^ flip
 
     def both(self, one: int, other: int) -> int:
         """Return the packets that are in both sets."""
@@ -63,22 +65,28 @@ class Sets:
         if one ^ other == 1:
             return NOTHING
         key = one << 32 | other
-        found = self._both.get(key)
-        if found is None:
-            first, second = one >> 1, other >> 1
-            bit, last = self._bits[first], self._bits[second]
+        result = self._both.get(key)
+        if result is None:
+            first = one >> 1
+            second = other >> 1
+            bit = self._bits[first]
+            last = self._bits[second]
             if bit < last:
                 flip = one & 1
-                zero, more = self.both(self._zero[first] ^ flip, other), self.both(self._one[first] ^ flip, other)
+                zero = self.both(self._zero[first] ^ flip, other)
+                more = self.both(self._one[first] ^ flip, other)
             elif last < bit:
-                bit, flip = last, other & 1
-                zero, more = self.both(one, self._zero[second] ^ flip), self.both(one, self._one[second] ^ flip)
+                bit = last
+                flip = other & 1
+                zero = self.both(one, self._zero[second] ^ flip)
+                more = self.both(one, self._one[second] ^ flip)
             else:
-                flip, also = one & 1, other & 1
+                flip = one & 1
+                also = other & 1
                 zero = self.both(self._zero[first] ^ flip, self._zero[second] ^ also)
                 more = self.both(self._one[first] ^ flip, self._one[second] ^ also)
-            found = self._both[key] = self._node(bit, zero, more)
-        return found
+            result = self._both[key] = self._node(bit, zero, more)
+        return result
 
     def settle(self) -> None:
         """Free the memory of intermediate results, which is most of all. The sets remain."""
@@ -92,21 +100,22 @@ class Sets:
         """Return the packets that are in the first set but not in the second."""
         return self.both(one, other ^ 1)
 
-    def any_of(self, some: Iterable[int]) -> int:
+    def any_of(self, sets: Iterable[int]) -> int:
         """Return the packets that are in at least one of the sets."""
-        left = list(some)
+        left = list(sets)
         while len(left) > 1:
-            left = [
-                self.either(*left[at : at + 2]) if at + 1 < len(left) else left[at] for at in range(0, len(left), 2)
-            ]
+            joined = [self.either(left[at], left[at + 1]) for at in range(0, len(left) - 1, 2)]
+            if len(left) % 2:
+                joined.append(left[-1])
+            left = joined
         return left[0] if left else NOTHING
 
     def where(self, bits: dict[int, int]) -> int:
         """Return the packets with these values of bits."""
-        found = ALL
+        packets = ALL
         for bit in sorted(bits, reverse=True):
-            found = self._node(bit, NOTHING, found) if bits[bit] else self._node(bit, found, NOTHING)
-        return found
+            packets = self._node(bit, NOTHING, packets) if bits[bit] else self._node(bit, packets, NOTHING)
+        return packets
 
     def rows(self, several: Iterable[dict[int, int]]) -> int:
         """Return the packets with the values of bits in one of the rows.
@@ -140,10 +149,10 @@ class Sets:
 
         Higher bits must be tested earlier.
         """
-        found = ALL
+        packets = ALL
         for place, bit in enumerate(bits):
-            found = self._node(bit, ALL, found) if number >> place & 1 else self._node(bit, found, NOTHING)
-        return found
+            packets = self._node(bit, ALL, packets) if number >> place & 1 else self._node(bit, packets, NOTHING)
+        return packets
 
     def forget(self, given: int, bits: Collection[int], moved: Mapping[int, int] = MappingProxyType({})) -> int:
         """Return the packets that are in the set for some value of the bits.
@@ -155,18 +164,19 @@ class Sets:
         last = max(*bits, *moved, 0, 0)
         done: dict[int, int] = {}
 
-        def walk(some: int) -> int:
-            node = some >> 1
+        def walk(packets: int) -> int:
+            node = packets >> 1
             bit = self._bits[node]
             if bit > last:
-                return some
-            found = done.get(some)
-            if found is None:
-                zero, one = walk(self._zero[node] ^ some & 1), walk(self._one[node] ^ some & 1)
-                found = done[some] = (
+                return packets
+            result = done.get(packets)
+            if result is None:
+                zero = walk(self._zero[node] ^ packets & 1)
+                one = walk(self._one[node] ^ packets & 1)
+                result = done[packets] = (
                     self.either(zero, one) if bit in bits else self._node(moved.get(bit, bit), zero, one)
                 )
-            return found
+            return result
 
         return walk(given)
 
@@ -174,47 +184,51 @@ class Sets:
         """Return the values of bits that select the packets of the set; `None` if they are not that simple."""
         if given == NOTHING:
             return None
-        found = {}
+        values = {}
         while given > NOTHING:
-            node, flip = given >> 1, given & 1
-            zero, one = self._zero[node] ^ flip, self._one[node] ^ flip
+            node = given >> 1
+            flip = given & 1
+            zero = self._zero[node] ^ flip
+            one = self._one[node] ^ flip
             if NOTHING not in (zero, one):
                 return None
-            found[self._bits[node]] = int(zero == NOTHING)
+            values[self._bits[node]] = int(zero == NOTHING)
             given = one if zero == NOTHING else zero
-        return found
+        return values
 
     def parts(self, given: int, bits: Sequence[int]) -> dict[int, list[Range]]:
-        """Return what remains of a set once the first bits have a value: each remaining set, with the values that leave
-        it.
+        """Return the sets that remain of a set once its first bits have a value, each with the values that leave it.
 
         :param bits: the highest bit of the value first. The set must not depend on earlier bits.
         """
-        found: dict[int, list[Range]] = {}
+        remaining: dict[int, list[Range]] = {}
 
-        def walk(some: int, place: int, low: int) -> None:
-            node, last = some >> 1, low + (1 << len(bits) - place) - 1
-            if some == NOTHING:
+        def walk(packets: int, place: int, low: int) -> None:
+            node = packets >> 1
+            last = low + (1 << len(bits) - place) - 1
+            if packets == NOTHING:
                 return
             if place == len(bits) or self._bits[node] > bits[-1]:
-                ranges = found.setdefault(some, [])
+                ranges = remaining.setdefault(packets, [])
                 if ranges and ranges[-1][1] == low - 1:
                     low = ranges.pop()[0]
                 ranges.append((low, last))
                 return
             tested = self._bits[node] == bits[place]
             for value, following in enumerate((self._zero[node], self._one[node])):
-                walk(following ^ some & 1 if tested else some, place + 1, low + value * (last + 1 - low >> 1))
+                walk(following ^ packets & 1 if tested else packets, place + 1, low + value * (last + 1 - low >> 1))
 
         walk(given, 0, 0)
-        return found
+        return remaining
 
     def example(self, given: int) -> dict[int, int]:
         """Return the bits of one packet of the set; other bits can have any value."""
-        found = {}
+        values = {}
         while given > NOTHING:
-            node, flip = given >> 1, given & 1
-            zero, one = self._zero[node] ^ flip, self._one[node] ^ flip
-            found[self._bits[node]] = int(zero == NOTHING)
+            node = given >> 1
+            flip = given & 1
+            zero = self._zero[node] ^ flip
+            one = self._one[node] ^ flip
+            values[self._bits[node]] = int(zero == NOTHING)
             given = one if zero == NOTHING else zero
-        return found
+        return values

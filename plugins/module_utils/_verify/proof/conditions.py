@@ -38,13 +38,17 @@ def parsed(match: str) -> Optional[Expression]:
 def compared_fields(match: str) -> frozenset[tuple[str, int, int]]:
     """Return the root, the lowest bit and the number of bits of each field that a match compares."""
     expression = parsed(match)
-    found: set[tuple[str, int, int]] = set()
-    for field, low, bits in {(cmp.field, cmp.low, cmp.bits) for cmp in expression.comparisons} if expression else ():
-        if not field.predicate:
-            found.add((*place(field, low), bits or PORT))
-        for other in filter(None, (field.predicate, field.needs)):
-            found |= compared_fields(other)
-    return frozenset(found)
+    if not expression:
+        return frozenset()
+    fields: set[tuple[str, int, int]] = set()
+    for field, low, bits in {(cmp.field, cmp.low, cmp.bits) for cmp in expression.comparisons}:
+        if field.predicate:
+            fields |= compared_fields(field.predicate)
+        else:
+            fields.add((*place(field, low), bits or PORT))
+        if field.needs:
+            fields |= compared_fields(field.needs)
+    return frozenset(fields)
 
 
 class PortNumbers:
@@ -79,7 +83,10 @@ class Conditions:
         addresses: Mapping[str, Iterable[NumberToken]],
     ) -> None:
         self.datapath = ""  # the datapath whose flows are evaluated
-        self._sets, self._ports, self._groups, self._addresses = sets, ports, groups, addresses
+        self._sets = sets
+        self._ports = ports
+        self._groups = groups
+        self._addresses = addresses
         self._known_widths: dict[str, set[Optional[int]]] = {}  # of the addresses in each set
         self._known: dict[tuple[Bits, tuple[object, ...]], Pair] = {}
 
@@ -113,18 +120,20 @@ class Conditions:
             return self._node(node.node, not positive, header, among)
         if isinstance(node, (And, Or)):
             both = isinstance(node, And) is positive
-            found: Pair = (among, among) if both else (NOTHING, NOTHING)
+            matching: Pair = (among, among) if both else (NOTHING, NOTHING)
             for part in node.nodes:
-                found = self._joined(found, self._node(part, positive, header, found[0] if both else ALL), both)
-                if both and found[0] == NOTHING:
+                matching = self._joined(
+                    matching, self._node(part, positive, header, matching[0] if both else ALL), both
+                )
+                if both and matching[0] == NOTHING:
                     break
-            return found if both else self._within(found, among)
+            return matching if both else self._within(matching, among)
         if isinstance(node, Truth):
             return (among, among) if node.value is positive else (NOTHING, NOTHING)
         return among, NOTHING  # is_chassis_resident
 
-    def _within(self, found: Pair, among: int) -> Pair:
-        return found if among == ALL else (self._sets.both(found[0], among), self._sets.both(found[1], among))
+    def _within(self, matching: Pair, among: int) -> Pair:
+        return matching if among == ALL else (self._sets.both(matching[0], among), self._sets.both(matching[1], among))
 
     def _joined(self, one: Pair, other: Pair, both: bool) -> Pair:
         join = self._sets.both if both else self._sets.either
@@ -137,24 +146,26 @@ class Conditions:
             truth = cmp.truth(relation)
             if truth is None:
                 return MAYBE
-            found = self._predicate(field.predicate, header)
-            return found if truth else _opposite(found)
+            matching = self._predicate(field.predicate, header)
+            return matching if truth else _opposite(matching)
         if field.name in OMITTED:
             return self._predicate(field.needs, header)
         root, low = place(field, cmp.low)
         bits = header.read(root, low, cmp.bits or PORT)
-        key = (bits, (relation, *cmp.constants, *([] if field.width else [self.datapath])))
+        datapath = None if field.width else self.datapath  # each has its own port groups
+        key = (bits, (relation, *cmp.constants, datapath))
         known = self._known.get(key)
         if known is None:
-            known = self._known[key] = (
-                self.named(bits, relation, cmp.constants) if not field.width else self._measured(bits, relation, cmp)
-            )
-        if not field.needs or (
-            relation == "!="
-            and all(isinstance(some, Name) and not self._addresses.get(some.name, True) for some in cmp.constants)
-        ):
+            known = self._measured(bits, relation, cmp) if field.width else self.named(bits, relation, cmp.constants)
+            self._known[key] = known
+        if not field.needs:
+            return known
+        if relation == "!=" and all(map(self._is_empty_set, cmp.constants)):
             return known  # comparing with an empty address set is true for every packet
         return self._joined(known, self._predicate(field.needs, header), True)
+
+    def _is_empty_set(self, constant: object) -> bool:
+        return isinstance(constant, Name) and constant.name in self._addresses and not self._addresses[constant.name]
 
     def _predicate(self, text: str, header: Header) -> Pair:
         known = header.predicates.get(text)
@@ -165,39 +176,37 @@ class Conditions:
     def row(self, match: str, header: Header) -> Optional[dict[int, int]]:
         """Return the only values of bits with which packets match, if the match is that simple."""
         expression = parsed(match)
-        nodes = (
-            expression.tree.nodes
-            if expression and isinstance(expression.tree, And)
-            else [expression.tree]
-            if expression
-            else [None]
-        )
-        found: dict[int, int] = {}
-        for node in nodes:
-            if (
-                not isinstance(node, Cmp)
-                or node.relation != "=="
-                or len(node.constants) != 1
-                or isinstance(node.constants[0], Name)
-                or node.field.predicate
-            ):
+        if not expression:
+            return None
+        tree = expression.tree
+        values: dict[int, int] = {}
+        for node in tree.nodes if isinstance(tree, And) else (tree,):
+            if not isinstance(node, Cmp) or not self._add_equality(values, node, header):
                 return None
-            if node.field.name in OMITTED or (
-                node.field.needs and self._predicate(node.field.needs, header) != (ALL, ALL)
-            ):
-                return None
-            constant = node.constants[0]
-            value, mask = (
-                (constant.value, constant.mask)
-                if isinstance(constant, NumberToken)
-                else (self._ports.number(constant), None)
-            )
-            root, low = place(node.field, node.low)
-            for position, bit in enumerate(header.read(root, low, node.bits or PORT)):
-                wanted = value >> position & 1
-                if (mask is None or mask >> position & 1) and (bit < 2 or found.setdefault(bit, wanted) != wanted):
-                    return None
-        return found
+        return values
+
+    def _add_equality(self, values: dict[int, int], cmp: Cmp, header: Header) -> bool:
+        """Add the values of bits that a comparison requires. Return false if it is not that simple."""
+        field = cmp.field
+        if cmp.relation != "==" or len(cmp.constants) != 1 or field.predicate or field.name in OMITTED:
+            return False
+        constant = cmp.constants[0]
+        if isinstance(constant, Name):
+            return False
+        if field.needs and self._predicate(field.needs, header) != (ALL, ALL):
+            return False
+        if isinstance(constant, NumberToken):
+            value = constant.value
+            mask = constant.mask
+        else:
+            value = self._ports.number(constant)
+            mask = None
+        root, low = place(field, cmp.low)
+        for position, bit in enumerate(header.read(root, low, cmp.bits or PORT)):
+            wanted = value >> position & 1
+            if (mask is None or mask >> position & 1) and (bit < 2 or values.setdefault(bit, wanted) != wanted):
+                return False
+        return True
 
     def named(self, bits: Bits, relation: str, constants: Iterable[object]) -> Pair:
         """Compare a port with names and port groups."""
@@ -212,12 +221,13 @@ class Conditions:
                 return MAYBE
             else:
                 names.add(str(constant))
-        found = self.equal(bits, ((self._ports.number(name), None) for name in names))
-        return found if relation == "==" else _opposite(found)
+        matching = self.equal(bits, ((self._ports.number(name), None) for name in names))
+        return matching if relation == "==" else _opposite(matching)
 
     def equal(self, bits: Bits, numbers: Iterable[tuple[int, Optional[int]]]) -> Pair:
         """Return the packets whose field has one of the values, each with a mask or `None`."""
-        can, must = [], []
+        can = []
+        must = []
         for value, mask in numbers:
             tests: dict[int, int] = {}
             certain = True
@@ -230,10 +240,10 @@ class Conditions:
                 elif tests.setdefault(bit, wanted) != wanted or (bit < 2 and bit != wanted):
                     break
             else:
-                found = self._sets.where({bit: wanted for bit, wanted in tests.items() if bit > 1})
-                can.append(found)
+                packets = self._sets.where({bit: wanted for bit, wanted in tests.items() if bit > 1})
+                can.append(packets)
                 if certain:
-                    must.append(found)
+                    must.append(packets)
         every = self._sets.any_of(can)
         return every, every if len(must) == len(can) else self._sets.any_of(must)
 
@@ -247,8 +257,8 @@ class Conditions:
             elif isinstance(constant, NumberToken):
                 numbers.append(constant)
         if relation in ("==", "!="):
-            found = self.equal(bits, ((number.value, number.mask) for number in numbers))
-            return found if relation == "==" else _opposite(found)
+            matching = self.equal(bits, ((number.value, number.mask) for number in numbers))
+            return matching if relation == "==" else _opposite(matching)
         if len(numbers) != 1 or numbers[0].mask is not None:
             return MAYBE
         value = numbers[0].value - (relation in ("<", ">="))
@@ -260,8 +270,8 @@ class Conditions:
         if value < 0:
             return NOTHING, NOTHING
         if all(bit > 1 for bit in bits) and list(bits) == sorted(bits, reverse=True):
-            found = self._sets.below(list(bits), value)
-            return found, found
+            packets = self._sets.below(list(bits), value)
+            return packets, packets
         if any(bit not in (0, 1) for bit in bits):
             return MAYBE
         smaller = sum(bit << position for position, bit in enumerate(bits)) <= value

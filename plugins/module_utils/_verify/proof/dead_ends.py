@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the neighbors of routers whose packets need not be followed, since their switch delivers them to ports that are
-not receivers.
-"""
+"""Find the neighbors of routers whose packets need not be followed, since they are delivered to no receiver."""
 
 from __future__ import annotations
 
@@ -21,27 +19,33 @@ _RESOLVED = re.compile(f"eth.dst = {_MAC}; next;")
 Neighbor = tuple[str, str]  # a router port, and the MAC address of a neighbor
 
 
-def lost_neighbors(model: Model, ways: Mapping[str, Collection[str]]) -> set[Neighbor]:
+def lost_neighbors(model: Model, exits: Mapping[str, Collection[str]]) -> set[Neighbor]:
     """Return the neighbors to which packets get lost.
 
-    :param ways: by switch, the ports where packets to receivers can leave it.
+    :param exits: by switch, the ports where packets to receivers can leave it.
     """
     lost: dict[str, set[str]] = {}
     others: set[str] = set()  # with further rules
     for (datapath, _pipeline, _table), flows in model.flows.items():
         for flow in flows:
             if "eth.dst ==" in flow.match:
-                to, sends = _TO.fullmatch(flow.match), SENDS.fullmatch(flow.actions)
+                to = _TO.fullmatch(flow.match)
+                sends = SENDS.fullmatch(flow.actions)
                 port = model.ports.get(sends[1]) if sends else None
-                if to and port and port.datapath == datapath and datapath in ways and port.name not in ways[datapath]:
+                if to and port and port.datapath == datapath and datapath in exits and port.name not in exits[datapath]:
                     lost.setdefault(datapath, set()).add(to[1])
                 else:
                     others.update(_ANY.findall(flow.match))
-    pairs = [(port.name, model.ports[port.peer].datapath) for port in model.ports.values() if port.peer in model.ports]
-    return {(name, mac) for name, datapath in pairs for mac in lost.get(datapath, set()) - others}
+    neighbors: set[Neighbor] = set()
+    for port in model.ports.values():
+        if port.peer in model.ports:
+            macs = lost.get(model.ports[port.peer].datapath, set()) - others
+            neighbors.update((port.name, mac) for mac in macs)
+    return neighbors
 
 
 def neighbor(flow: LogicalFlow) -> Neighbor:
     """Return the neighbor whose MAC address a flow sets; empty names for other flows."""
-    port, mac = _NEIGHBOR.match(flow.match), _RESOLVED.fullmatch(flow.actions)
+    port = _NEIGHBOR.match(flow.match)
+    mac = _RESOLVED.fullmatch(flow.actions)
     return (port[1], mac[1]) if port and mac else ("", "")

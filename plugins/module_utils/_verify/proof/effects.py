@@ -22,9 +22,14 @@ from .conditions import Conditions, PortNumbers
 from .header import IN, OUT, PORT, UNKNOWN, Header, is_wide, place, row, width
 from .security import Security
 
-NEXT, OUTPUT, OUTSIDE, OBSTACLE = "next", "output", "outside", "obstacle"
+NEXT = "next"
+OUTPUT = "output"
+OUTSIDE = "outside"
+OBSTACLE = "obstacle"
 State = tuple[Header, int]  # a header, and the packets that can have it
 
+# The target of some packets, or `None` if they continue in the next action; their header; and the packets.
+_Branch = tuple[Optional[tuple[Any, ...]], Header, int]
 _FIELD = re.compile(r"([a-z_][\w.]*)(?:\[(\d+)(?:\.\.(\d+))?\])?")
 _CALL = re.compile(r"(\w+)\s*(?:\((.*)\))?", re.DOTALL)
 _ASSIGNMENT = re.compile(r"([a-z_][\w.]*(?:\[[\d.]+\])?)\s*(=|<->)\s*(.*)", re.DOTALL)
@@ -32,6 +37,13 @@ _NEXT = re.compile(r"next\(pipeline=(\w+), *table=(\d+)\)")
 _PORT_NAME = re.compile(r'"(?:[^"\\]|\\.)*":')  # before a backend that only the chassis with this port uses
 
 _ANSWERS = ("icmp.type", "arp.op")  # only OVN's own answers write these fields
+_NEXT_TABLE = (NEXT, None, None)
+# Actions that write values which logical flows do not tell, and their fields.
+_WRITE_UNKNOWN = {
+    "ct_snat_to_vip": ("ip4.src", "ip6.src"),
+    "get_arp": ("eth.dst",),
+    "get_nd": ("eth.dst",),
+}
 _NEW = 1 | 1 << 5  # ct_state: new and tracked
 _TRANSLATED = (6, 7)  # ct_state: source or destination translated
 # Functions that return how a connection began. Only rules that come before any translation use them, so these are the
@@ -59,44 +71,52 @@ def field_of(text: str) -> Optional[tuple[str, int, int]]:
     if match is None or field is None or field.predicate:
         return None
     low = int(match[2] or 0)
-    bits = int(match[3] or match[2]) - low + 1 if match[2] else field.width or PORT
+    if not match[2]:
+        return (*place(field), field.width or PORT)
+    bits = int(match[3] or match[2]) - low + 1
     return (*place(field, low), bits)
 
 
 def copied_fields(actions: Iterable[Action]) -> Iterator[tuple[str, int, int]]:
     """Return the fields whose values the actions copy to other fields."""
     for action in actions:
-        match = _ASSIGNMENT.fullmatch(action.text)
-        for side in (match[1], match[3]) if match and match[2] == "<->" else (match[3],) if match else ():
-            found = field_of(side)
-            if found:
-                yield found
+        assignment = _ASSIGNMENT.fullmatch(action.text)
+        if assignment:
+            left, operator, right = assignment.groups()
+            sources = (left, right) if operator == "<->" else (right,)
+            yield from filter(None, map(field_of, sources))
         if action.text == "clone":
             yield from copied_fields(action.nested or ())
 
 
 def jump(text: str) -> Optional[tuple[Optional[str], Optional[int]]]:
-    """Return the pipeline and the table to which an action `next` leads, both `None` for the following table; `None`
-    for anything else.
+    """Return the pipeline and the table to which an action `next` leads; `None` for other actions.
+
+    Both are `None` for the following table.
     """
+    if text == "next":
+        return None, None
     match = _NEXT.fullmatch(text)
-    return (match[1], int(match[2])) if match else (None, None) if text == "next" else None
+    return (match[1], int(match[2])) if match else None
 
 
 class Effects:
     """Executes actions."""
 
     def __init__(self, sets: Sets, ports: PortNumbers, conditions: Conditions, security: Security) -> None:
-        self._sets, self._ports, self._conditions, self._security = sets, ports, conditions, security
+        self._sets = sets
+        self._ports = ports
+        self._conditions = conditions
+        self._security = security
         self._known: dict[tuple[str, Any], list[Continuation]] = {}
 
     def of(self, text: str, header: Header) -> list[Continuation]:
         """Return where packets with this header continue."""
         key = (text, header.key)
-        found = self._known.get(key)
-        if found is None:
-            found = self._known[key] = list(self._run(actions_of(text), header))
-        return found
+        continuations = self._known.get(key)
+        if continuations is None:
+            continuations = self._known[key] = list(self._run(actions_of(text), header))
+        return continuations
 
     def _run(
         self, actions: Iterable[Action], start: Header, taken: frozenset[int] = frozenset()
@@ -108,9 +128,9 @@ class Effects:
         for action in actions:
             following: list[State] = []
             for header, packets in states:
-                for target, after, some in self._step(action, header, taken):
+                for target, after, condition in self._step(action, header, taken):
                     written |= after.bits - taken
-                    left = self._sets.forget(self._sets.both(packets, some), written - after.bits)
+                    left = self._sets.forget(self._sets.both(packets, condition), written - after.bits)
                     if left == NOTHING:
                         continue
                     if target is None:
@@ -119,100 +139,111 @@ class Effects:
                         yield Continuation(target, after, left)
             states = following
 
-    def _step(
-        self, action: Action, header: Header, taken: frozenset[int]
-    ) -> Iterator[tuple[Optional[tuple[Any, ...]], Header, int]]:
-        """Execute one action. Packets without a target continue in the next action."""
-        text = action.text
-        call = _CALL.fullmatch(text)
-        name = call[1] if call else ""
-        assignment = None if call else _ASSIGNMENT.fullmatch(text)
+    def _step(self, action: Action, header: Header, taken: frozenset[int]) -> Iterator[_Branch]:
+        """Execute one action."""
+        call = _CALL.fullmatch(action.text)
+        if not call:
+            yield from self._statement(action.text, header, taken)
+            return
+        name = call[1]
+        arguments = call[2] or ""
+        if name in TRACKED:
+            for after, packets in self._tracked(name, arguments, header, taken):
+                yield _NEXT_TABLE, after, packets
+        elif name == "fwd_group":
+            for after, packets in self._to_ports(arguments, header, taken):
+                yield (OUTPUT,), after, packets
+        elif (changed := _changed(name, arguments, header)) is not None:
+            yield None, changed, ALL
+        else:
+            yield from self._copies(action, name, arguments, header, taken)
+            yield None, header, ALL
+
+    def _copies(
+        self, action: Action, name: str, arguments: str, header: Header, taken: frozenset[int]
+    ) -> Iterator[_Branch]:
+        """Yield where an action sends copies of a packet, which itself continues in the next action."""
         if name == "clone":
             yield from self._run(action.nested or (), header, taken)
-        elif name in GENERATED or name in WITHOUT_EFFECT:
-            pass
-        elif name == "next" and (target := jump(text)):
+        elif name == "next" and (target := jump(action.text)):
             yield (NEXT, *target), header, ALL
         elif name == "output":
             yield (OUTPUT,), header, ALL
         elif name == "flood_remote":
             yield (OUTSIDE,), header, ALL
-        elif name in ("fwd_group", "mirror") and call:
-            for token in tokens(call[2].partition("childports")[2] or call[2]):
-                if token.kind != STRING:
-                    continue
-                after, some = self.assign(header, (OUT, 0, PORT), self._ports.number(token.value), taken)
-                yield ((OUTPUT,) if name == "fwd_group" else (NEXT, "egress", 0)), after, some
-            if name == "fwd_group":
-                return
-        elif name in TRACKED and call:
-            for after, some in self._tracked(name, call[2] or "", header, taken):
-                yield (NEXT, None, None), after, some
-            return
-        elif name == "ct_clear":
-            header = header.without("ct_")
-        elif name == "ct_snat_to_vip":
-            header = _unknown(header, "ip4.src", "ip6.src")
-        elif name in ("get_arp", "get_nd"):
-            header = _unknown(header, "eth.dst")
-        elif name == "pop" and call and (field := field_of(call[2])):
-            header = header.write(field[0], field[1], (UNKNOWN,) * field[2])
-        elif text == "ip.ttl--":
-            header = _unknown(header, "ip.ttl")
+        elif name == "mirror":
+            for after, packets in self._to_ports(arguments, header, taken):
+                yield (NEXT, "egress", 0), after, packets
+        else:
+            yield (OBSTACLE, action.text), header, ALL
+
+    def _to_ports(self, arguments: str, header: Header, taken: frozenset[int]) -> Iterator[State]:
+        """Yield the header with each port in the arguments of an action as its output port."""
+        for token in tokens(arguments.partition("childports")[2] or arguments):
+            if token.kind == STRING:
+                yield self.assign(header, (OUT, 0, PORT), self._ports.number(token.value), taken)
+
+    def _statement(self, text: str, header: Header, taken: frozenset[int]) -> Iterator[_Branch]:
+        """Execute an action that has not the form of a call."""
+        assignment = _ASSIGNMENT.fullmatch(text)
+        if text == "ip.ttl--":
+            yield None, _unknown(header, "ip.ttl"), ALL
         elif assignment:
             yield from self._assigned(assignment, header, taken)
-            return
         else:
             yield (OBSTACLE, text), header, ALL
-        yield None, header, ALL
+            yield None, header, ALL
 
-    def _assigned(
-        self, assignment: re.Match[str], header: Header, taken: frozenset[int]
-    ) -> Iterator[tuple[Optional[tuple[Any, ...]], Header, int]]:
-        left, right = field_of(assignment[1]), assignment[3].strip()
-        if left is None:
+    def _assigned(self, assignment: re.Match[str], header: Header, taken: frozenset[int]) -> Iterator[_Branch]:
+        field = field_of(assignment[1])
+        is_exchange = assignment[2] == "<->"
+        right = assignment[3].strip()
+        if field is None:
             yield None, header, ALL  # a field that no match can read
             return
-        if left[0] in _ANSWERS or (left[0] == OUT and right == IN and assignment[2] == "="):
+        root, low, bits = field
+        if root in _ANSWERS or (root == OUT and right == IN and not is_exchange):
             return  # OVN answers the sender
-        if left[0] == "flags" and left[2] == width("flags"):
+        if root == "flags" and bits == width("flags"):
             header = header.without("flags")
-        other = field_of(right)
-        if other:
-            one, new = header.read(*left), header.read(*other)
-            header = header.write(left[0], left[1], new)
-            yield None, header.write(other[0], other[1], one) if assignment[2] == "<->" else header, ALL
+
+        source = field_of(right)
+        if source:
+            after = header.write(root, low, header.read(*source))
+            if is_exchange:
+                source_root, source_low, _bits = source
+                after = after.write(source_root, source_low, header.read(*field))
+            yield None, after, ALL
         elif right.endswith(")"):
-            yield from self._called(right, left, header)
+            yield from self._called(right, field, header)
         else:
             token = tokens(right)[0]
             if token.kind == TEMPLATE:
-                yield None, header.write(left[0], left[1], (UNKNOWN,) * left[2]), ALL
+                yield None, _filled(header, field, UNKNOWN), ALL
             elif token.kind in (NUMBER, STRING):
                 value = token.value.value if isinstance(token.value, NumberToken) else self._ports.number(token.value)
-                yield (None, *self.assign(header, left, value, taken))
+                yield (None, *self.assign(header, field, value, taken))
             else:
                 yield (OBSTACLE, assignment[0]), header, ALL
 
-    def _called(
-        self, function: str, left: tuple[str, int, int], header: Header
-    ) -> Iterator[tuple[Optional[tuple[Any, ...]], Header, int]]:
+    def _called(self, function: str, field: tuple[str, int, int], header: Header) -> Iterator[_Branch]:
         """Assign the result of a function."""
         if function in ("check_in_port_sec()", "check_out_port_sec()"):
-            good = self._security.accepted(function == "check_in_port_sec()", header)
-            yield None, header.write(*left[:2], (0,)), good
-            yield None, header.write(*left[:2], (1,)), good ^ 1
+            root, low, _bits = field
+            accepted = self._security.accepted(function == "check_in_port_sec()", header)
+            yield None, header.write(root, low, (0,)), accepted
+            yield None, header.write(root, low, (1,)), accepted ^ 1
         elif function.startswith("get_fdb("):  # ports with learned addresses also receive packets to unknown addresses
-            yield (None, *self.assign(header, left, self._ports.number("none"), header.bits))
+            yield (None, *self.assign(header, field, self._ports.number("none"), header.bits))
         elif function.startswith("get_remote_fdb("):  # a host in the EVPN fabric may have the address
             yield (OUTSIDE,), header, ALL
-            yield (None, *self.assign(header, left, self._ports.number("none"), header.bits))
+            yield (None, *self.assign(header, field, self._ports.number("none"), header.bits))
         elif function.startswith("select("):
-            yield (NEXT, None, None), header.write(left[0], left[1], (UNKNOWN,) * left[2]), ALL
+            yield _NEXT_TABLE, _filled(header, field, UNKNOWN), ALL
         elif function.startswith("chk_lb_hairpin"):  # only true for packets that return to their sender
-            yield None, header.write(left[0], left[1], (0,) * left[2]), ALL
+            yield None, _filled(header, field, 0), ALL
         elif function.partition("(")[0] in FUNCTIONS:
-            yield None, header.write(left[0], left[1], (UNKNOWN,) * left[2]), ALL
+            yield None, _filled(header, field, UNKNOWN), ALL
         else:
             yield (OBSTACLE, function), header, ALL
 
@@ -241,24 +272,33 @@ class Effects:
             state[bit] = UNKNOWN
         header = header.write("ct_state", 0, state)
         if name.startswith("ct_lb"):
-            header = header.write("ct_mark", 1, (UNKNOWN,) * 3)  # natted, skip_snat, force_snat
-        if name.startswith("ct_lb"):
-            for address, port in backends(arguments.partition(";")[0]):
-                after, packets = self._translated(header, address, "dst", taken)
-                if port:
-                    after = after.write(
-                        "l4.dst", 0, [int(port) >> bit & 1 if port.isdigit() else UNKNOWN for bit in range(16)]
-                    )
-                yield after, packets
-            return
-        end = "src" if "snat" in name else "dst"
+            yield from self._balanced(arguments, header, taken)
+        else:
+            yield self._natted("src" if "snat" in name else "dst", arguments, header, taken)
+
+    def _balanced(self, arguments: str, header: Header, taken: frozenset[int]) -> Iterator[State]:
+        """Yield the header for each backend of a load balancer."""
+        header = header.write("ct_mark", 1, (UNKNOWN,) * 3)  # natted, skip_snat, force_snat
+        for address, port in backends(arguments.partition(";")[0]):
+            after, packets = self._translated(header, address, "dst", taken)
+            if port.isdigit():
+                after = _with_destination_port(after, int(port))
+            elif port:  # a template variable
+                after = _unknown(after, "l4.dst")
+            yield after, packets
+
+    def _natted(self, end: str, arguments: str, header: Header, taken: frozenset[int]) -> State:
+        """Return the header after a NAT rule has translated the `src` or `dst` end."""
         address, _comma, ports = arguments.partition(",")
         after, packets = self._translated(header, address, end, taken)
-        if end == "dst" and len({*ports.strip().split("-")}) == 1 and ports:  # a range of one port
-            yield after.write("l4.dst", 0, [int(ports.partition("-")[0]) >> bit & 1 for bit in range(16)]), packets
-            return
-        # Connection tracking can choose another port for the source.
-        yield _unknown(after, f"l4.{end}") if ports or end == "src" else after, packets
+        if end == "src":  # connection tracking can choose another port
+            return _unknown(after, "l4.src"), packets
+        if not ports:
+            return after, packets
+        limits = set(ports.strip().split("-"))
+        if len(limits) == 1:  # a range of one port
+            return _with_destination_port(after, int(limits.pop())), packets
+        return _unknown(after, "l4.dst"), packets
 
     def _translated(self, header: Header, address: str, end: str, taken: frozenset[int]) -> State:
         value = tokens(address)[0].value
@@ -273,9 +313,31 @@ def backends(text: str) -> Iterator[tuple[str, str]]:
 
     The port is empty if the load balancer keeps that of the packet.
     """
-    return map(
-        split_endpoint, filter(None, _PORT_NAME.sub("", text).replace("backends=", "").replace(" ", "").split(","))
-    )
+    entries = _PORT_NAME.sub("", text).replace("backends=", "").replace(" ", "").split(",")
+    return (split_endpoint(entry) for entry in entries if entry)
+
+
+def _changed(name: str, arguments: str, header: Header) -> Optional[Header]:
+    """Return the header after an action that sends the packet nowhere; `None` for other actions."""
+    if name in GENERATED or name in WITHOUT_EFFECT:
+        return header
+    if name == "ct_clear":
+        return header.without("ct_")
+    if name in _WRITE_UNKNOWN:
+        return _unknown(header, *_WRITE_UNKNOWN[name])
+    if name == "pop" and (field := field_of(arguments)):
+        return _filled(header, field, UNKNOWN)
+    return None
+
+
+def _filled(header: Header, field: tuple[str, int, int], bit: int) -> Header:
+    """Return the header with the same entry in each bit of a field."""
+    root, low, bits = field
+    return header.write(root, low, (bit,) * bits)
+
+
+def _with_destination_port(header: Header, port: int) -> Header:
+    return header.write("l4.dst", 0, [port >> bit & 1 for bit in range(16)])
 
 
 def _unknown(header: Header, *roots: str) -> Header:

@@ -16,14 +16,24 @@ from ..._ovn.match.fields import FIELDS, Field
 
 UNKNOWN = -1
 PORT = 20  # bits of the number of a port
-IN, OUT = "inport", "outport"
+IN = "inport"
+OUT = "outport"
 Bits = tuple[int, ...]  # the lowest bit first
 
 # Protocols use the same memory for these fields.
 _SHARED = {
-    **{f"{protocol}.{end}": f"l4.{end}" for protocol in ("tcp", "udp", "sctp") for end in ("src", "dst")},
-    **{f"icmp{version}.{part}": f"icmp.{part}" for version in (4, 6) for part in ("type", "code")},
+    "tcp.src": "l4.src",
+    "udp.src": "l4.src",
+    "sctp.src": "l4.src",
+    "tcp.dst": "l4.dst",
+    "udp.dst": "l4.dst",
+    "sctp.dst": "l4.dst",
+    "icmp4.type": "icmp.type",
+    "icmp6.type": "icmp.type",
+    "icmp4.code": "icmp.code",
+    "icmp6.code": "icmp.code",
 }
+_AS_WIDE_AS = {"l4.src": "tcp.src", "l4.dst": "tcp.dst", "icmp.type": "icmp4.type", "icmp.code": "icmp4.code"}
 _TO = (
     "ip4.dst",
     "ip6.dst",
@@ -45,8 +55,11 @@ _WRITTEN_FROM = (IN, "ip4.src", "ip6.src")
 # Sets test the bits of a packet in this order: first all values that select the receiver, and then those that select
 # the sender. In between, a set need not remember which receiver it was. Written values come before sent ones, so that a
 # table that writes a field changes few nodes.
-_ORDER = [
-    (root, some in (_WRITTEN_TO, _WRITTEN_FROM)) for some in (_WRITTEN_TO, _TO, _WRITTEN_FROM, _FROM) for root in some
+_ORDER = [  # a root, and whether its value is a written one
+    *((root, True) for root in _WRITTEN_TO),
+    *((root, False) for root in _TO),
+    *((root, True) for root in _WRITTEN_FROM),
+    *((root, False) for root in _FROM),
 ]
 _RANK = {field: rank for rank, field in enumerate(_ORDER, 1)}
 _COPIES = 8  # values that a field can have at one time: the one that was sent, and others
@@ -65,9 +78,7 @@ def width(root: str) -> int:
     """Return the number of bits of a root."""
     if root in (IN, OUT):
         return PORT
-    field = FIELDS.get(
-        {"l4.src": "tcp.src", "l4.dst": "tcp.dst", "icmp.type": "icmp4.type", "icmp.code": "icmp4.code"}.get(root, root)
-    )
+    field = FIELDS.get(_AS_WIDE_AS.get(root, root))
     return field.width if field else PORT
 
 
@@ -108,9 +119,7 @@ class Header:
 
     @classmethod
     def sent(cls, version: int) -> Header:
-        """Return the header of any IPv4 or IPv6 packet as a workload sends it: without a VLAN tag, and not
-        fragmented.
-        """
+        """Return the header of any IPv4 or IPv6 packet as a workload sends it: untagged, and not fragmented."""
         kind = _TYPES[version]
         packet = {root: stored(root) for root in PACKET if not root.startswith(f"ip{10 - version}")}
         return cls({**packet, "eth.type": tuple(kind >> bit & 1 for bit in range(16))})
@@ -124,8 +133,8 @@ class Header:
         """Return some bits of a field."""
         if root.startswith(_ABSENT):
             return (UNKNOWN,) * bits
-        found = self._fields.get(root)
-        return found[low : low + bits] if found else (0,) * bits
+        whole = self._fields.get(root)
+        return whole[low : low + bits] if whole else (0,) * bits
 
     def write(self, root: str, low: int, bits: Iterable[int]) -> Header:
         """Return the header with other bits in a field."""
@@ -151,7 +160,7 @@ class Header:
         if not new:
             return self, {}
         bits = {bit: bit + (new[bit >> 7] - (bit >> 7) << 7) for bit in self.bits if bit >> 7 in new}
-        fields = {root: tuple(bits.get(bit, bit) for bit in some) for root, some in self._fields.items()}
+        fields = {root: tuple(bits.get(bit, bit) for bit in whole) for root, whole in self._fields.items()}
         return Header(fields), bits
 
     def needed(self, used: Mapping[str, int]) -> Header:
@@ -161,12 +170,11 @@ class Header:
 
         :param used: a mask of the bits that are read, by root.
         """
-        fields = {
-            root: bits
-            if root in _KEPT
-            else tuple([bit if used.get(root, 0) >> position & 1 else 0 for position, bit in enumerate(bits)])
-            for root, bits in self._fields.items()
-        }
+        fields = dict(self._fields)
+        for root, bits in self._fields.items():
+            if root not in _KEPT:
+                mask = used.get(root, 0)
+                fields[root] = tuple([bit if mask >> position & 1 else 0 for position, bit in enumerate(bits)])
         return self if fields == self._fields else Header(fields)
 
     def without(self, *beginnings: str) -> Header:
@@ -176,7 +184,7 @@ class Header:
     def free(self, root: str, low: int, bits: int, taken: frozenset[int]) -> Bits:
         """Return bits of sets that can hold a new value, since neither this header nor `taken` refers to them."""
         for copy in range(1, _COPIES):
-            found = stored(root, low, bits, copy)
-            if self.bits.isdisjoint(found) and taken.isdisjoint(found):
-                return found
+            room = stored(root, low, bits, copy)
+            if self.bits.isdisjoint(room) and taken.isdisjoint(room):
+                return room
         raise AssertionError(root)

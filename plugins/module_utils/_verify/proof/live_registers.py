@@ -17,13 +17,14 @@ from .effects import copied_fields, jump
 from .model import LogicalFlow, Stage
 
 Masks = dict[str, int]  # the bits by root
-INGRESS, EGRESS = "ingress", "egress"
+INGRESS = "ingress"
+EGRESS = "egress"
 _CLEARED = ("reg", "xreg", "xxreg")  # registers that are 0 at the beginning of the egress pipeline
 
 
 def read_from(flows: Mapping[Stage, list[LogicalFlow]]) -> dict[Stage, Masks]:
     """Return the bits that each table or a later one reads."""
-    found: dict[Stage, Masks] = {}
+    by_stage: dict[Stage, Masks] = {}
     tables: dict[tuple[str, str], list[int]] = {}
     for datapath, pipeline, table in flows:
         tables.setdefault((datapath, pipeline), []).append(table)
@@ -31,17 +32,17 @@ def read_from(flows: Mapping[Stage, list[LogicalFlow]]) -> dict[Stage, Masks]:
     while changed:  # packets can return to earlier tables
         changed = False
         for datapath, pipeline in sorted(tables, key=lambda key: key[1]):  # egress first
-            later = _kept(found.get((datapath, EGRESS, 0), {})) if pipeline == INGRESS else {}
+            later = _kept(by_stage.get((datapath, EGRESS, 0), {})) if pipeline == INGRESS else {}
             for table in range(max(tables[datapath, pipeline]), -1, -1):
                 stage = (datapath, pipeline, table)
                 later = dict(later)
                 for flow in flows.get(stage, ()):
                     _add(later, _read(flow.match, flow.actions))
                     for target in _jumps(flow.actions):
-                        _add(later, found.get((datapath, *target), {}))
-                changed = changed or found.get(stage) != later
-                found[stage] = later
-    return found
+                        _add(later, by_stage.get((datapath, *target), {}))
+                changed = changed or by_stage.get(stage) != later
+                by_stage[stage] = later
+    return by_stage
 
 
 def _kept(masks: Masks) -> Masks:
@@ -55,10 +56,10 @@ def _add(masks: Masks, more: Mapping[str, int]) -> None:
 
 @lru_cache(maxsize=100_000)
 def _read(match: str, actions: str) -> Masks:
-    found: Masks = {}
+    masks: Masks = {}
     for root, low, bits in (*compared_fields(match), *copied_fields(actions_of(actions))):
-        _add(found, {root: ((1 << bits) - 1) << low})
-    return found
+        _add(masks, {root: ((1 << bits) - 1) << low})
+    return masks
 
 
 @lru_cache(maxsize=100_000)

@@ -71,15 +71,14 @@ def ends(ports: Iterable[DatapathPort]) -> list[str]:
     return sorted(port.name for port in ports if port.type in ("", "localport", *OUTSIDE))
 
 
-def on_the_way(
+def datapaths_between(
     ports: Iterable[DatapathPort],
     switches: Collection[str],
     senders: Collection[str],
     receivers: Collection[str],
     evpn: Iterable[str] = (),
 ) -> set[str]:
-    """Return the datapaths that packets can pass between those of the senders and the receivers; none if there is no
-    connection.
+    """Return the datapaths that packets can pass between those of the senders and the receivers, if there are any.
 
     A switch with a single connection is left out, since it never returns a packet.
     """
@@ -91,14 +90,15 @@ def on_the_way(
     for datapath in (*(port.datapath for port in known.values() if port.type in OUTSIDE), *evpn):
         links.setdefault(datapath, []).append("")
         links.setdefault("", []).append(datapath)
-    found = set(walk(senders, lambda datapath: links.get(datapath, ())))
-    if found.isdisjoint(receivers):
+    reached = set(walk(senders, lambda datapath: links.get(datapath, ())))
+    if reached.isdisjoint(receivers):
         return set()
     ends = {*senders, *receivers}
     while True:
-        useless = {
-            one for one in found - ends if one in switches and sum(other in found for other in links.get(one, ())) < 2
-        }
-        if not useless:
-            return found - {""}
-        found -= useless
+        dead_ends = set()
+        for datapath in reached - ends:
+            if datapath in switches and sum(other in reached for other in links.get(datapath, ())) < 2:
+                dead_ends.add(datapath)
+        if not dead_ends:
+            return reached - {""}
+        reached -= dead_ends

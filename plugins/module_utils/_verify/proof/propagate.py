@@ -44,7 +44,9 @@ class _Group:
     """
 
     def __init__(self, sets: Sets, target: tuple[Any, ...] = (), header: Header = _NO_HEADER) -> None:
-        self._sets, self.target, self.header = sets, target, header
+        self._sets = sets
+        self.target = target
+        self.header = header
         self._others: list[int] = []
         self._rows: list[dict[int, int]] = []
 
@@ -63,7 +65,29 @@ class _Group:
 
 def following(stage: Stage, target: tuple[Any, ...]) -> Stage:
     """Return the table where the action `next` continues."""
-    return stage[0], target[1] or stage[1], stage[2] + 1 if target[2] is None else target[2]
+    datapath, pipeline, table = stage
+    _next, to_pipeline, to_table = target
+    return datapath, to_pipeline or pipeline, table + 1 if to_table is None else to_table
+
+
+def _rules(model: Model, names: Iterable[str]) -> dict[str, tuple[str, ...]]:
+    """Return the port security of those ports that have some."""
+    ports = [model.ports[name] for name in names if name in model.ports]
+    return {port.name: port.security for port in ports if port.security}
+
+
+def _redirecting(model: Model) -> set[str]:
+    """Return the datapaths whose egress pipeline can send a packet to another port."""
+    datapaths = set()
+    for (datapath, pipeline, _table), flows in model.flows.items():
+        if pipeline == EGRESS and any(_REDIRECTS.search(flow.actions) for flow in flows):
+            datapaths.add(datapath)
+    return datapaths
+
+
+def _leads_on(port: DatapathPort) -> bool:
+    """Return whether a port leads to another datapath, or to a network that OVN does not control."""
+    return bool(port.peer) or port.type in OUTSIDE
 
 
 class Spread:
@@ -84,32 +108,31 @@ class Spread:
         deadline: float,
         among: int = ALL,
     ) -> None:
-        self._deadline, self._among = deadline, among
-        self._model, self._sets, self._ports, self._receivers = model, sets, ports, frozenset(receivers)
+        self._deadline = deadline
+        self._among = among
+        self._model = model
+        self._sets = sets
+        self._ports = ports
+        self._receivers = frozenset(receivers)
         self.conditions = Conditions(sets, ports, model.groups, model.addresses)
-        rules = (
-            {name: port.security for name in some if (port := model.ports.get(name)) and port.security}
-            for some in (senders, receivers)
-        )
-        self._effects = Effects(sets, ports, self.conditions, Security(sets, ports, self.conditions, *rules))
+        security = Security(sets, ports, self.conditions, _rules(model, senders), _rules(model, receivers))
+        self._effects = Effects(sets, ports, self.conditions, security)
         self._of_datapath: dict[str, list[DatapathPort]] = {}
         for port in model.ports.values():
             self._of_datapath.setdefault(port.datapath, []).append(port)
         self._order = {datapath: number for number, datapath in enumerate(self._of_datapath)}
-        self._names = {datapath: {port.name for port in some} for datapath, some in self._of_datapath.items()}
-        changing = {
-            stage[0]
-            for stage, flows in model.flows.items()
-            if stage[1] == EGRESS and any(_REDIRECTS.search(flow.actions) for flow in flows)
-        }
-        # The ports that matter for each datapath: receivers, and those that lead to other networks. The egress pipeline
-        # never selects another port.
-        self._ways = {
-            datapath: {port.name for port in some if port.name in self._receivers or port.peer or port.type in OUTSIDE}
-            for datapath, some in self._of_datapath.items()
-            if datapath not in changing
-        }
-        self._lost = lost_neighbors(model, self._ways)
+        self._names: dict[str, set[str]] = {}
+        # The ports that matter for each datapath whose egress pipeline never selects another port: receivers, and those
+        # that lead to other networks.
+        self._exits: dict[str, set[str]] = {}
+        redirecting = _redirecting(model)
+        for datapath, members in self._of_datapath.items():
+            self._names[datapath] = {port.name for port in members}
+            if datapath not in redirecting:
+                self._exits[datapath] = {
+                    port.name for port in members if port.name in self._receivers or _leads_on(port)
+                }
+        self._lost = lost_neighbors(model, self._exits)
         self._used = read_from(model.flows)
         self._stages: dict[tuple[Stage, Any], list[tuple[tuple[Any, ...], Header, int]]] = {}
         self.closed = False  # whether packets that leave to other networks never return
@@ -125,17 +148,17 @@ class Spread:
             if time.monotonic() > self._deadline:
                 raise TooLarge("following all packets takes longer than timeout; raise it, or use smaller groups")
             stage = min(waiting, key=lambda stage: (self._order[stage[0]], stage[1] == EGRESS, stage[2]))
-            for key, (now, some) in waiting.pop(stage).items():
+            for key, (header, packets) in waiting.pop(stage).items():
                 known = seen.get((stage, key), NOTHING)
-                new = self._sets.without(some, known)
-                if new != NOTHING:
-                    seen[stage, key] = self._sets.either(known, new)
-                    for target, after, moved in self._through(stage, now, new):
-                        headers = waiting.setdefault(target, {})
-                        headers[after.key] = (
-                            after,
-                            self._sets.either(moved, headers[after.key][1] if after.key in headers else NOTHING),
-                        )
+                new = self._sets.without(packets, known)
+                if new == NOTHING:
+                    continue
+                seen[stage, key] = self._sets.either(known, new)
+                for target, after, moved in self._through(stage, header, new):
+                    headers = waiting.setdefault(target, {})
+                    if after.key in headers:
+                        moved = self._sets.either(moved, headers[after.key][1])
+                    headers[after.key] = (after, moved)
 
     def _through(self, stage: Stage, header: Header, packets: int) -> Iterator[tuple[Stage, Header, int]]:
         """Let packets pass a table, and return the tables where they continue."""
@@ -159,8 +182,9 @@ class Spread:
         """Return the flows that may let one packet pass or not, depending on what logical flows do not tell."""
         self._doubts = []
         self.run([(datapath, header, packets)])
-        found, self._doubts = self._doubts, None
-        return list(dict.fromkeys(found))
+        flows = self._doubts
+        self._doubts = None
+        return list(dict.fromkeys(flows))
 
     def _doubtful(self, stage: Stage, header: Header, packets: int) -> Iterator[LogicalFlow]:
         self.conditions.datapath = stage[0]
@@ -178,9 +202,7 @@ class Spread:
         return header, self._sets.forget(moved, {bit for bit in before.bits - after.bits if not is_sent(bit)}, bits)
 
     def _relations(self, stage: Stage, header: Header) -> list[tuple[tuple[Any, ...], Header, int]]:
-        """Return where packets with this header continue from a table: for each target, the packets that some flow
-        sends there.
-        """
+        """Return for each target the packets with this header that some flow of a table sends there."""
         known = self._stages.get((stage, header.key))
         if known is None:
             known = self._stages[stage, header.key] = list(self._decide(stage, header))
@@ -188,15 +210,15 @@ class Spread:
 
     def _decide(self, stage: Stage, header: Header) -> Iterator[tuple[tuple[Any, ...], Header, int]]:
         sets = self._sets
-        self.conditions.datapath = stage[0]
-        ways, names = self._ways.get(stage[0]), self._names[stage[0]]
-        # Packets that no flow of a higher priority certainly matches.
-        among = left = sets.both(
-            self._among, self.at(header, OUT, ways) if stage[1] == EGRESS and ways is not None else ALL
-        )
-        found: dict[Any, _Group] = {}
+        datapath, pipeline, _table = stage
+        self.conditions.datapath = datapath
+        among = self._among
+        if pipeline == EGRESS and datapath in self._exits:
+            among = sets.both(among, self.at(header, OUT, self._exits[datapath]))
+        left = among  # the packets that no flow of a higher priority certainly matches
+        of_table: dict[Any, _Group] = {}
         for _priority, flows in groupby(self._model.flows.get(stage, ()), lambda flow: flow.priority):
-            here: dict[Any, _Group] = {}
+            of_priority: dict[Any, _Group] = {}
             certain = _Group(sets)
             for flow in flows:
                 row = self.conditions.row(flow.match, header) or None
@@ -204,35 +226,55 @@ class Spread:
                 if can == NOTHING:
                     continue
                 certain.add(must, row)
-                only = SENDS.fullmatch(flow.actions)
-                if (only and ways is not None and only[1] in names and only[1] not in ways) or neighbor(
-                    flow
-                ) in self._lost:
-                    continue
-                for target, after, packets in self._effects.of(flow.actions, header):
-                    if target[0] == OBSTACLE:
-                        self.obstacles.append(flow)
-                        continue
-                    rest = after.needed(
-                        self._used.get(following(stage, target) if target[0] == NEXT else (stage[0], EGRESS, 0), {})
-                    )
-                    some = sets.forget(packets, after.bits - rest.bits - header.bits)
-                    here.setdefault((target, rest.key), _Group(sets, target, rest)).add(
-                        sets.both(can, some) if row is None else some, row
-                    )
-            for key, group in here.items():
-                found.setdefault(key, _Group(sets, group.target, group.header)).add(sets.both(left, group.packets()))
+                if not self._is_dead_end(datapath, flow):
+                    self._add_effects(of_priority, stage, flow, header, can, row)
+            for key, group in of_priority.items():
+                of_table.setdefault(key, _Group(sets, group.target, group.header)).add(sets.both(left, group.packets()))
             left = sets.without(left, certain.packets())
             if left == NOTHING:
                 break
-        for group in found.values():
+        for group in of_table.values():
             yield group.target, group.header, group.packets()
+
+    def _is_dead_end(self, datapath: str, flow: LogicalFlow) -> bool:
+        """Return whether a flow sends its packets to a port or neighbor from which they reach no receiver."""
+        sends = SENDS.fullmatch(flow.actions)
+        if sends and datapath in self._exits:
+            port = sends[1]
+            if port in self._names[datapath] and port not in self._exits[datapath]:
+                return True
+        return neighbor(flow) in self._lost
+
+    def _add_effects(
+        self,
+        groups: dict[Any, _Group],
+        stage: Stage,
+        flow: LogicalFlow,
+        header: Header,
+        matching: int,
+        row: Optional[dict[int, int]],
+    ) -> None:
+        """Add the packets of a flow to the group of each target and header with which they continue.
+
+        :param row: the values of bits that select these packets, in place of `matching`.
+        """
+        sets = self._sets
+        for target, after, packets in self._effects.of(flow.actions, header):
+            if target[0] == OBSTACLE:
+                self.obstacles.append(flow)
+                continue
+            next_stage = following(stage, target) if target[0] == NEXT else (stage[0], EGRESS, 0)
+            needed = after.needed(self._used.get(next_stage, {}))
+            packets = sets.forget(packets, after.bits - needed.bits - header.bits)
+            if row is None:
+                packets = sets.both(matching, packets)
+            groups.setdefault((target, needed.key), _Group(sets, target, needed)).add(packets, row)
 
     def at(self, header: Header, root: str, names: Iterable[str]) -> int:
         """Return the packets whose input or output port has one of the names."""
-        return self.conditions.equal(header.read(root, 0, PORT), ((self._ports.number(name), None) for name in names))[
-            0
-        ]
+        numbers = ((self._ports.number(name), None) for name in names)
+        possible, _certain = self.conditions.equal(header.read(root, 0, PORT), numbers)
+        return possible
 
     def _switched(self, datapath: str, header: Header, packets: int) -> Iterator[tuple[Stage, Header, int]]:
         """Hand packets to the egress pipeline of their output port, or of each port of a multicast group."""
@@ -250,20 +292,20 @@ class Spread:
                 if datapath in self._model.evpn:
                     yield from self._leave(header, hit)
                 room = clean.write(OUT, 0, clean.free(OUT, 0, PORT, header.bits))
-                yield from self._to_egress(
-                    datapath, *self._move(hit, self.at(room, OUT, members), header, room), not flags[_LOOPBACK]
-                )
-        yield from self._to_egress(datapath, *self._move(packets, ALL, header, clean), not flags[_LOOPBACK])
+                after, copies = self._move(hit, self.at(room, OUT, members), header, room)
+                yield from self._to_egress(datapath, after, copies, not flags[_LOOPBACK])
+        after, others = self._move(packets, ALL, header, clean)
+        yield from self._to_egress(datapath, after, others, not flags[_LOOPBACK])
 
     def _to_egress(
         self, datapath: str, header: Header, packets: int, forward: bool
     ) -> Iterator[tuple[Stage, Header, int]]:
         if forward:  # packets do not return to the network from which they came
-            others = [port.name for port in self._of_datapath[datapath] if port.peer or port.type in OUTSIDE]
+            others = [port.name for port in self._of_datapath[datapath] if _leads_on(port)]
             same = [self._sets.both(self.at(header, IN, [name]), self.at(header, OUT, [name])) for name in others]
             packets = self._sets.without(packets, self._sets.any_of(same))
-        if datapath in self._ways:
-            packets = self._sets.both(packets, self.at(header, OUT, self._ways[datapath]))
+        if datapath in self._exits:
+            packets = self._sets.both(packets, self.at(header, OUT, self._exits[datapath]))
         if packets != NOTHING:
             yield (datapath, EGRESS, 0), header, packets
 
@@ -306,12 +348,10 @@ class Spread:
         foreign = self.conditions.of(f"eth.src != ${OWN_MAC}", routed)[0]
         entrances = [(port.datapath, port.name) for port in self._model.ports.values() if port.type in OUTSIDE]
         for datapath, name in (*entrances, *((datapath, _VTEP) for datapath in self._model.evpn)):
-            for clean, some in ((switched, ALL), (routed, foreign)):
+            for clean, possible in ((switched, ALL), (routed, foreign)):
                 room = clean.write(IN, 0, clean.free(IN, 0, PORT, header.bits))
                 if name == _VTEP:
                     # from_evpn_vtep, which only holds in the first switch
                     room = room.write("__inport", 31, (UNKNOWN,))
-                yield (
-                    (datapath, INGRESS, 0),
-                    *self._move(packets, self._sets.both(some, self.at(room, IN, [name])), header, room),
-                )
+                entering = self._sets.both(possible, self.at(room, IN, [name]))
+                yield (datapath, INGRESS, 0), *self._move(packets, entering, header, room)

@@ -31,19 +31,19 @@ _FRAMES = 20_000  # of recursive calls: a few for each bit of a packet
 CLIENT_PORT = 49152
 # Values of an ordinary packet, which the examples have if possible.
 _ORDINARY = (
-    *("!eth.mcast", "ip.ttl == 64", "ip6.label == 0"),
-    *(
-        "tcp",
-        "tcp.flags == 2",
-        "tcp.dst == 80",
-        "tcp.dst != 0",
-        "udp.dst != 0",
-        f"tcp.src == {CLIENT_PORT}",
-        "udp",
-        f"udp.src == {CLIENT_PORT}",
-        "icmp4.type == 8",
-        "icmp6.type == 128",
-    ),
+    "!eth.mcast",
+    "ip.ttl == 64",
+    "ip6.label == 0",
+    "tcp",
+    "tcp.flags == 2",
+    "tcp.dst == 80",
+    "tcp.dst != 0",
+    "udp.dst != 0",
+    f"tcp.src == {CLIENT_PORT}",
+    "udp",
+    f"udp.src == {CLIENT_PORT}",
+    "icmp4.type == 8",
+    "icmp6.type == 128",
 )
 
 
@@ -58,10 +58,11 @@ class Example:
     def __str__(self) -> str:
         protocol = self.values["ip.proto"]
         name = PROTOCOLS.get(protocol) or {1: "icmp", 58: "icmp6"}.get(protocol, f"ip protocol {protocol}")
-        ends = [self.text(f"ip{self.version}.{end}") for end in ("src", "dst")]
-        if protocol in PROTOCOLS:
-            ends = [f"{address} port {self.values[f'l4.{end}']}" for address, end in zip(ends, ("src", "dst"))]
-        return f"{name} from {ends[0]} to {ends[1]}"
+        if protocol not in PROTOCOLS:
+            return f"{name} from {self.source} to {self.destination}"
+        return (
+            f"{name} from {self.source} port {self.values['l4.src']} to {self.destination} port {self.values['l4.dst']}"
+        )
 
     def text(self, root: str) -> str:
         """Return the value of a field as a match expression has it."""
@@ -80,25 +81,19 @@ class Example:
     @property
     def match(self) -> str:
         """The packet as a match expression."""
-        ip, protocol = f"ip{self.version}", PROTOCOLS.get(self.values["ip.proto"])
-        names = {
-            "eth.src": "eth.src",
-            "eth.dst": "eth.dst",
-            f"{ip}.src": f"{ip}.src",
-            f"{ip}.dst": f"{ip}.dst",
-            "ip.ttl": "ip.ttl",
-            "ip.proto": "ip.proto",
-        }
+        ip = f"ip{self.version}"
+        protocol = PROTOCOLS.get(self.values["ip.proto"])
+        # the name of each root in a match
+        names = {root: root for root in ("eth.src", "eth.dst", f"{ip}.src", f"{ip}.dst", "ip.ttl", "ip.proto")}
         if protocol:
             names.update({"l4.src": f"{protocol}.src", "l4.dst": f"{protocol}.dst"})
         elif self.values["ip.proto"] == (1 if self.version == 4 else 58):
             names.update({"icmp.type": f"icmp{self.version}.type", "icmp.code": f"icmp{self.version}.code"})
-        rare = [
-            name
-            for name in ("ip6.label", "tcp.flags")
-            if self.values.get(name) and (name != "tcp.flags" or protocol == "tcp")
-        ]
-        terms = [f"{name} == {self.text(root)}" for root, name in (*names.items(), *zip(rare, rare))]
+        if self.values.get("ip6.label"):
+            names["ip6.label"] = "ip6.label"
+        if protocol == "tcp" and self.values.get("tcp.flags"):
+            names["tcp.flags"] = "tcp.flags"
+        terms = [f"{name} == {self.text(root)}" for root, name in names.items()]
         return " && ".join([f"inport == {json.dumps(self.sender, ensure_ascii=False)}", *terms])
 
 
@@ -140,25 +135,22 @@ class IsolationQuestion:
         deadline: float,
         shared: Optional[tuple[Sets, PortNumbers, int]] = None,
     ) -> None:
-        self._model, self.version = model, version
+        self._model = model
+        self.version = version
         self._sets, self._ports, self._among = shared or (Sets(), PortNumbers(sorted(model.ports)), ALL)
         self._spread = Spread(model, self._sets, self._ports, senders, receivers, deadline, self._among)
         self._header = Header.sent(version)
-        ends = [[name for name in names if name in model.ports] for names in (senders, receivers)]
-        self._senders, self._receivers = ends
-        if all(ends):
-            self._spread.run(
-                [
-                    (datapath, self._header, self._sent(datapath))
-                    for datapath in {model.ports[name].datapath for name in self._senders}
-                ]
-            )
+        self._senders = [name for name in senders if name in model.ports]
+        self._receivers = [name for name in receivers if name in model.ports]
+        if self._senders and self._receivers:
+            datapaths = {model.ports[name].datapath for name in self._senders}
+            self._spread.run([(datapath, self._header, self._sent(datapath)) for datapath in datapaths])
 
     def _sent(self, datapath: str) -> int:
         """Return all packets that the senders of a datapath can send."""
         names = [name for name in self._senders if self._model.ports[name].datapath == datapath]
-        some = self._sets.both(self._among, self._spread.at(self._header, IN, names))
-        return self._sets.without(some, self._spread.conditions.of(_NEIGHBORS, self._header)[0])
+        packets = self._sets.both(self._among, self._spread.at(self._header, IN, names))
+        return self._sets.without(packets, self._spread.conditions.of(_NEIGHBORS, self._header)[0])
 
     @property
     def obstacles(self) -> list[LogicalFlow]:
@@ -168,27 +160,33 @@ class IsolationQuestion:
     @cached_property
     def arrivals(self) -> int:
         """The packets as they were sent, each with the ports where it seems to arrive, as the value of `RECEIVER`."""
-        sets, own = self._sets, set(self._senders).intersection(self._receivers)
-        found = [
+        sets = self._sets
+        on_both_sides = set(self._senders).intersection(self._receivers)
+        arrivals = [
             self._as_sent(header, packets, zip(header.read(OUT, 0, PORT), RECEIVER))
             for header, packets in self._spread.arrived
         ]
-        same = [{**self._port(stored(IN), name), **self._port(RECEIVER, name)} for name in own]
-        return sets.without(sets.any_of(found), sets.rows(same))
+        to_themselves = [{**self._port(stored(IN), name), **self._port(RECEIVER, name)} for name in on_both_sides]
+        return sets.without(sets.any_of(arrivals), sets.rows(to_themselves))
 
     @cached_property
     def sources(self) -> int:
-        """The packets as in `arrivals` that leave to other networks, each with its source address there as the value of
-        `SOURCE`: 0 if not translated.
+        """The packets as in `arrivals` that leave to other networks, with their source address there.
+
+        That is the value of `SOURCE`, which is 0 if the address is not translated.
         """
-        root, found = f"ip{self.version}.src", []
+        root = f"ip{self.version}.src"
+        leaving = []
         outside = [name for name in self._receivers if self._model.ports[name].type in OUTSIDE]
         for header, packets in self._spread.arrived:
             source = header.read(root, 0, width(root))
-            source = (0,) * width(root) if any(bit > 1 and is_sent(bit) for bit in source) else source
+            if any(bit > 1 and is_sent(bit) for bit in source):
+                source = (0,) * width(root)
             pairs = [*zip(header.read(OUT, 0, PORT), RECEIVER), *zip(source, SOURCE[self.version])]
-            found.append(self._as_sent(header, self._sets.both(packets, self._spread.at(header, OUT, outside)), pairs))
-        return self._sets.any_of(found)
+            leaving.append(
+                self._as_sent(header, self._sets.both(packets, self._spread.at(header, OUT, outside)), pairs)
+            )
+        return self._sets.any_of(leaving)
 
     def _as_sent(self, header: Header, packets: int, kept: Iterable[tuple[int, int]]) -> int:
         """Return packets without the values that were written on their path.
@@ -197,20 +195,18 @@ class IsolationQuestion:
         """
         pairs = list(kept)
         moved = {old: new for old, new in pairs if old > 1}
-        some = self._sets.forget(packets, header.bits - self._header.bits - set(moved), moved)
-        return self._sets.both(some, self._sets.where({new: old for old, new in pairs if old in (0, 1)}))
+        as_sent = self._sets.forget(packets, header.bits - self._header.bits - set(moved), moved)
+        return self._sets.both(as_sent, self._sets.where({new: old for old, new in pairs if old in (0, 1)}))
 
     def astray(self, models: Iterable[Model]) -> int:
-        """Return the packets to an address of a port that other ports receive, because their sender uses a wrong MAC
-        address or has learned one.
+        """Return the packets to a port's address that other ports receive, because of a wrong or learned MAC
+        address.
         """
         ip = f"ip{self.version}.dst"
-        owners = {
-            (name, address)
-            for model in models
-            for name in ends(model.ports.values())
-            for _mac, address in self._addresses(name, model)
-        }
+        owners: set[tuple[str, int]] = set()
+        for model in models:
+            for name in ends(model.ports.values()):
+                owners.update((name, address) for _mac, address in self._addresses(name, model))
         right = self._sets.rows({**row(stored(ip), address), **self._port(RECEIVER, name)} for name, address in owners)
         return self._sets.without(self._sets.rows(row(stored(ip), address) for _name, address in owners), right)
 
@@ -235,41 +231,41 @@ class IsolationQuestion:
         :param among: some of `arrivals`.
         """
         sets = self._sets
-        every = sets.forget(self.arrivals if among is None else among, RECEIVER)
+        left = sets.forget(self.arrivals if among is None else among, RECEIVER)
         preferred = [
             self._own_source(),
             self._own_destination(),
             self._known_neighbor(),
-            self._own_destination("eth.dst"),
+            self._own_destination(with_mac=True),
             *(self._spread.conditions.of(match, self._header)[0] for match in _ORDINARY),
         ]
-        while every != NOTHING:
-            some = every
+        while left != NOTHING:
+            best = left
             for wish in preferred:
-                smaller = sets.both(some, wish)
-                some = some if smaller == NOTHING else smaller
-            bits = sets.example(some)
+                smaller = sets.both(best, wish)
+                if smaller != NOTHING:
+                    best = smaller
+            bits = sets.example(best)
             values = {root: number(stored(root), bits) for root in PACKET if root != IN}
             yield Example(self._ports.name(number(stored(IN), bits)), self.version, values)
             alike = {bit for root in ("eth.dst", f"ip{self.version}.dst", "ip.proto") for bit in stored(root)}
-            every = sets.without(every, sets.where({bit: bits.get(bit, 0) for bit in alike}))
+            left = sets.without(left, sets.where({bit: bits.get(bit, 0) for bit in alike}))
 
     def receivers(self, example: Example, among: int) -> list[str]:
         """Return the ports where one of the packets seems to arrive."""
         sets = self._sets
-        some = sets.forget(
-            sets.both(among, sets.where(self._bits(example))), {bit for root in PACKET for bit in stored(root)}
-        )
-        return [
-            self._ports.name(port)
-            for ranges in sets.parts(some, sorted(RECEIVER)).values()
-            for first, last in ranges
-            for port in range(first, last + 1)
-        ]
+        packet = sets.both(among, sets.where(self._bits(example)))
+        only_receivers = sets.forget(packet, {bit for root in PACKET for bit in stored(root)})
+        names = []
+        for ranges in sets.parts(only_receivers, sorted(RECEIVER)).values():
+            for first, last in ranges:
+                names += [self._ports.name(port) for port in range(first, last + 1)]
+        return names
 
     def doubts(self, example: Example) -> Optional[list[LogicalFlow]]:
-        """Return the flows on the path of a packet whose effect is not certain; `None` if it only arrives through
-        networks that OVN does not control.
+        """Return the flows on the path of a packet whose effect is not certain.
+
+        The result is `None` if the packet only arrives through networks that OVN does not control.
         """
         self._spread.arrived.clear()
         self._spread.closed = True
@@ -279,13 +275,11 @@ class IsolationQuestion:
         return flows if self._spread.arrived else None
 
     def _bits(self, example: Example) -> dict[int, int]:
-        values = {
-            bit: value >> place & 1
-            for root, value in example.values.items()
-            for place, bit in enumerate(stored(root))
-            if bit in self._header.bits
-        }
-        return {**values, **self._port(stored(IN), example.sender)}
+        values: dict[int, int] = {}
+        for root, value in example.values.items():
+            values.update(row(stored(root), value))
+        sent = {bit: value for bit, value in values.items() if bit in self._header.bits}
+        return {**sent, **self._port(stored(IN), example.sender)}
 
     def _port(self, bits: Bits, name: str) -> dict[int, int]:
         return row(bits, self._ports.number(name))
@@ -293,40 +287,43 @@ class IsolationQuestion:
     def _own_source(self) -> int:
         """Return the packets with a source address of their sender."""
         ip = f"ip{self.version}.src"
-        return self._sets.rows(
-            {**self._port(stored(IN), name), **row(stored("eth.src"), mac), **row(stored(ip), address)}
-            for name in self._senders
-            for mac, address in self._reachable(name)
-        )
+        rows = []
+        for name in self._senders:
+            for mac, address in self._reachable(name):
+                rows.append({**self._port(stored(IN), name), **row(stored("eth.src"), mac), **row(stored(ip), address)})
+        return self._sets.rows(rows)
 
-    def _own_destination(self, *fields: str) -> int:
-        """Return the packets to the IP address of a receiver, and to its MAC address if `fields` has `eth.dst`."""
+    def _own_destination(self, with_mac: bool = False) -> int:
+        """Return the packets to the IP address of a receiver, and if wanted to its MAC address."""
         ip = f"ip{self.version}.dst"
-        several = [{"eth.dst": mac, ip: address} for name in self._receivers for mac, address in self._reachable(name)]
-        return self._sets.rows(
-            {bit: value for root in (ip, *fields) for bit, value in row(stored(root), one[root]).items()}
-            for one in several
-        )
+        rows = []
+        for name in self._receivers:
+            for mac, address in self._reachable(name):
+                values = row(stored(ip), address)
+                if with_mac:
+                    values.update(row(stored("eth.dst"), mac))
+                rows.append(values)
+        return self._sets.rows(rows)
 
     def _known_neighbor(self) -> int:
         """Return the packets to the MAC address of a port of the same datapath, or of the router behind it."""
         macs: dict[str, set[int]] = {}
         for port in self._model.ports.values():
-            for name in filter(None, (port.name, port.peer if port.peer in self._model.ports else None)):
+            names = [port.name, port.peer] if port.peer in self._model.ports else [port.name]
+            for name in names:
                 macs.setdefault(port.datapath, set()).update(mac for mac, _addresses in self._entries(name))
-        return self._sets.any_of(
-            self._sets.both(self._sent(datapath), self._sets.rows(row(stored("eth.dst"), mac) for mac in some))
-            for datapath, some in macs.items()
-        )
+        packets = []
+        for datapath, of_datapath in macs.items():
+            sent = self._sent(datapath)
+            packets.append(self._sets.both(sent, self._sets.rows(row(stored("eth.dst"), mac) for mac in of_datapath)))
+        return self._sets.any_of(packets)
 
     def _addresses(self, name: str, model: Optional[Model] = None) -> Iterator[tuple[int, int]]:
         bits = width(f"ip{self.version}.src")
-        yield from (
-            (mac, address.value)
-            for mac, addresses in self._entries(name, model)
-            for address in addresses
-            if address.width == bits
-        )
+        for mac, addresses in self._entries(name, model):
+            for address in addresses:
+                if address.width == bits:
+                    yield mac, address.value
 
     def _reachable(self, name: str) -> Iterator[tuple[int, int]]:
         """Return the addresses of a port, with those that every IPv6 host has."""
@@ -337,8 +334,8 @@ class IsolationQuestion:
     def _entries(self, name: str, model: Optional[Model] = None) -> Iterator[tuple[int, list[NumberToken]]]:
         """Return the MAC addresses of a port, each with its IP addresses."""
         for entry in (model or self._model).ports[name].addresses:
-            found = [
-                token.value for word in entry.split() if (token := tokens(word.partition("/")[0])[0]).kind == NUMBER
-            ]
-            if found and found[0].width == width("eth.src"):
-                yield found[0].value, found[1:]
+            words = [tokens(word.partition("/")[0])[0] for word in entry.split()]
+            numbers = [token.value for token in words if token.kind == NUMBER]
+            if numbers and numbers[0].width == width("eth.src"):
+                mac, *addresses = numbers
+                yield mac.value, addresses

@@ -6,18 +6,19 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._base.addresses import link_local_number
 from ..._ovn.match.lexer import NUMBER, NumberToken, tokens
 from .bdd import Sets
 from .conditions import Conditions, PortNumbers
-from .header import IN, OUT, PORT, Header, row, width
+from .header import IN, OUT, PORT, Bits, Header, row, width
 
 _IPV4 = 0x800
 _DHCP = "ip4.src == 0.0.0.0 && ip4.dst == 255.255.255.255 && udp.src == 68 && udp.dst == 67"
 _TO_ALL = {4: ("224.0.0.0/4", "255.255.255.255"), 6: ("ff00::/8",)}
 _MAC = (1 << 48) - 1
+Rules = Mapping[str, Collection[str]]  # by port
 Masked = tuple[int, int]  # a value and its mask
 
 
@@ -38,50 +39,68 @@ def _numbers(addresses: Iterable[str], version: int, with_broadcast: bool) -> It
                 yield value | hosts, whole
 
 
+class _Side(NamedTuple):
+    """The bits of the input port and the source addresses, or of the output port and the destination addresses."""
+
+    incoming: bool
+    port: Bits
+    mac: Bits
+    address: Bits
+
+
 class Security:
     """The rules of ports.
 
-    :param rules: the column `port_security` of each port that has one, first of the senders, then of the receivers.
+    :param senders: the column `port_security` of each sender that has one, as `receivers`.
     """
 
     def __init__(
-        self, sets: Sets, ports: PortNumbers, conditions: Conditions, *rules: Mapping[str, Collection[str]]
+        self, sets: Sets, ports: PortNumbers, conditions: Conditions, senders: Rules, receivers: Rules
     ) -> None:
-        self._sets, self._ports, self._conditions = sets, ports, conditions
-        self._senders, self._receivers = rules
-        self._known: dict[tuple[object, ...], int] = {}
+        self._sets = sets
+        self._ports = ports
+        self._conditions = conditions
+        self._senders = senders
+        self._receivers = receivers
+        self._known: dict[_Side, int] = {}
 
     def accepted(self, incoming: bool, header: Header) -> int:
         """Return the packets that port security accepts from the senders, or for the receivers."""
-        version = (
-            4 if sum(bit << position for position, bit in enumerate(header.read("eth.type", 0, 16))) == _IPV4 else 6
-        )
+        ethertype = sum(bit << position for position, bit in enumerate(header.read("eth.type", 0, 16)))
+        version = 4 if ethertype == _IPV4 else 6
         end = "src" if incoming else "dst"
         ip = f"ip{version}.{end}"
-        port, mac, address = (
-            header.read(IN if incoming else OUT, 0, PORT),
-            header.read(f"eth.{end}", 0, 48),
-            header.read(ip, 0, width(ip)),
+        side = _Side(
+            incoming,
+            port=header.read(IN if incoming else OUT, 0, PORT),
+            mac=header.read(f"eth.{end}", 0, 48),
+            address=header.read(ip, 0, width(ip)),
         )
-        key = (incoming, port, mac, address)
-        found = self._known.get(key)
-        if found is None:
-            rules = self._senders if incoming else self._receivers
-            good = [self._conditions.equal(port, ((self._ports.number(name), None) for name in rules))[1] ^ 1]
-            any_address, rows = [], []
-            for name, several in rules.items():
-                own = row(port, self._ports.number(name))
-                for rule in several:
-                    macs, allowed = parts_of_rule(rule, incoming, version)
-                    for value, mask in macs:
-                        some = {**own, **row(mac, value, mask)}
-                        any_address.append(some)
-                        rows += [{**some, **row(address, *one)} for one in allowed] if allowed is not None else [some]
-            good.append(self._sets.rows(rows))
-            if incoming and version == 4:
-                good.append(self._sets.both(self._sets.rows(any_address), self._conditions.of(_DHCP, header)[0]))
-            found = self._known[key] = self._sets.any_of(good)
-        return found
+        if side not in self._known:
+            self._known[side] = self._accepted(side, version, header)
+        return self._known[side]
+
+    def _accepted(self, side: _Side, version: int, header: Header) -> int:
+        rules_by_port = self._senders if side.incoming else self._receivers
+        numbers = ((self._ports.number(name), None) for name in rules_by_port)
+        _possible, secured = self._conditions.equal(side.port, numbers)
+        with_right_mac = []
+        with_right_addresses = []
+        for name, rules in rules_by_port.items():
+            of_port = row(side.port, self._ports.number(name))
+            for rule in rules:
+                macs, addresses = parts_of_rule(rule, side.incoming, version)
+                for value, mask in macs:
+                    of_mac = {**of_port, **row(side.mac, value, mask)}
+                    with_right_mac.append(of_mac)
+                    if addresses is None:
+                        with_right_addresses.append(of_mac)
+                    else:
+                        with_right_addresses += [{**of_mac, **row(side.address, *address)} for address in addresses]
+        accepted = [secured ^ 1, self._sets.rows(with_right_addresses)]
+        if side.incoming and version == 4:
+            accepted.append(self._sets.both(self._sets.rows(with_right_mac), self._conditions.of(_DHCP, header)[0]))
+        return self._sets.any_of(accepted)
 
 
 def parts_of_rule(rule: str, incoming: bool, version: int) -> tuple[list[Masked], Optional[list[Masked]]]:

@@ -11,7 +11,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.match.lexer import NUMBER, NumberToken, tokens
 from ..._ovn.southbound.ports import DATAPATHS, datapath_of
 from ..._ovn.southbound.read import Row, native_rows, where
-from .model import DatapathPort, LogicalFlow, Model, ends, on_the_way
+from .model import DatapathPort, LogicalFlow, Model, datapaths_between, ends
 from .translated_acls import TAG, is_uncertain
 
 _PORTS = Select("Port_Binding", (), ("_uuid", "logical_port", "type", "datapath", "options", "port_security", "mac"))
@@ -51,26 +51,14 @@ class FlowSource:
         datapaths, ports, groups, addresses, multicast, self._sharing = native_rows(
             client, DATAPATHS, _PORTS, _GROUPS, _ADDRESSES, _MULTICAST, _DATAPATH_GROUPS
         )
-        names = {row["_uuid"]: row["logical_port"] for row in ports}
         self._switches = {row["_uuid"] for row in datapaths if datapath_of(row)[1] == "switch"}
         self._evpn = {row["_uuid"] for row in datapaths if "dynamic-routing-vni" in row["external_ids"]}
         self._origins = {row["_uuid"]: datapath_of(row)[2] or row["_uuid"] for row in datapaths}
         self._ports = {row["logical_port"]: _port(row) for row in ports}
-        self._groups: dict[str, dict[str, set[str]]] = {}
-        for row in groups:
-            # ovn-northd creates one group for each datapath, and prefixes its name with the tunnel key of the datapath
-            beginning, _line, name = row["name"].partition("_")
-            for port in row["ports"]:
-                if port in self._ports:
-                    of_datapath = self._groups.setdefault(self._ports[port].datapath, {})
-                    of_datapath.setdefault(name if beginning.isdigit() else row["name"], set()).add(port)
+        self._groups = _port_groups(groups, self._ports)
         self._addresses = {row["name"]: [_address(text) for text in row["addresses"]] for row in addresses}
-        self._multicast: dict[str, dict[str, list[str]]] = {}
-        for row in multicast:
-            members = [self._ports[names[port]] for port in row["ports"] if port in names]
-            self._multicast.setdefault(row["datapath"], {})[row["name"]] = [
-                port.distributed or port.name for port in members
-            ]
+        by_uuid = {row["_uuid"]: self._ports[row["logical_port"]] for row in ports}
+        self._multicast = _multicast_groups(multicast, by_uuid)
         self._flows: dict[str, Row] = {}
         self._read: set[str] = set()  # datapaths whose logical flows are known
 
@@ -81,25 +69,23 @@ class FlowSource:
 
     def model(self, senders: Iterable[str], receivers: Iterable[str]) -> Model:
         """Return what decides whether packets can go from one of the senders to one of the receivers."""
-        ends = [{self._ports[name].datapath for name in names} for names in (senders, receivers)]
-        datapaths = on_the_way(self._ports.values(), self._switches, ends[0], ends[1], self._evpn)
+        of_senders = {self._ports[name].datapath for name in senders}
+        of_receivers = {self._ports[name].datapath for name in receivers}
+        datapaths = datapaths_between(self._ports.values(), self._switches, of_senders, of_receivers, self._evpn)
         self._load(datapaths)
         flows: dict[tuple[str, str, int], list[LogicalFlow]] = {}
         members = {row["_uuid"]: row["datapaths"] for row in self._sharing}
         for row in self._flows.values():
-            of = (
-                [row["logical_datapath"]] if row["logical_datapath"] else members.get(row["logical_dp_group"] or "", ())
-            )
-            # a match with a variable can have any result
-            match = f"{row['match']} && ^{TAG}" if is_uncertain(row) else row["match"]
-            flow = LogicalFlow(
-                row["priority"], match, row["actions"], row["external_ids"].get("stage-name", ""), row["_uuid"][:8]
-            )
-            for datapath in datapaths.intersection(of):
+            if row["logical_datapath"]:
+                owners = [row["logical_datapath"]]
+            else:
+                owners = members.get(row["logical_dp_group"] or "", [])
+            flow = _flow(row)
+            for datapath in datapaths.intersection(owners):
                 flows.setdefault((datapath, row["pipeline"], row["table_id"]), []).append(flow)
-        for some in flows.values():
+        for of_stage in flows.values():
             # similar matches together, which joins their sets faster
-            some.sort(key=lambda flow: (-flow.priority, flow.match))
+            of_stage.sort(key=lambda flow: (-flow.priority, flow.match))
         ports = {name: port for name, port in self._ports.items() if port.datapath in datapaths}
         return Model(
             ports, self._groups, self._addresses, self._multicast, flows, self._origins, sorted(self._evpn & datapaths)
@@ -115,6 +101,36 @@ class FlowSource:
         selects += [where(_FLOWS, "logical_dp_group", ["uuid", uuid]) for uuid in sharing]
         for rows in native_rows(self._client, *(selects if len(selects) <= _MANY else [_FLOWS])):
             self._flows.update((row["_uuid"], row) for row in rows)
+
+
+def _port_groups(rows: list[Row], ports: dict[str, DatapathPort]) -> dict[str, dict[str, set[str]]]:
+    """Return the names of the ports in each port group, by datapath."""
+    groups: dict[str, dict[str, set[str]]] = {}
+    for row in rows:
+        # ovn-northd creates one group for each datapath, and prefixes its name with the tunnel key of the datapath
+        prefix, _underscore, rest = row["name"].partition("_")
+        name = rest if prefix.isdigit() else row["name"]
+        for port in row["ports"]:
+            if port in ports:
+                of_datapath = groups.setdefault(ports[port].datapath, {})
+                of_datapath.setdefault(name, set()).add(port)
+    return groups
+
+
+def _multicast_groups(rows: list[Row], by_uuid: dict[str, DatapathPort]) -> dict[str, dict[str, list[str]]]:
+    """Return the names of the ports in each multicast group, by datapath."""
+    groups: dict[str, dict[str, list[str]]] = {}
+    for row in rows:
+        members = [by_uuid[uuid] for uuid in row["ports"] if uuid in by_uuid]
+        groups.setdefault(row["datapath"], {})[row["name"]] = [port.distributed or port.name for port in members]
+    return groups
+
+
+def _flow(row: Row) -> LogicalFlow:
+    # a match with a variable can have any result
+    match = f"{row['match']} && ^{TAG}" if is_uncertain(row) else row["match"]
+    stage = row["external_ids"].get("stage-name", "")
+    return LogicalFlow(row["priority"], match, row["actions"], stage, row["_uuid"][:8])
 
 
 def _port(row: Row) -> DatapathPort:

@@ -1,10 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ACLs under `options:acl_ct_translation`: their ports are those that connection tracking saw first, and an untracked
-packet has none.
+"""ACLs under `options:acl_ct_translation`.
 
-Only the tags of a logical flow tell this, and ovn-trace does not read them.
+Their ports are those that connection tracking saw first, and an untracked packet has none. Only the tags of a logical
+flow tell this, and ovn-trace does not read them.
 """
 
 from __future__ import annotations

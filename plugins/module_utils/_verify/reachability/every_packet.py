@@ -126,9 +126,6 @@ def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: i
     sending, receiving = _sides(ends, entry, where)
     senders = _with_internet(ends, sending, receiving)
     receivers = _with_internet(ends, receiving, sending)
-    if not sending.members or not receiving.members or len(sending.members | receiving.members) < 2:
-        raise InvalidValue("there is nothing to check, since from and to contain no two different ports", option=where)
-
     proof = Proof(number, entry.get("name") or f"{where}: deny", (_label(sending.lists), _label(receiving.lists)))
     if sending.has_network_names or receiving.has_network_names:
         internet_ports = (senders | receivers) - sending.ports - receiving.ports
@@ -165,6 +162,8 @@ def _sides(ends: Ends, entry: Row, where: str) -> tuple[_Side, _Side]:
     to_lists = chosen(entry["to"], f"{where}.to")
     sending = _Side(from_lists, _ports(ends, from_lists, f"{where}.from"))
     receiving = _Side(to_lists, _ports(ends, to_lists, f"{where}.to"))
+    if not sending.members or not receiving.members or len(sending.members | receiving.members) < 2:
+        raise InvalidValue("there is nothing to check, since from and to contain no two different ports", option=where)
     return sending, receiving
 
 

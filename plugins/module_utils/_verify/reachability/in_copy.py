@@ -277,7 +277,7 @@ def claim(copy: NetworkCopy, network: Network, places: Layout) -> bool:
             continue
         address = row["options"]["virtual-ip"]
         mac = network.addresses(network.port(parent, "to"))[0].mac
-        _parent, vlan = places.parents.get(parent, ("", None))
+        vlan = places.parents[parent].vlan if parent in places.parents else None
         copy.wire.send(parent, resolution(mac, address, address).frame(vlan).pack())
         has_claimed = True
     if has_claimed:

@@ -25,7 +25,8 @@ from ansible_collections.northbound.ovn.tests.support.twin import twin
 # Each switch has the subnet 10.N.0.0/24 with a router at .1, and each router the address 192.0.2.N outside.
 NETWORK = yaml.safe_load("""
 dhcp_options:
-  - {name: ipv4, cidr: 10.1.0.0/24, options: {server_id: 10.1.0.1, server_mac: "02:00:00:01:00:01", lease_time: "3600", router: 10.1.0.1}}
+  - {name: ipv4, cidr: 10.1.0.0/24,
+     options: {server_id: 10.1.0.1, server_mac: "02:00:00:01:00:01", lease_time: "3600", router: 10.1.0.1}}
   - {name: ipv6, cidr: "fd00:1::/64", options: {server_id: "02:00:00:01:00:01"}}
 dns: [{name: names, records: {quiet.example: 10.1.0.11}}]
 bfd: [{logical_port: r5-outside, dst_ip: 192.0.2.101}, {logical_port: r5-outside, dst_ip: 192.0.2.109}]
@@ -67,7 +68,8 @@ logical_switches:
     ports:
       - {name: s1-r1, type: router, addresses: [router], options: {router-port: r1-s1}}
       - {name: quiet, addresses: ["02:00:00:01:00:11 10.1.0.11 fd00:1::11"]}
-      - {name: open, addresses: ["02:00:00:01:00:12 10.1.0.12 fd00:1::12"], options: {requested-chassis: gateway}, dhcpv4_options: ipv4, dhcpv6_options: ipv6}
+      - {name: open, addresses: ["02:00:00:01:00:12 10.1.0.12 fd00:1::12"], options: {requested-chassis: gateway},
+         dhcpv4_options: ipv4, dhcpv6_options: ipv6}
       - {name: closed, addresses: ["02:00:00:01:00:13 10.1.0.13 fd00:1::13"]}
   - name: s2
     ports:
@@ -110,7 +112,8 @@ logical_switches:
     acls:
       - {direction: to-lport, priority: 2000, match: outport == "marked" && ip.dscp == 32, action: allow-related}
       - {direction: to-lport, priority: 1000, match: outport == "marked" && ip, action: drop}
-      - {direction: to-lport, priority: 2000, match: outport == "grouped" && (inport == @full || inport == @empty), action: allow-related}
+      - {direction: to-lport, priority: 2000, match: outport == "grouped" && (inport == @full || inport == @empty),
+         action: allow-related}
       - {direction: to-lport, priority: 1000, match: outport == "grouped" && ip, action: drop}
   - name: s9
     load_balancer: [near]
@@ -124,7 +127,8 @@ logical_routers:
     load_balancer: [public]
     ports:
       - {name: r2-s2, mac: "02:00:00:02:00:01", networks: [10.2.0.1/24]}
-      - {name: r2-outside, mac: "02:00:00:02:00:02", networks: [192.0.2.2/24], gateway_chassis: [{chassis_name: gateway, priority: 1}]}
+      - {name: r2-outside, mac: "02:00:00:02:00:02", networks: [192.0.2.2/24],
+         gateway_chassis: [{chassis_name: gateway, priority: 1}]}
     nat: [{type: snat, external_ip: 192.0.2.2, logical_ip: 10.2.0.0/24}]
     static_routes: [{ip_prefix: 0.0.0.0/0, nexthop: 192.0.2.101}]
   - name: r3
@@ -136,15 +140,20 @@ logical_routers:
   - name: r4
     ports:
       - {name: r4-s4, mac: "02:00:00:04:00:01", networks: [10.4.0.1/24]}
-      - {name: r4-outside, mac: "02:00:00:04:00:02", networks: [192.0.2.4/24], gateway_chassis: [{chassis_name: gateway, priority: 1}]}
-    static_routes: [{ip_prefix: 0.0.0.0/0, nexthop: 192.0.2.101}, {ip_prefix: 10.4.0.0/24, nexthop: 10.4.0.1, policy: src-ip}]
+      - {name: r4-outside, mac: "02:00:00:04:00:02", networks: [192.0.2.4/24],
+         gateway_chassis: [{chassis_name: gateway, priority: 1}]}
+    static_routes: [{ip_prefix: 0.0.0.0/0, nexthop: 192.0.2.101},
+       {ip_prefix: 10.4.0.0/24, nexthop: 10.4.0.1, policy: src-ip}]
   - name: r5
     ports:
       - {name: r5-s5, mac: "02:00:00:05:00:01", networks: [10.5.0.1/24]}
-      - {name: r5-outside, mac: "02:00:00:05:00:02", networks: [192.0.2.5/24], gateway_chassis: [{chassis_name: gateway, priority: 1}]}
+      - {name: r5-outside, mac: "02:00:00:05:00:02", networks: [192.0.2.5/24],
+         gateway_chassis: [{chassis_name: gateway, priority: 1}]}
     static_routes:
-      - {ip_prefix: 10.5.0.0/24, nexthop: 192.0.2.101, policy: src-ip, options: {ecmp_symmetric_reply: "true"}, bfd: r5-outside 192.0.2.101}
-      - {ip_prefix: 10.5.0.0/24, nexthop: 192.0.2.109, policy: src-ip, options: {ecmp_symmetric_reply: "true"}, bfd: r5-outside 192.0.2.109}
+      - {ip_prefix: 10.5.0.0/24, nexthop: 192.0.2.101, policy: src-ip, options: {ecmp_symmetric_reply: "true"},
+         bfd: r5-outside 192.0.2.101}
+      - {ip_prefix: 10.5.0.0/24, nexthop: 192.0.2.109, policy: src-ip, options: {ecmp_symmetric_reply: "true"},
+         bfd: r5-outside 192.0.2.109}
   - name: r8
     ports:
       - {name: r8-s8, mac: "02:00:00:08:00:01", networks: [10.8.0.1/24]}
@@ -153,10 +162,12 @@ logical_routers:
   - name: r9
     ports:
       - {name: r9-s9, mac: "02:00:00:09:00:01", networks: [10.9.0.1/24]}
-      - {name: r9-outside, mac: "02:00:00:09:00:02", networks: [192.0.2.9/24], gateway_chassis: [{chassis_name: gateway, priority: 1}]}
+      - {name: r9-outside, mac: "02:00:00:09:00:02", networks: [192.0.2.9/24],
+         gateway_chassis: [{chassis_name: gateway, priority: 1}]}
     nat:
       - {type: dnat_and_snat, external_ip: 192.0.2.91, logical_ip: 10.9.0.11}
-      - {type: dnat_and_snat, external_ip: 192.0.2.92, logical_ip: 10.9.0.12, logical_port: distributed, external_mac: "02:00:00:09:00:92"}
+      - {type: dnat_and_snat, external_ip: 192.0.2.92, logical_ip: 10.9.0.12, logical_port: distributed,
+         external_mac: "02:00:00:09:00:92"}
     static_routes: [{ip_prefix: 0.0.0.0/0, nexthop: 192.0.2.101}]
   - {name: r6, ports: [{name: r6-s6, mac: "02:00:00:06:00:01", networks: [10.6.0.1/24]}]}
 """)

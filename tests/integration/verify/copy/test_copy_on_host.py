@@ -39,7 +39,8 @@ try:
         print(json.dumps({
             "alone": os.readlink(process / "ns/net") != os.readlink("/proc/self/ns/net"),
             "privileged": "CapPrm:\\t0000000000000000" not in process.joinpath("status").read_text(),
-            "yields": (os.getpriority(os.PRIO_PROCESS, pid) > min(os.nice(0), 18), process.joinpath("oom_score_adj").read_text()) == (True, "1000\\n"),
+            "yields": os.getpriority(os.PRIO_PROCESS, pid) > min(os.nice(0), 18)
+            and process.joinpath("oom_score_adj").read_text() == "1000\\n",
         }))
 except NotIsolated as e:
     print(json.dumps({"refused": "could change the routes of this host" in e.message}))

@@ -607,8 +607,8 @@ def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> N
     assert ["at most 16" in text for text in warning_texts(found)] == [True]
 
 
-def _daemons(twin: NetworkCopy, name: str) -> list[int]:
-    return [chassis._controller if name == "ovn-controller" else chassis._switch for chassis in twin._chassis.values()]
+def _daemons(copy: NetworkCopy, name: str) -> list[int]:
+    return [chassis._controller if name == "ovn-controller" else chassis._switch for chassis in copy._chassis.values()]
 
 
 @pytest.mark.parametrize("name", ["ovn-controller", "ovs-vswitchd"])
@@ -621,24 +621,24 @@ def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPat
         for pid in stalled:
             os.kill(pid, signal.SIGCONT)
 
-    def stalling(twin: NetworkCopy, *given: Any) -> Any:
+    def stalling(copy: NetworkCopy, *given: Any) -> Any:
         if not stalled:
-            answer_, sightings = twin._answer, twin.wire.sightings
-            stalled.extend(_daemons(twin, name))
+            answer_, flow_reports = copy._answer, copy.wire.flow_reports
+            stalled.extend(_daemons(copy, name))
 
             def once(*some: Any) -> Any:
-                twin._answer = answer_
+                copy._answer = answer_
                 for pid in stalled:
                     os.kill(pid, signal.SIGSTOP)
                 return answer_(*some)
 
-            twin._answer = once
+            copy._answer = once
             if name == "ovs-vswitchd":
-                monkeypatch.setattr(twin.wire, "sightings", lambda: (resume(), sightings())[1])
-        return ask(twin, *given)
+                monkeypatch.setattr(copy.wire, "flow_reports", lambda: (resume(), flow_reports())[1])
+        return ask(copy, *given)
 
     monkeypatch.setattr(NetworkCopy, "ask_at_once", stalling)
-    monkeypatch.setattr(NetworkCopy, "settle", lambda twin: (resume(), settle(twin))[1])
+    monkeypatch.setattr(NetworkCopy, "settle", lambda copy: (resume(), settle(copy))[1])
     given = options(NEWEST, tmp_path, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]), monkeypatch)
     found = run_module(
         "reachability",
@@ -659,7 +659,7 @@ def test_daemon_that_dies(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setattr(
         NetworkCopy,
         "ask_at_once",
-        lambda twin, *given: (os.kill(_daemons(twin, "ovs-vswitchd")[0], signal.SIGKILL), ask(twin, *given))[1],
+        lambda copy, *given: (os.kill(_daemons(copy, "ovs-vswitchd")[0], signal.SIGKILL), ask(copy, *given))[1],
     )
     found = run_module(
         "reachability",

@@ -270,14 +270,17 @@ logical_routers:
         gateway_chassis: [{chassis_name: gw1, priority: 2}, {chassis_name: gw2, priority: 1}]
     static_routes: [{ip_prefix: 0.0.0.0/0, nexthop: 192.0.2.254}]
     nat:
-      - {type: dnat_and_snat, external_ip: 192.0.2.21, logical_ip: 10.2.0.11, logical_port: vm-1, external_mac: "02:00:00:09:00:21"}
+      - {type: dnat_and_snat, external_ip: 192.0.2.21, logical_ip: 10.2.0.11, logical_port: vm-1,
+         external_mac: "02:00:00:09:00:21"}
       - {type: dnat_and_snat, external_ip: 192.0.2.22, logical_ip: 10.2.0.12}
       - {type: dnat_and_snat, external_ip: 192.0.2.23, logical_ip: 10.2.0.50}
   - name: two
     ports:
       - {name: two-office, mac: "02:00:00:09:00:07", networks: [10.3.0.1/24]}
-      - {name: two-a, mac: "02:00:00:09:00:08", networks: [198.51.100.2/24], gateway_chassis: [{chassis_name: gw1, priority: 1}]}
-      - {name: two-b, mac: "02:00:00:09:00:09", networks: [203.0.113.2/24], gateway_chassis: [{chassis_name: gw2, priority: 1}]}
+      - {name: two-a, mac: "02:00:00:09:00:08", networks: [198.51.100.2/24],
+         gateway_chassis: [{chassis_name: gw1, priority: 1}]}
+      - {name: two-b, mac: "02:00:00:09:00:09", networks: [203.0.113.2/24],
+         gateway_chassis: [{chassis_name: gw2, priority: 1}]}
     static_routes:
       - {ip_prefix: 0.0.0.0/0, nexthop: 198.51.100.1, bfd: two-a 198.51.100.1, options: {ecmp_symmetric_reply: "true"}}
       - {ip_prefix: 0.0.0.0/0, nexthop: 203.0.113.1, bfd: two-b 203.0.113.1, options: {ecmp_symmetric_reply: "true"}}
@@ -332,7 +335,9 @@ def two_gateways(number: int, name: str, *switches: str, **columns: Any) -> Resu
         }
 
     for index, chassis in enumerate(("safe", "lone"), 1):
-        networks = [f"198.18.{index}.{number}/24", *([f"2001:db8:{index}::1/64"] if name == "versions" else [])]
+        networks = [f"198.18.{index}.{number}/24"]
+        if name == "versions":
+            networks.append(f"2001:db8:{index}::1/64")
         outside = [physical(f"{name}-{chassis}", "public", tag_request=number * 10 + index)]
         connect(
             f"{name}-{chassis}",
@@ -469,10 +474,10 @@ def test_probes_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> Non
     install(NEWEST, monkeypatch)
     ask = NetworkCopy.ask_at_once
 
-    def ask_late(twin: NetworkCopy, *arguments: Any) -> Any:
+    def ask_late(copy: NetworkCopy, *arguments: Any) -> Any:
         # BFD packets pass while it asks
-        wait_for(lambda: ask(twin, *arguments) is not None and twin.has_noticed(), "the gateways have noticed")
-        return ask(twin, *arguments)
+        wait_for(lambda: ask(copy, *arguments) is not None and copy.has_noticed(), "the gateways have noticed")
+        return ask(copy, *arguments)
 
     monkeypatch.setattr(NetworkCopy, "ask_at_once", ask_late)
     result = run_module("failure_test", {"src": file, "chassis": ["gw1"]})

@@ -122,7 +122,7 @@ def test_decided(
     found = compare(release, before, after, tmp_path)
     assert [shown.startswith(line) for shown in found["summary"]] == [True], found["summary"]
     assert [row["confirmed_by"] for kind in ("opened", "closed", "moved") for row in found[kind]] == ["packets"]
-    monkeypatch.setattr(compare_copies, "CHASSIS", ("missing-program",))
+    monkeypatch.setattr(compare_copies, "CHASSIS_PROGRAMS", ("missing-program",))
     simulated = compare(release, before, after, tmp_path)
     if line.startswith("moves") and release > "23.03":  # newer releases of ovn-trace can follow this packet
         assert [row["confirmed_by"] for row in simulated["moved"]] == ["simulation"]
@@ -174,7 +174,7 @@ def test_what_may_be_opened_counts_as_opened(tmp_path: Path, monkeypatch: pytest
     assert [
         row["confirmed_by"] for row in compare(release, *change, tmp_path, fail_on=["opened"], fails=True)["opened"]
     ] == ["packets"]
-    monkeypatch.setattr(compare_copies, "CHASSIS", ("missing-program",))
+    monkeypatch.setattr(compare_copies, "CHASSIS_PROGRAMS", ("missing-program",))
     found = compare(release, *change, tmp_path, fail_on=["opened"], fails=True)
     assert (found["opened"], [row["may_be"] for row in found["unknown"]]) == ([], [["opened"]])
     compare(release, *change, tmp_path, fail_on=["closed"])

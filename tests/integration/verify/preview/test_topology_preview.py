@@ -113,19 +113,26 @@ def test_large_network(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     assert found["msg"].startswith("the networks are too large to compare: the rules need more than 100 nodes")
 
 
+def _ports_of(labels: list[str], members: dict[str, list[str]]) -> set[str]:
+    return {port for label in labels for port in members.get(label, [label])}
+
+
+def _in_ranges(number: int, ranges: list[str]) -> bool:
+    limits = [text.split("-") for text in ranges]
+    return any(int(limit[0]) <= number <= int(limit[-1]) for limit in limits)
+
+
 def _covers(row: Result, members: dict[str, list[str]], flow: str, sender: str, receiver: str) -> bool:
-    ends = [{port for name in row[end] for port in members.get(name, [name])} for end in ("from", "to")]
-    if sender not in ends[0] or receiver not in ends[1]:
+    if sender not in _ports_of(row["from"], members) or receiver not in _ports_of(row["to"], members):
         return False
-    protocol = next(name for name in ("tcp", "udp", "icmp") if f" {name}" in flow)
     numbers = {"tcp": 6, "udp": 17, "icmp": 1}
+    protocol = next(name for name in numbers if f" {name}" in flow)
     if row["protocol"].startswith("ip "):
-        ranges = [part.split("-") for part in row["protocol"][3:].split(", ")]
-        return any(int(part[0]) <= numbers[protocol] <= int(part[-1]) for part in ranges)
+        return _in_ranges(numbers[protocol], row["protocol"].removeprefix("ip ").split(", "))
     if row["protocol"] != "ip" and protocol not in row["protocol"].split(", "):
         return False
     port = int(flow.rsplit(" == ", 1)[1]) if protocol != "icmp" else 0
-    return not row["ports"] or any(int(part.split("-")[0]) <= port <= int(part.split("-")[-1]) for part in row["ports"])
+    return not row["ports"] or _in_ranges(port, row["ports"])
 
 
 def _rules(group: str) -> Any:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The hosts of a twin talk to each other through a switch that can lose, reject and translate packets."""
+"""The hosts of a copy talk to each other through a switch that can lose, reject and translate packets."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ Filter = Callable[[Frame, Optional[Message]], Optional[Frame]]
 
 
 class Switch:
-    """Connects all ports. Time passes when no frame is on its way.
+    """Connects all ports. Time passes when no frame is in transit.
 
     :param change: returns each frame as it arrives, or `None` for a lost one. One that goes back to its sender is an
         answer of the network.
@@ -40,19 +40,19 @@ class Switch:
 
     def __init__(self, hosts: Mapping[str, Sequence[Host]], change: Filter) -> None:
         self._hosts, self._change = hosts, change
-        self._ways: deque[tuple[str, bytes]] = deque()
+        self._in_transit: deque[tuple[str, bytes]] = deque()
 
     def send(self, port: str, frame: bytes) -> None:
         sent = Frame.parse(frame)
         arriving = self._change(sent, read(sent.packet()))
         if arriving:
             back = arriving.destination == sent.source
-            self._ways += [(other, arriving.pack()) for other in self._hosts if (other == port) == back]
+            self._in_transit += [(other, arriving.pack()) for other in self._hosts if (other == port) == back]
 
     def is_busy(self) -> bool:
-        return bool(self._ways)
+        return bool(self._in_transit)
 
-    def sightings(self) -> list[object]:
+    def flow_reports(self) -> list[object]:
         return []
 
     def is_shared(self, dummy: str) -> bool:
@@ -60,8 +60,8 @@ class Switch:
 
     def receive(self, deadline: float) -> Iterator[tuple[str, bytes]]:
         assert deadline > 0
-        while self._ways:
-            yield self._ways.popleft()
+        while self._in_transit:
+            yield self._in_transit.popleft()
 
 
 def _hosts() -> dict[str, Sequence[Host]]:

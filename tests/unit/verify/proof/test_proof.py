@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.proof.model
     DatapathPort,
     LogicalFlow,
     Model,
-    on_the_way,
+    datapaths_between,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.proof.question import (
     Example,
@@ -263,7 +263,7 @@ def test_microflow() -> None:
     )
 
 
-def test_datapaths_on_the_way() -> None:
+def test_datapaths_between() -> None:
     def link(one: str, other: str) -> list[DatapathPort]:
         return [
             DatapathPort(f"{one}-{other}", "patch", one, f"{other}-{one}"),
@@ -272,13 +272,19 @@ def test_datapaths_on_the_way() -> None:
 
     ports = [*link("dev", "r"), *link("prod", "r"), *link("leaf", "r"), *link("alone", "r2")]
     switches = {"dev", "prod", "leaf", "alone"}
-    assert on_the_way(ports, switches, {"dev"}, {"prod"}) == {"dev", "r", "prod"}
-    assert on_the_way(ports, switches, {"dev"}, {"dev"}) == {"dev", "r"}, "a router can return packets"
-    assert on_the_way(ports, switches, {"dev"}, {"alone"}) == set()
+    assert datapaths_between(ports, switches, {"dev"}, {"prod"}) == {"dev", "r", "prod"}
+    assert datapaths_between(ports, switches, {"dev"}, {"dev"}) == {"dev", "r"}, "a router can return packets"
+    assert datapaths_between(ports, switches, {"dev"}, {"alone"}) == set()
     transit = [*ports, *link("transit", "r"), *link("transit", "r2")]
-    assert on_the_way(transit, {*switches, "transit"}, {"dev"}, {"alone"}) == {"dev", "r", "transit", "r2", "alone"}
+    assert datapaths_between(transit, {*switches, "transit"}, {"dev"}, {"alone"}) == {
+        "dev",
+        "r",
+        "transit",
+        "r2",
+        "alone",
+    }
     outside = [DatapathPort(f"{name}-net", "localnet", name) for name in ("dev", "alone")]
-    assert on_the_way([*ports, *outside], switches, {"dev"}, {"alone"}) >= {"dev", "alone"}
+    assert datapaths_between([*ports, *outside], switches, {"dev"}, {"alone"}) >= {"dev", "alone"}
 
 
 def test_no_members() -> None:
