@@ -43,9 +43,8 @@ def read(module: AnsibleModule, path: str, option: str = "src") -> Any:
             raise InvalidValue(f"{path}: {e}", option=option) from e
         except json.JSONDecodeError as e:  # YAML in flow style, or an error that the YAML parser describes better
             if e.msg == "Extra data" and text.startswith("{", e.pos):
-                raise InvalidValue(
-                    f"{path} has a second document in line {e.lineno}; merge the documents into one", option=option
-                ) from e
+                problem = f"{path} has a second document in line {e.lineno}"
+                raise InvalidValue(problem, option=option, remedy="merge the documents into one") from e
         except (ValueError, RecursionError):
             pass
     if not HAS_YAML:

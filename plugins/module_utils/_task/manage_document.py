@@ -9,7 +9,6 @@ Private to the northbound.ovn collection.
 from __future__ import annotations
 
 import os
-import shlex
 import socket
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -29,6 +28,7 @@ from .._manage.topology.journal import Journal
 from .._manage.topology.options import ownership_of
 from .._manage.topology.record import Record, check_site, last_change
 from .._manage.topology.spoofing import spoofing_warnings
+from .._manage.topology.undo import undo_command
 from .document_file import read
 from .manage import checked_matches
 from .module import BACKUP_DIR, northbound, southbound, warn
@@ -38,7 +38,8 @@ _GUARDS = ("digest", "site", "prune_limit", "only_own")  # an empty variable mus
 
 def manage_document(module: AnsibleModule) -> dict[str, Any]:
     """Run the module `topology`."""
-    params, owner = module.params, module.params["owner"]
+    params = module.params
+    owner = params["owner"]
     _check_options(params)
     with recorded(module, owner) as record:
         if record.backups and params["undo"]:
@@ -101,14 +102,9 @@ def how_to_undo(record: Record) -> str:
     backups = record.backups
     if backups is None or not record.backup_file:
         return ""
-    variables = {"ovn_owner": backups.owner}
-    if str(backups.top) != os.path.realpath(os.path.expanduser(BACKUP_DIR)):
-        variables["ovn_documents_backup_dir"] = str(backups.top)
-    options = " ".join(f"-e {shlex.quote(f'{name}={shlex.quote(value)}')}" for name, value in variables.items())
-    return (
-        f"To undo it, run: ansible-playbook -i INVENTORY northbound.ovn.undo {options} (the backup is "
-        f"{record.backup_file} on {socket.gethostname()})"
-    )
+    is_default_dir = str(backups.top) == os.path.realpath(os.path.expanduser(BACKUP_DIR))
+    command = undo_command(backups.owner, None if is_default_dir else str(backups.top))
+    return f"To undo it, run: {command} (the backup is {record.backup_file} on {socket.gethostname()})"
 
 
 def _check_options(params: dict[str, Any]) -> None:
@@ -149,8 +145,9 @@ def _apply(module: AnsibleModule, record: Record) -> dict[str, Any]:
         if problems.matches:
             warn(module, match_warnings(client, rows, problems.matches))
         outcome = apply_topology(client, rows, ownership, batch=params["batch"], **options)
-        ignored = [*document_advice(rows, client.schema), *spoofing_warnings(rows)]
-    warn(module, [*(options["expected"].warnings if module.check_mode else ()), *outcome.warnings, *ignored])
+        advice = [*document_advice(rows, client.schema), *spoofing_warnings(rows)]
+    missing_rows = options["expected"].warnings if module.check_mode else []
+    warn(module, [*missing_rows, *outcome.warnings, *advice])
     return result_of(module, outcome, record, f"topology of {ownership.owner}" if ownership.owner else "topology")
 
 

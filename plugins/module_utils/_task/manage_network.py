@@ -25,16 +25,17 @@ from .module import northbound, southbound, warn
 
 def manage_network(module: AnsibleModule) -> dict[str, Any]:
     """Run the module `network`."""
-    params, is_absent = module.params, module.params["state"] == "absent"
-    network = read_network(
-        {key: params[key] for key in KEYS if key == "name" or (key in module.written and not is_absent)}
-    )
+    params = module.params
+    is_absent = params["state"] == "absent"
+    options = {"name": params["name"]}
+    if not is_absent:
+        options.update({key: params[key] for key in KEYS if key in module.written})
+    network = read_network(options)
     guards = Guards(params["prune_limit"], params["managed_elsewhere"] or (), params["only_own"], is_absent)
     with recorded(module, network.name) as record, closing(northbound(params)) as client:
         journal_of_site(client, params)  # before the Southbound: on a wrong host, this error has the remedy
-        applied = apply_network(
-            client, network, chassis_of_site(params, network), guards, **apply_options(module, record)
-        )
+        chassis = chassis_of_site(params, network)
+        applied = apply_network(client, network, chassis, guards, **apply_options(module, record))
     warn(module, applied.warnings)
     if applied.losses and applied.outcome.changes:
         warn(module, [f"{loss_warning(network.name, applied.losses)} {how_to_undo(record)}".strip()])
@@ -52,9 +53,9 @@ def chassis_of_site(params: dict[str, Any], network: DesiredNetwork) -> Optional
         with closing(southbound(params)) as client:
             return read_chassis(client)
     except ConnectFailed as e:
-        if all(subnet.mtu or subnet.segment for subnet in network.subnets.values()) and (
-            not network.uplink or network.uplink.chassis
-        ):
+        has_mtus = all(subnet.mtu or subnet.segment for subnet in network.subnets.values())
+        has_gateways = not network.uplink or network.uplink.chassis
+        if has_mtus and has_gateways:
             return None
         remedy = "set sb_remotes, or set mtu of each subnet and uplink.chassis"
         raise ConnectFailed(

@@ -53,12 +53,12 @@ def _is_part(path: Path) -> bool:
 def _part(file: Path, text: Callable[[Path], str]) -> dict[str, Any]:
     part = parsed_yaml(text(file), str(file))
     if part is None:
-        raise InvalidValue(f"{file} is empty; restore its content, or write {{}} if it has no rows")
+        raise InvalidValue(f"{file} is empty", remedy="restore its content, or write {} if it has no rows")
     if not isinstance(part, dict):
         raise InvalidValue(f"{file} must contain a dictionary of tables, such as logical_switches, not {kind_of(part)}")
     for table, rows in part.items():
         if rows is None:
-            raise InvalidValue(f"{file}: {table} has no value; restore its rows, or write [] if it has none")
+            raise InvalidValue(f"{file}: {table} has no value", remedy="restore its rows, or write [] if it has none")
     return dict(_plain(part))
 
 

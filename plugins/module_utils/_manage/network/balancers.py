@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from ipaddress import IPv6Address
 
 from ..._base.errors import InvalidValue
@@ -14,7 +14,7 @@ from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import is_safe
 from ..security_groups.text import Row
 from .choices import Choices
-from .model import Balancer, DesiredNetwork, Subnet, Workload
+from .model import Balancer, DesiredNetwork, Subnet, Workload, version_of_text
 from .raw import SourcedDocument
 
 # A backend's first status must come after its port is up, when ovn-northd permits the chassis to write it. With RBAC,
@@ -32,54 +32,55 @@ def add_balancers(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
         for vip in row["vips"]:
             other = listeners.setdefault((vip, balancer.protocol), balancer.key)
             if other != balancer.key:
-                raise InvalidValue(
-                    f"{balancer.key}: {other} also uses {vip} for {balancer.protocol}",
-                    remedy="use another port",
-                    object=vip,
-                )
-        alone = (
-            network.row(balancer.link.name) if isinstance(balancer.link, Subnet) and balancer.link.isolated else None
-        )
-        rows.add(
-            "load_balancers",
-            balancer.key,
-            {**row, "routers": [alone or network.name], "switches": [alone] if alone else behind_router},
-        )
+                problem = f"{other} also uses {vip} for {balancer.protocol}"
+                raise InvalidValue(problem, option=balancer.key, remedy="use another port", object=vip)
+        if isinstance(balancer.link, Subnet) and balancer.link.isolated:
+            name = network.row(balancer.link.name)  # of its switch, and of its own router
+            row.update(routers=[name], switches=[name])
+        else:
+            row.update(routers=[network.name], switches=behind_router)
+        rows.add("load_balancers", balancer.key, row)
 
 
 def _row(network: DesiredNetwork, balancer: Balancer, choices: Choices, release: Version) -> Row:
     addresses = choices.of_balancer(balancer)
     vips: dict[str, str] = {}
     mappings: dict[str, str] = {}
-    checked: list[Row] = []
-    for version, vip in zip(balancer.versions, addresses):
+    health_checks: list[Row] = []
+    for version, address in zip(balancer.versions, addresses):
         backends = [_endpoint(choices.addresses["workloads", backend.name], version) for backend in balancer.backends]
-        own = {
-            f"{_endpoint([vip], version)}:{outer}": ",".join(f"{address}:{inner}" for address in backends)
-            for outer, inner in balancer.ports.items()
-        }
-        vips.update(own)
+        listeners = _listeners(_endpoint([address], version), backends, balancer.ports)
+        vips.update(listeners)
         if balancer.health_check and is_safe(f"health checks for IPv{version}", release):
-            mappings.update(
-                {
-                    address: f"{backend.port}:{_source(backend, choices, version)}"
-                    for backend, address in zip(balancer.backends, backends)
-                }
-            )
-            checked += [{"vip": one, "options": {**_CHECK_OPTIONS}} for one in own]
+            for workload, backend in zip(balancer.backends, backends):
+                mappings[backend] = f"{workload.port}:{_source(workload, choices, version)}"
+            health_checks += [{"vip": vip, "options": {**_CHECK_OPTIONS}} for vip in listeners]
+    row: Row = {
+        "name": network.row(balancer.name),
+        "protocol": balancer.protocol,
+        "vips": vips,
+        "external_ids": _marks(balancer, addresses),
+    }
+    if mappings:
+        row.update(ip_port_mappings=mappings, health_checks=health_checks)
+    return row
+
+
+def _listeners(address: str, backends: list[str], ports: Mapping[int, int]) -> dict[str, str]:
+    """Return the entries of `vips` for one address."""
+    vips = {}
+    for outer, inner in ports.items():
+        vips[f"{address}:{outer}"] = ",".join(f"{backend}:{inner}" for backend in backends)
+    return vips
+
+
+def _marks(balancer: Balancer, addresses: list[str]) -> dict[str, str]:
     ids = {marks.WORKLOAD: balancer.backends[0].name} if balancer.is_forward else {marks.LOAD_BALANCER: balancer.name}
     if balancer.link:
         ids[marks.ADDRESSES] = " ".join(addresses)
     if isinstance(balancer.link, Subnet):
         ids[marks.SUBNET] = balancer.link.name
-    checks = {"ip_port_mappings": mappings, "health_checks": checked} if mappings else {}
-    return {
-        "name": network.row(balancer.name),
-        "protocol": balancer.protocol,
-        "vips": vips,
-        "external_ids": ids,
-        **checks,
-    }
+    return ids
 
 
 def _source(backend: Workload, choices: Choices, version: int) -> str:
@@ -90,11 +91,11 @@ def _source(backend: Workload, choices: Choices, version: int) -> str:
     """
     if version == 4:
         return _endpoint(choices.addresses["subnets", backend.subnet.name], version)
-    own = IPv6Address(_endpoint(choices.addresses["workloads", backend.name], version).strip("[]"))
-    return f"[{_CHECK_SOURCES + int(own) % 2**24}]"
+    address = IPv6Address(_endpoint(choices.addresses["workloads", backend.name], version).strip("[]"))
+    return f"[{_CHECK_SOURCES + int(address) % 2**24}]"
 
 
 def _endpoint(addresses: Iterable[str], version: int) -> str:
     """Return the address of one IP version, as it is written before a port."""
-    address = next(one for one in addresses if (":" in one) == (version == 6))
+    address = next(address for address in addresses if version_of_text(address) == version)
     return f"[{address}]" if version == 6 else address

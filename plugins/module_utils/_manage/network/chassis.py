@@ -18,8 +18,9 @@ _IPSEC = Select("SB_Global", (), ("ipsec",))
 
 
 class ChassisNetworks(NamedTuple):
-    """A chassis with its physical networks, and the MTU that its tunnels leave for workloads, at most that of an
-    ordinary network.
+    """A chassis with its physical networks.
+
+    :param mtu: what its tunnels leave for workloads, at most that of an ordinary network.
     """
 
     name: str
@@ -34,32 +35,33 @@ def read_chassis(southbound: Client) -> list[ChassisNetworks]:
     rows, encaps, settings = native_rows(southbound, _CHASSIS, _ENCAPS, _IPSEC)
     tunnels = {encap["_uuid"]: encap for encap in encaps if encap["type"] in OVERHEAD}
     encrypted = any(row["ipsec"] for row in settings)
-    found = []
+    chassis = []
     for row in rows:
-        config, own = row["other_config"], [tunnels[uuid] for uuid in row["encaps"] if uuid in tunnels]
-        if own and "true" not in (config.get("is-remote"), config.get("is-vtep")):
-            options = items(config.get("ovn-cms-options"))
-            mtu = for_workloads(
-                recorded_underlay(options), [encap["type"] for encap in own], [encap["ip"] for encap in own], encrypted
+        config = row["other_config"]
+        its_tunnels = [tunnels[uuid] for uuid in row["encaps"] if uuid in tunnels]
+        if not its_tunnels or "true" in (config.get("is-remote"), config.get("is-vtep")):
+            continue
+        options = items(config.get("ovn-cms-options"))
+        types = [encap["type"] for encap in its_tunnels]
+        addresses = [encap["ip"] for encap in its_tunnels]
+        chassis.append(
+            ChassisNetworks(
+                name=row["name"],
+                networks=list(pairs(config.get("ovn-bridge-mappings"))),
+                is_gateway="enable-chassis-as-gw" in options,
+                mtu=min(for_workloads(recorded_underlay(options), types, addresses, encrypted), ETHERNET),
+                is_userspace=config.get("datapath-type") == "netdev",
             )
-            networks, is_userspace = (
-                [*pairs(config.get("ovn-bridge-mappings"))],
-                config.get("datapath-type") == "netdev",
-            )
-            found.append(
-                ChassisNetworks(
-                    row["name"], networks, "enable-chassis-as-gw" in options, min(mtu, ETHERNET), is_userspace
-                )
-            )
-    return found
+        )
+    return chassis
 
 
 def tunnel_mtu(chassis: Iterable[ChassisNetworks]) -> int:
     """Return the MTU that fits all tunnels; without chassis, that of Geneve over IPv4."""
-    return min((one.mtu for one in chassis), default=ETHERNET - OVERHEAD["geneve"])
+    return min((host.mtu for host in chassis), default=ETHERNET - OVERHEAD["geneve"])
 
 
 def gateways_for(network: str, chassis: Iterable[ChassisNetworks]) -> list[str]:
     """Return the gateway chassis that have a physical network, or all that have it if none of them is a gateway."""
-    connected = [one for one in chassis if network in one.networks]
-    return [one.name for one in connected if one.is_gateway] or [one.name for one in connected]
+    connected = [host for host in chassis if network in host.networks]
+    return [host.name for host in connected if host.is_gateway] or [host.name for host in connected]

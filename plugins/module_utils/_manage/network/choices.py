@@ -5,15 +5,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
-from itertools import count
 from typing import Any, NamedTuple, Optional, Union
 
 from ..._base.addresses import parse_numbers, text_of
 from ..._base.errors import InvalidValue
-from .model import Balancer, DesiredNetwork, Link, Segment, Subnet, Workload
+from .model import Balancer, DesiredNetwork, Link, Segment, Subnet, version_of_text
 from .pool import AddressPool, Need, digest
 from .raw import raw_addresses
 
@@ -56,15 +55,20 @@ class Choices(NamedTuple):
 
     def of_balancer(self, balancer: Balancer) -> list[str]:
         """Return the addresses of a load balancer."""
-        found = self.addresses[("load_balancers", balancer.name) if balancer.link else UPLINK]
-        return [address for address in found if (6 if ":" in address else 4) in balancer.versions]
+        key = ("load_balancers", balancer.name) if balancer.link else UPLINK
+        return [address for address in self.addresses[key] if version_of_text(address) in balancer.versions]
 
     def saved(self) -> dict[str, Any]:
         """Return the result `addresses`."""
-        found: dict[str, Any] = {}
-        for (kind, name), addresses in self.addresses.items():
-            found.setdefault(kind, {})[name] = [self.macs[name], *addresses] if kind == "workloads" else addresses
-        return {kind: some.get("", some) for kind, some in found.items()}
+        saved: dict[str, Any] = {}
+        for (section, name), addresses in self.addresses.items():
+            if section == "uplink":
+                saved[section] = addresses
+            elif section == "workloads":
+                saved.setdefault(section, {})[name] = [self.macs[name], *addresses]
+            else:
+                saved.setdefault(section, {})[name] = addresses
+        return saved
 
 
 def mac_of(*names: str) -> str:
@@ -85,47 +89,60 @@ def choose(
     """
     held = {key: Held("", *parse_numbers(" ".join(words))) for key, words in network.saved.items()}
     held.update(_renamed(network, holdings))
+    existing = _existing(network, holdings, is_same_uplink)
+    avoided = _avoided(network)
+    addresses: dict[Key, list[str]] = {}
+    for domain, needs in _needs_by_domain(network, held, is_same_uplink).items():
+        in_database = existing.get(domain, set()) | existing.get(None, set())
+        pool = AddressPool(network.name, partial(read_taken, domain), in_database, avoided)
+        for key, given in zip(needs, pool.give(list(needs.values()))):
+            addresses[key] = list(map(text_of, given))
+    return Choices(addresses, _macs(network, held))
+
+
+def _needs_by_domain(
+    network: DesiredNetwork, held: Mapping[Key, Held], is_same_uplink: bool
+) -> dict[Domain, dict[Key, Need]]:
+    """Return the entries that need addresses in each domain, with those that they have."""
     needs: dict[Domain, dict[Key, Need]] = {}
     for key, need in _needs(network):
+        section, _name = key
         where = need.link.name if isinstance(need.link, Subnet) else "uplink"
+        of_domain = needs.setdefault(need.link.segment or where, {})
         old = held.get(key)
+        if old is None:
+            of_domain[key] = need
+            continue
+        stays = old.where == where and (is_same_uplink or where != "uplink")
         # No workload depends on the source address of health checks, so it may change.
-        is_bound = bool(old and old.where == where and key[0] != "subnets" and (is_same_uplink or where != "uplink"))
-        needs.setdefault(need.link.segment or where, {})[key] = (
-            need._replace(held=old.addresses, is_bound=is_bound) if old else need
-        )
-    existing = _existing(network, holdings, is_same_uplink)
-    links: list[Link] = [*network.subnets.values(), *([network.uplink] if network.uplink else [])]
-    avoided = {
-        *raw_addresses(network.document),
-        *(address for link in links for address in (*link.dns, *link.gateways.values())),
-    }
-    avoided.update(address for subnet in network.subnets.values() for address in subnet.next_hops.values())
-    avoided.update(
-        address
-        for workload in network.workloads.values()
-        if workload.permitted
-        for address in parse_numbers(" ".join(workload.permitted))[1]
-    )
-    addresses: dict[Key, list[str]] = {}
-    for domain, some in needs.items():
-        pool = AddressPool(
-            network.name, partial(read_taken, domain), existing.get(domain, set()) | existing.get(None, set()), avoided
-        )
-        addresses.update(zip(some, ([*map(text_of, found)] for found in pool.give([*some.values()]))))
-    return Choices(addresses, _macs(network, held))
+        of_domain[key] = need._replace(held=old.addresses, is_bound=stays and section != "subnets")
+    return needs
+
+
+def _avoided(network: DesiredNetwork) -> set[int]:
+    """Return the addresses that the options use for something else, and that are therefore not chosen."""
+    avoided = set(raw_addresses(network.document))
+    if network.uplink:
+        avoided.update(network.uplink.dns, network.uplink.gateways.values())
+    for subnet in network.subnets.values():
+        avoided.update(subnet.dns, subnet.gateways.values(), subnet.next_hops.values())
+    for workload in network.workloads.values():
+        if workload.permitted:
+            _mac, permitted = parse_numbers(" ".join(workload.permitted))
+            avoided.update(permitted)
+    return avoided
 
 
 def _existing(network: DesiredNetwork, holdings: Holdings, is_same_uplink: bool) -> dict[Optional[Domain], set[int]]:
     """Return the addresses that the network has in each domain. Those of a subnet that was renamed are under `None`."""
     domains: dict[str, Domain] = {name: subnet.segment or name for name, subnet in network.subnets.items()}
-    domains["uplink"] = (
-        network.uplink.segment if network.uplink and network.uplink.segment and is_same_uplink else "uplink"
-    )
-    found: dict[Optional[Domain], set[int]] = {}
+    domains["uplink"] = "uplink"
+    if network.uplink and network.uplink.segment and is_same_uplink:
+        domains["uplink"] = network.uplink.segment
+    existing: dict[Optional[Domain], set[int]] = {}
     for old in holdings.held.values():
-        found.setdefault(domains.get(old.where), set()).update(old.addresses)
-    return found
+        existing.setdefault(domains.get(old.where), set()).update(old.addresses)
+    return existing
 
 
 def _renamed(network: DesiredNetwork, holdings: Holdings) -> dict[Key, Held]:
@@ -134,83 +151,82 @@ def _renamed(network: DesiredNetwork, holdings: Holdings) -> dict[Key, Held]:
     A workload that keeps the port of another name is renamed without `was`.
     """
     held = dict(holdings.held)
-    balancers = {one.name: one for one in network.balancers if not one.is_forward}
-    sections: list[tuple[str, Mapping[str, Workload | Balancer]]] = [
-        ("workloads", network.workloads),
-        ("load_balancers", balancers),
-    ]
-    for section, entries in sections:
-        for name, entry in entries.items():
-            is_new, old = (section, name) not in holdings.held, entry.was
-            if old in entries:
-                raise InvalidValue(
-                    f"{section}.{name}.was: {old} is still in {section}; to reuse this name, first rename it, "
-                    "and then remove was"
-                )
-            if (section, old) in holdings.held and not (is_new and (section, old) in held):
-                raise InvalidValue(
-                    f"{section}.{name}.was: {name} or another entry already has addresses",
-                    remedy="remove it in an earlier run, or remove was",
-                )
-            if (section, old) not in holdings.held and isinstance(entry, Workload):
-                old = holdings.ports.get(entry.port)
-            if not is_new or old is None or old in entries:
-                continue
-            for kind in (section, "floating_ips") if section == "workloads" else (section,):
-                if (kind, old) in held:
-                    held[kind, name] = held.pop((kind, old))
+    for name, workload in network.workloads.items():
+        if workload.was is not None:
+            _check_was("workloads", name, workload.was, network.workloads, holdings, held)
+        if ("workloads", name) in holdings.held:
+            continue
+        old_name = workload.was if ("workloads", workload.was) in holdings.held else holdings.ports.get(workload.port)
+        if old_name is not None and old_name not in network.workloads:
+            _move(held, "workloads", old_name, name)
+            _move(held, "floating_ips", old_name, name)
+    balancers = {balancer.name: balancer for balancer in network.balancers if not balancer.is_forward}
+    for name, balancer in balancers.items():
+        if balancer.was is not None:
+            _check_was("load_balancers", name, balancer.was, balancers, holdings, held)
+            _move(held, "load_balancers", balancer.was, name)
     return held
 
 
+def _check_was(
+    section: str, name: str, was: str, entries: Container[str], holdings: Holdings, unclaimed: Container[Key]
+) -> None:
+    """Fail if an entry cannot get the addresses of its earlier name.
+
+    :param unclaimed: the holdings after the entries before this one were renamed.
+    """
+    option = f"{section}.{name}.was"
+    if was in entries:
+        remedy = "to reuse this name, first rename it, and then remove was"
+        raise InvalidValue(f"{was} is still in {section}", option=option, remedy=remedy)
+    if (section, was) in holdings.held and ((section, name) in holdings.held or (section, was) not in unclaimed):
+        remedy = "remove it in an earlier run, or remove was"
+        raise InvalidValue(f"{name} or another entry already has addresses", option=option, remedy=remedy)
+
+
+def _move(held: dict[Key, Held], section: str, old_name: str, name: str) -> None:
+    if (section, old_name) in held:
+        held[section, name] = held.pop((section, old_name))
+
+
 def _needs(network: DesiredNetwork) -> Iterator[tuple[Key, Need]]:
+    """Return all entries that need addresses."""
     uplink = network.uplink
     if uplink:
-        yield UPLINK, Need("uplink", "uplink.address", uplink, uplink.cidrs, uplink.pinned, [], False)
-    for name, one in network.workloads.items():
+        yield UPLINK, Need("uplink", "uplink.address", uplink, uplink.cidrs, uplink.pinned)
+    for name, workload in network.workloads.items():
         key = f"workloads.{name}"
-        yield ("workloads", name), Need(key, f"{key}.address", one.subnet, one.subnet.cidrs, one.pinned, [], False)
-        if one.floating and uplink:
-            yield (
-                ("floating_ips", name),
-                Need(
-                    f"{key}.floating_ip",
-                    f"{key}.floating_ip",
-                    uplink,
-                    one.floating,
-                    one.pinned_floating,
-                    [],
-                    False,
-                    False,
-                ),
-            )
-    checked: set[str] = set()
+        yield ("workloads", name), Need(key, f"{key}.address", workload.subnet, workload.subnet.cidrs, workload.pinned)
+        if workload.floating and uplink:
+            key = f"{key}.floating_ip"
+            need = Need(key, key, uplink, workload.floating, workload.pinned_floating, on_link=False)
+            yield ("floating_ips", name), need
+    checked_subnets: set[str] = set()
     for balancer in network.balancers:
         if balancer.link:
-            need = Need(
-                balancer.key,
-                f"{balancer.key}.address",
-                balancer.link,
-                balancer.versions,
-                balancer.pinned,
-                [],
-                False,
-                balancer.link is not uplink,
-            )
-            yield ("load_balancers", balancer.name), need._replace(shares=True)
+            yield ("load_balancers", balancer.name), _need_of_balancer(balancer, balancer.link)
         if balancer.health_check and 4 in balancer.versions:  # IPv6 checks have link-local sources
-            checked.update(backend.subnet.name for backend in balancer.backends)
-    for name in sorted(checked):
+            checked_subnets.update(backend.subnet.name for backend in balancer.backends)
+    for name in sorted(checked_subnets):
         subnet = network.subnets[name]
-        yield (
-            ("subnets", name),
-            Need(f"the source of health checks in {subnet.key}", "health_check: false", subnet, [4], (), [], False),
-        )
+        need = Need(f"the source of health checks in {subnet.key}", "health_check: false", subnet, [4], pinned=())
+        yield ("subnets", name), need
+
+
+def _need_of_balancer(balancer: Balancer, link: Link) -> Need:
+    return Need(
+        key=balancer.key,
+        pin=f"{balancer.key}.address",
+        link=link,
+        versions=balancer.versions,
+        pinned=balancer.pinned,
+        on_link=isinstance(link, Subnet),
+        shares=True,
+    )
 
 
 def _macs(network: DesiredNetwork, held: Mapping[Key, Held]) -> dict[str, str]:
-    """Return the MAC address of each workload: the pinned one, the one that it has, or a hash of its name that no other
-    one has.
-    """
+    """Return the MAC address of each workload: the pinned one, the one that it has, or an unused hash of its name."""
     macs: dict[str, str] = {}
     holders: dict[str, str] = {}
     for name, workload in network.workloads.items():
@@ -229,11 +245,16 @@ def _macs(network: DesiredNetwork, held: Mapping[Key, Held]) -> dict[str, str]:
     used = {*holders, *(old.mac for old in held.values())}
     for name in network.workloads:
         if name not in macs:
-            macs[name] = next(
-                mac for attempt in count() if (mac := mac_of(network.name, "workload", name, str(attempt))) not in used
-            )
+            macs[name] = _unused_mac(network.name, name, used)
             used.add(macs[name])
     return macs
+
+
+def _unused_mac(network: str, workload: str, used: Container[Optional[str]]) -> str:
+    attempt = 0
+    while (mac := mac_of(network, "workload", workload, str(attempt))) in used:
+        attempt += 1
+    return mac
 
 
 def choose_gateways(
@@ -245,10 +266,7 @@ def choose_gateways(
     connection. While one of them is drained, they all stay, even those that are restarting: another priority would end
     the drain.
     """
-    kept = (
-        [*held]
-        if any(chassis in drained for chassis in held)
-        else [chassis for chassis in held if chassis in candidates]
-    )
+    has_drained = any(chassis in drained for chassis in held)
+    kept = [chassis for chassis in held if has_drained or chassis in candidates]
     new = sorted(set(candidates) - set(held), key=lambda chassis: (chassis in drained, digest(network, chassis)))
     return [*kept, *new][:MOST_GATEWAYS] or [*held]

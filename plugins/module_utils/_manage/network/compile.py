@@ -1,7 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Turn a network and its addresses into a document. Pure."""
+"""Turn a network and its addresses into a document. Pure.
+
+This file has the switches, ports and routers. It calls `balancers`, `dhcp`, `dns`, `filters` and `policies` for the
+other rows. Each row is added with the key of the options that it is made from, by which messages then name it.
+"""
 
 from __future__ import annotations
 
@@ -20,10 +24,10 @@ from .choices import UPLINK, Choices, mac_of
 from .dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
 from .dns import records
 from .filters import add_filters
-from .model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload
+from .model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload, version_of, version_of_text
 from .policies import add_anti_spoofing, policies
-from .raw import SourcedDocument
-from .routes import RouterRows
+from .raw import PHYSICAL_SWITCH_KEY, SourcedDocument
+from .routes import EVERYTHING, RouterRows
 
 _ROUTER_OPTIONS = {
     "mac_binding_age_threshold": "300",
@@ -75,19 +79,13 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) 
     members: dict[str, list[Workload]] = {name: [] for name in network.subnets}
     for workload in network.workloads.values():
         members[workload.subnet.name].append(workload)
-    switches = [
+    for name, subnet in network.subnets.items():
         _add_subnet(rows, network, subnet, members[name], choices, site, router)
-        for name, subnet in network.subnets.items()
-    ]
     if network.uplink and site.physical:
         _add_uplink(rows, network, network.uplink, choices, site, site.physical, router)
     add_balancers(rows, network, choices, site.release)
-    if switches:
-        dns = rows.add(
-            "dns", "workloads", {"name": network.name, "switches": switches, "records": records(network, choices)}
-        )
-        if options := only_safe(_DNS_OPTIONS, site.release):
-            dns["options"] = options
+    if network.subnets:
+        rows.add("dns", "workloads", _dns(network, choices, site))
     add_filters(rows, network, choices, site.release)
     rows.merge(network.document)
     if network.uplink:
@@ -95,9 +93,21 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) 
     return rows
 
 
+def _dns(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> Row:
+    switches = [network.row(name) for name in network.subnets]
+    row: Row = {"name": network.name, "switches": switches, "records": records(network, choices)}
+    if options := only_safe(_DNS_OPTIONS, site.release):
+        row["options"] = options
+    return row
+
+
 def _interfaces(addresses: Iterable[str], link: Link) -> list[str]:
     """Return addresses with their prefix lengths."""
-    return [f"{address}/{link.cidrs[6 if ':' in address else 4].text.partition('/')[2]}" for address in addresses]
+    interfaces = []
+    for address in addresses:
+        _first, _slash, length = link.cidrs[version_of_text(address)].text.partition("/")
+        interfaces.append(f"{address}/{length}")
+    return interfaces
 
 
 def mtu_of(subnet: Subnet, site: SiteFacts) -> int:
@@ -106,14 +116,11 @@ def mtu_of(subnet: Subnet, site: SiteFacts) -> int:
 
 
 def _localnet(name: str, segment: Segment) -> Row:
-    tag = {"tag_request": segment.vlan} if segment.vlan else {}
-    return {
-        "name": name,
-        "type": "localnet",
-        "addresses": ["unknown"],
-        "options": {"network_name": segment.network},
-        **tag,
-    }
+    port: Row = {"name": name, "type": "localnet", "addresses": ["unknown"]}
+    port["options"] = {"network_name": segment.network}
+    if segment.vlan:
+        port["tag_request"] = segment.vlan
+    return port
 
 
 def _connect(
@@ -145,65 +152,73 @@ def _add_subnet(
     choices: Choices,
     site: SiteFacts,
     router: Row,
-) -> str:
-    """Add the switch of a subnet with its ports and DHCP options, and return its name."""
-    name, mtu = network.row(subnet.name), mtu_of(subnet, site)
+) -> None:
+    """Add the switch of a subnet with its ports and DHCP options, and connect it."""
+    name = network.row(subnet.name)
+    mtu = mtu_of(subnet, site)
     gateways = [*map(text_of, subnet.gateways.values())]
-    port, peer = _connect(rows, network, subnet.name, subnet, gateways)
+    router_port, exit_port = _connect(rows, network, subnet.name, subnet, gateways)
     if subnet.segment:
-        peer = rows.of(subnet.key, _localnet(network.localnet(subnet.name), subnet.segment))
+        exit_port = rows.of(subnet.key, _localnet(network.localnet(subnet.name), subnet.segment))
     elif subnet.isolated:  # a router that leads nowhere advertises the prefix, and lets workloads find their DNS server
-        rows.add("logical_routers", subnet.key, {"name": name, "ports": [port]})
+        rows.add("logical_routers", subnet.key, {"name": name, "ports": [router_port]})
     else:
-        router["ports"].append(port)
+        router["ports"].append(router_port)
     if 6 in subnet.cidrs:
         if mtu < IPV6_MTU:
-            raise InvalidValue(
-                f"{subnet.key}: IPv6 needs an MTU of {IPV6_MTU}, and the tunnels leave {mtu}",
-                remedy="raise the MTU of the underlay",
-            )
-        port["ipv6_ra_configs"] = router_advertisements(subnet, mtu, site.release)
+            problem = f"IPv6 needs an MTU of {IPV6_MTU}, and the tunnels leave {mtu}"
+            raise InvalidValue(problem, option=subnet.key, remedy="raise the MTU of the underlay")
+        router_port["ipv6_ra_configs"] = router_advertisements(subnet, mtu, site.release)
     # not the router's, whose packets would then pass for replies of DHCP
-    dhcp, server = ({}, mac_of(network.name, "dhcp", gateways[0]))
+    server_mac = mac_of(network.name, "dhcp", gateways[0])
+    dhcp_columns = _add_dhcp_options(rows, name, subnet, server_mac, mtu)
+    guest_settings = _guest_settings(subnet, mtu)
+    ports = [exit_port]
+    for workload in workloads:
+        port = _workload_port(workload, choices, guest_settings)
+        port.update(dhcp_columns)
+        ports.append(rows.of(f"workloads.{workload.name}", port))
+    ids = {marks.SUBNET: subnet.name, marks.CIDR: " ".join(cidr.text for cidr in subnet.cidrs.values())}
+    if check_sources := choices.addresses.get(("subnets", subnet.name)):
+        ids[marks.ADDRESSES] = " ".join(check_sources)
+    rows.add("logical_switches", subnet.key, {"name": name, "external_ids": ids, "ports": ports})
+
+
+def _add_dhcp_options(rows: SourcedDocument, switch: str, subnet: Subnet, server_mac: str, mtu: int) -> dict[str, str]:
+    """Add the DHCP options of a subnet, and return the columns with which a port refers to them."""
+    columns = {}
     for version, cidr in subnet.cidrs.items():
-        if version == 4:
-            options = dhcpv4_options(subnet, server, mtu)
-        else:
-            options = dhcpv6_options(subnet, server)
-        dhcp[f"dhcpv{version}_options"] = rows.add(
-            "dhcp_options", subnet.key, {"name": f"{name}-ipv{version}", "cidr": cidr.text, "options": options}
-        )["name"]
+        name = f"{switch}-ipv{version}"
+        options = dhcpv4_options(subnet, server_mac, mtu) if version == 4 else dhcpv6_options(subnet, server_mac)
+        rows.add("dhcp_options", subnet.key, {"name": name, "cidr": cidr.text, "options": options})
+        columns[f"dhcpv{version}_options"] = name
+    return columns
+
+
+def _guest_settings(subnet: Subnet, mtu: int) -> dict[str, str]:
+    """Return the external_ids from which a driver configures a workload without DHCP."""
     settings = {
         marks.SUBNET: subnet.name,
         marks.MTU: str(mtu),
         marks.DNS: " ".join(map(text_of, subnet.dns)),
         marks.DOMAIN: subnet.domain,
-        **({marks.GATEWAYS: " ".join(map(text_of, subnet.next_hops.values()))} if subnet.next_hops else {}),
     }
-    ports = [
-        rows.of(f"workloads.{workload.name}", {**_port(workload, choices, settings), **dhcp}) for workload in workloads
-    ]
-    ids = {marks.SUBNET: subnet.name, marks.CIDR: " ".join(cidr.text for cidr in subnet.cidrs.values())}
-    ids.update(
-        {marks.ADDRESSES: " ".join(sources)} if (sources := choices.addresses.get(("subnets", subnet.name))) else {}
-    )
-    rows.add("logical_switches", subnet.key, {"name": name, "external_ids": ids, "ports": [peer, *ports]})
-    return name
+    if subnet.next_hops:
+        settings[marks.GATEWAYS] = " ".join(map(text_of, subnet.next_hops.values()))
+    return settings
 
 
-def _port(workload: Workload, choices: Choices, settings: Mapping[str, str]) -> Row:
+def _workload_port(workload: Workload, choices: Choices, guest_settings: Mapping[str, str]) -> Row:
     name = workload.name
-    mac, addresses, floating = (
-        choices.macs[name],
-        choices.addresses["workloads", name],
-        choices.addresses.get(("floating_ips", name)),
-    )
-    entry = " ".join([mac, *addresses])
-    ids = {**settings, marks.WORKLOAD: name, marks.ADDRESSES: " ".join([mac, *_interfaces(addresses, workload.subnet)])}
-    if floating:
+    mac = choices.macs[name]
+    addresses = choices.addresses["workloads", name]
+    interfaces = _interfaces(addresses, workload.subnet)
+    ids = {**guest_settings, marks.WORKLOAD: name, marks.ADDRESSES: " ".join([mac, *interfaces])}
+    if floating := choices.addresses.get(("floating_ips", name)):
         ids[marks.FLOATING_IPS] = " ".join(floating)
     if workload.on_demand:
         ids[marks.ON_DEMAND] = "true"
+    entry = " ".join([mac, *addresses])
     port: Row = {"name": workload.port, "addresses": [entry], "external_ids": ids}
     if workload.permitted is None:
         port["addresses"].append("unknown")
@@ -227,65 +242,78 @@ def _add_uplink(
     router: Row,
 ) -> None:
     """Connect the router to the physical network, with default routes and NAT."""
-    own = choices.addresses[UPLINK]
+    addresses = choices.addresses[UPLINK]
     inside = [subnet for subnet in network.subnets.values() if subnet.at_router]
-    port, peer = _connect(rows, network, "uplink", uplink, own)
+    port, peer = _connect(rows, network, "uplink", uplink, addresses)
     port["gateway_chassis"] = [
         {"chassis_name": chassis, "priority": 100 - place} for place, chassis in enumerate(site.gateways)
     ]
     inside_mtu = min((mtu_of(subnet, site) for subnet in inside), default=site.mtu)
     port["options"] = only_safe({"gateway_mtu": str(min(inside_mtu, uplink.mtu))}, site.release)
     peer["options"].update(only_safe({"nat-addresses": "router"}, site.release))
-    switch: Row = {"name": physical.switch, "ports": [peer]}
-    if physical.localnet:
-        switch["external_ids"] = {marks.SHARED: "true"}
-        switch["ports"].append(
-            {**_localnet(physical.localnet, physical.segment), "external_ids": {marks.SHARED: "true"}}
-        )
-    rows.add("logical_switches", "uplink.network", switch)
+    rows.add("logical_switches", PHYSICAL_SWITCH_KEY, _physical_switch(physical, peer))
     router["ports"].append(port)
     router["external_ids"] = {
         marks.UPLINK: physical.switch,
-        marks.ADDRESSES: " ".join(own),
+        marks.ADDRESSES: " ".join(addresses),
         marks.CHASSIS: " ".join(site.gateways),
     }
-    router["static_routes"] = [
-        {
-            "ip_prefix": "0.0.0.0/0" if version == 4 else "::/0",
-            "nexthop": text_of(one),
-            **({"output_port": port["name"]} if is_link_local(one) else {}),
-        }
-        for version, one in uplink.gateways.items()
-    ]
-    router["nat"] = [*_nat(rows, network, inside, dict(zip(uplink.cidrs, own)), choices)]
+    router["static_routes"] = [_default_route(gateway, port["name"]) for gateway in uplink.gateways.values()]
+    router["nat"] = list(_floating_ips(rows, network, choices))
+    for version, address in zip(uplink.cidrs, addresses):
+        router["nat"] += _snat(rows, network, inside, address, _floating_addresses(network, choices, version))
 
 
-def _nat(
-    rows: SourcedDocument, network: DesiredNetwork, inside: list[Subnet], own: Mapping[int, str], choices: Choices
+def _physical_switch(physical: Physical, peer: Row) -> Row:
+    switch: Row = {"name": physical.switch, "ports": [peer]}
+    if physical.localnet:
+        localnet = _localnet(physical.localnet, physical.segment)
+        localnet["external_ids"] = {marks.SHARED: "true"}
+        switch["external_ids"] = {marks.SHARED: "true"}
+        switch["ports"].append(localnet)
+    return switch
+
+
+def _default_route(gateway: int, port: str) -> Row:
+    route = {"ip_prefix": EVERYTHING[version_of(gateway)].text, "nexthop": text_of(gateway)}
+    if is_link_local(gateway):
+        route["output_port"] = port
+    return route
+
+
+def _floating_ips(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
+    """Return the NAT rules of the floating IPs."""
+    for name, workload in network.workloads.items():
+        for version, outside in zip(workload.floating, choices.addresses.get(("floating_ips", name), ())):
+            inside = dict(zip(workload.subnet.cidrs, choices.addresses["workloads", name]))
+            rule = {"type": "dnat_and_snat", "external_ip": outside, "logical_ip": inside[version]}
+            yield rows.of(f"workloads.{name}.floating_ip", rule)
+
+
+def _floating_addresses(network: DesiredNetwork, choices: Choices, version: int) -> list[str]:
+    addresses = []
+    for name, workload in network.workloads.items():
+        if version in workload.floating:
+            addresses.append(choices.addresses["floating_ips", name][workload.floating.index(version)])
+    return addresses
+
+
+def _snat(
+    rows: SourcedDocument, network: DesiredNetwork, inside: list[Subnet], router_address: str, floating: list[str]
 ) -> Iterator[Row]:
-    """Return the floating IPs and the SNAT rules.
+    """Return the SNAT rules for the IP version of one address of the router.
 
     A routed subnet needs SNAT for the network's floating IPs, or their replies would bypass the NAT.
     """
-    floating: dict[int, list[str]] = {4: [], 6: []}
-    for name, workload in network.workloads.items():
-        for version, address in zip(workload.floating, choices.addresses.get(("floating_ips", name), ())):
-            floating[version].append(address)
-            behind = dict(zip(workload.subnet.cidrs, choices.addresses["workloads", name]))[version]
-            yield rows.of(
-                f"workloads.{name}.floating_ip", {"type": "dnat_and_snat", "external_ip": address, "logical_ip": behind}
-            )
-    for version, address in own.items():
-        subnets = [
-            subnet
-            for subnet in inside
-            if subnet.outside.get(version) in (("nat", "routed") if floating[version] else ("nat",))
-        ]
-        name = network.group(f"floating{version}")
-        if any(subnet.outside[version] != "nat" for subnet in subnets):
-            rows.add("address_sets", "uplink", {"name": name, "addresses": floating[version]})
-        for subnet in subnets:
-            limit = {} if subnet.outside[version] == "nat" else {"allowed_ext_ips": name}
-            yield rows.of(
-                subnet.key, {"type": "snat", "external_ip": address, "logical_ip": subnet.cidrs[version].text, **limit}
-            )
+    version = version_of_text(router_address)
+    address_set = network.group(f"floating{version}")
+    if floating and any(subnet.outside.get(version) == "routed" for subnet in inside):
+        rows.add("address_sets", "uplink", {"name": address_set, "addresses": floating})
+    for subnet in inside:
+        if version not in subnet.cidrs:
+            continue
+        rule = {"type": "snat", "external_ip": router_address, "logical_ip": subnet.cidrs[version].text}
+        if subnet.outside[version] == "nat":
+            yield rows.of(subnet.key, rule)
+        elif subnet.outside[version] == "routed" and floating:
+            yield rows.of(subnet.key, {**rule, "allowed_ext_ips": address_set})

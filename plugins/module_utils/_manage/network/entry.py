@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Optional, TypeVar
 
-from ..._ovn.values import InvalidPolicy, expect, mapping
+from ..._ovn.values import expect, mapping
 from ..security_groups.mistakes import AlreadyReported, Mistakes
 from . import values
 
@@ -33,16 +33,16 @@ class OptionReader:
         self.place = place
         self.findings = findings
         self._given: Mapping[str, Any] = mapping(given, place)
-        self._earlier_mistakes = len(findings.messages)
+        self._earlier_mistakes = len(findings.errors)
         self._has_unknown_key = False
         for key in self._given:
             if key not in known:
                 self._has_unknown_key = True
-                findings.add(f"{self.place_of(key)}: unknown key; {values.unknown(key, known)}")
+                findings.add(self.place_of(key), "unknown key", values.unknown(key, known))
 
     def place_of(self, key: str) -> str:
         """Return the place of a key in the options."""
-        return f"{self.place}.{key}" if self.place else key
+        return f"{self.place}.{key}" if self.place else str(key)
 
     def has(self, key: str) -> bool:
         """Whether a key has a value."""
@@ -64,7 +64,7 @@ class OptionReader:
         if self._given.get(key) not in (None, [], ""):
             return self.read(key, reader)
         if key in self._given or not self._has_unknown_key:  # otherwise, it is probably the misspelt one
-            self.findings.add(f"{self.place_of(key)}: is required, such as {example}")
+            self.findings.add(self.place_of(key), f"is required, such as {example}")
         return None
 
     def warn_without_value(self, key: str, effect: str, remedy: str) -> None:
@@ -75,7 +75,7 @@ class OptionReader:
     @property
     def has_mistakes(self) -> bool:
         """Whether a key that was read so far has a mistake."""
-        return len(self.findings.messages) > self._earlier_mistakes
+        return len(self.findings.errors) > self._earlier_mistakes
 
 
 def readable(value: Optional[T]) -> T:
@@ -91,18 +91,18 @@ def named_entries(given: Any, place: str, findings: OptionMistakes) -> dict[str,
     expect(
         len(mapping(given, place)) <= MOST_ENTRIES,
         place,
-        f"must have at most {MOST_ENTRIES:,} entries; divide the network",
+        f"must have at most {MOST_ENTRIES:,} entries",
+        "divide the network",
     )
     entries = {}
     for key, value in given.items():
-        try:
-            entries[values.name(key, place)] = value
-        except InvalidPolicy as e:
-            findings.add(str(e))
-            entries[str(key)] = value  # a reference to it is no further mistake
+        # An entry with an invalid name stays, so that a reference to it is no further mistake.
+        entries[findings.attempt(values.name, key, place) or str(key)] = value
     first_spelling: dict[str, str] = {}
     for name in sorted(entries):
         first = first_spelling.setdefault(name.lower(), name)
         if first != name:
-            findings.add(f"{place}.{name}: differs from {first} only in case, which DNS ignores; rename one of them")
+            findings.add(
+                f"{place}.{name}", f"differs from {first} only in case, which DNS ignores", "rename one of them"
+            )
     return {name: entries[name] for name in sorted(entries)}

@@ -5,11 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
 from ..._base.addresses import subnet_of, text_of
-from ..._base.errors import InvalidValue
 from ..._ovn import marks
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import is_safe
@@ -17,8 +15,9 @@ from ..._ovn.values import InvalidPolicy
 from ..security_groups.notices import Notices
 from ..security_groups.security_groups import port_groups, traffic_of
 from ..security_groups.text import ALLOW, DROP, Row, any_of, one_of
+from ..security_groups.tracking import Traffic
 from .choices import Choices
-from .model import DesiredNetwork, version_of
+from .model import DesiredNetwork, version_of, version_of_text
 from .raw import SourcedDocument
 
 # the port groups of this file that have rules that drop
@@ -33,7 +32,7 @@ def add_filters(rows: SourcedDocument, network: DesiredNetwork, choices: Choices
     try:
         _add_security_groups(rows, network)
     except InvalidPolicy as e:
-        raise InvalidValue(str(e)) from None
+        raise e.for_task() from None
     if any(workload.groups for workload in network.workloads.values()):
         _add_name_lookups(rows, network)
         _add_hairpins(rows, network, choices)
@@ -48,10 +47,10 @@ def _acl(direction: str, priority: int, action: str, *terms: str) -> Row:
 
 def _among(end: str, addresses: Iterable[str]) -> str:
     """Return the part of a match for addresses of both IP versions."""
-    found: dict[int, list[str]] = {}
+    by_version: dict[int, list[str]] = {}
     for address in addresses:
-        found.setdefault(6 if ":" in address else 4, []).append(address)
-    return any_of([one_of(f"ip{version}.{end}", some) for version, some in sorted(found.items())])
+        by_version.setdefault(version_of_text(address), []).append(address)
+    return any_of([one_of(f"ip{version}.{end}", by_version[version]) for version in sorted(by_version)])
 
 
 def _add_uplink_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
@@ -59,10 +58,10 @@ def _add_uplink_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
 
     A router with SNAT alone would deliver packets that a neighbor sends to them.
     """
-    inside = [subnet for subnet in network.subnets.values() if subnet.at_router]
-    hidden = [
-        cidr.text for subnet in inside for version, cidr in subnet.cidrs.items() if subnet.outside[version] != "routed"
-    ]
+    hidden = []
+    for subnet in network.subnets.values():
+        if subnet.at_router:
+            hidden += [cidr.text for version, cidr in subnet.cidrs.items() if subnet.outside[version] != "routed"]
     if network.uplink and hidden:
         name = network.group("uplink")
         acls = [
@@ -88,16 +87,14 @@ def _add_security_groups(rows: SourcedDocument, network: DesiredNetwork) -> None
 
 
 def _needed(network: DesiredNetwork) -> str:
-    """Return the match for what each workload may send: neighbor discovery, DHCP to OVN alone, and replies to health
-    checks.
-    """
+    """Return the match for what each workload may send: ND, DHCP to OVN alone, and replies to health checks."""
     servers = sorted({text_of(subnet.gateways[4]) for subnet in network.subnets.values() if 4 in subnet.gateways})
-    targets = any_of(["(eth.bcast && ip4.dst == 255.255.255.255)", *([one_of("ip4.dst", servers)] if servers else [])])
-    dhcp = f"(udp.src == 68 && udp.dst == 67 && {targets})"
-    return (
-        f"(nd || nd_rs || {dhcp} || (udp.src == 546 && udp.dst == 547 && "
-        f"ip6.dst == ff02::1:2) || eth.dst == {_MONITOR})"
-    )
+    targets = ["(eth.bcast && ip4.dst == 255.255.255.255)"]
+    if servers:
+        targets.append(one_of("ip4.dst", servers))
+    dhcpv4 = f"(udp.src == 68 && udp.dst == 67 && {any_of(targets)})"
+    dhcpv6 = "(udp.src == 546 && udp.dst == 547 && ip6.dst == ff02::1:2)"
+    return any_of(["nd", "nd_rs", dhcpv4, dhcpv6, f"eth.dst == {_MONITOR}"])
 
 
 def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork) -> None:
@@ -105,25 +102,19 @@ def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork) -> None:
 
     OVN answers between the two ACLs, and other queries end at the second.
     """
-    servers = sorted({server for subnet in network.subnets.values() for server in subnet.dns})
-    subnets = network.subnets.values()
-    gateways = {gateway for subnet in subnets for gateway in subnet.gateways.values()}
-    inside = {
-        server for server in servers for subnet in subnets for cidr in subnet.cidrs.values() if cidr.has(server)
-    } - gateways
-    querying = {
-        group
-        for group, rules in network.rules.items()
-        if any(_may_query(rule, group, servers, inside) for rule in rules)
-    }
-    ports = [
-        workload.port
-        for workload in network.workloads.values()
-        if workload.groups and querying.isdisjoint(workload.groups)
-    ]
+    servers: set[int] = set()
+    for subnet in network.subnets.values():
+        servers.update(subnet.dns)
+    inside = _servers_on_workloads(network, servers)
+    querying_groups = set()
+    for group, rules in network.rules.items():
+        if any(_may_query(traffic_of(rule, group), servers, inside) for rule in rules):
+            querying_groups.add(group)
+    filtered = [workload for workload in network.workloads.values() if workload.groups]
+    ports = [workload.port for workload in filtered if querying_groups.isdisjoint(workload.groups)]
     if ports:
         name = network.group("names")
-        query = [f"inport == @{name}", "udp.dst == 53", _among("dst", map(text_of, servers))]
+        query = [f"inport == @{name}", "udp.dst == 53", _among("dst", map(text_of, sorted(servers)))]
         acls = [
             {**_acl("from-lport", ALLOW, "allow", *query), "apply_after_lb": True},
             _acl("to-lport", _ABOVE_RULES, "drop", *query),
@@ -131,24 +122,36 @@ def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork) -> None:
         rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": acls})
 
 
-def _may_query(rule: Mapping[str, Any], group: str, servers: Iterable[int], inside: set[int]) -> bool:
+def _servers_on_workloads(network: DesiredNetwork, servers: set[int]) -> set[int]:
+    """Return the DNS servers in the subnets of the network, except its gateways."""
+    inside: set[int] = set()
+    gateways: set[int] = set()
+    for subnet in network.subnets.values():
+        gateways.update(subnet.gateways.values())
+        for cidr in subnet.cidrs.values():
+            inside.update(filter(cidr.has, servers))
+    return inside - gateways
+
+
+def _may_query(traffic: Traffic, servers: set[int], inside: set[int]) -> bool:
     """Whether a rule may allow queries to one of the servers.
 
     A group or address set may contain those `inside`, and any if the rule is about DNS.
     """
-    traffic = traffic_of(rule, group)
-    if (
-        traffic.incoming
-        or traffic.protocol not in ("any", "udp")
-        or not any(first <= 53 <= last for first, last in traffic.ports or [(53, 53)])
-    ):
+    if traffic.incoming or traffic.protocol not in ("any", "udp"):
         return False
-    cidrs = [subnet_of(str(peer)) for peer in traffic.peers]
-    return any(
-        not cidrs or any(cidr.has(server) if cidr else server in inside or traffic.ports for cidr in cidrs)
-        for server in servers
-        if version_of(server) in traffic.versions
-    )
+    if traffic.ports and not any(first <= 53 <= last for first, last in traffic.ports):
+        return False
+    reachable = {server for server in servers if version_of(server) in traffic.versions}
+    if not reachable or not traffic.peers:
+        return bool(reachable)
+    for peer in traffic.peers:
+        cidr = subnet_of(str(peer))
+        if cidr and any(map(cidr.has, reachable)):
+            return True
+        if not cidr and (traffic.ports or reachable & inside):
+            return True
+    return False
 
 
 def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> None:
@@ -156,15 +159,18 @@ def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
 
     The packet then comes back from the address of the load balancer, which no rule names.
     """
-    balancers = [one for one in network.balancers if any(backend.groups for backend in one.backends)]
-    if balancers:
-        name, ports = (
-            network.group("backends"),
-            sorted({backend.port for one in balancers for backend in one.backends if backend.groups}),
-        )
-        own = _among("src", dict.fromkeys(address for one in balancers for address in choices.of_balancer(one)))
-        acl = _acl("to-lport", ALLOW, "allow", f"outport == @{name}", "flags.loopback == 1", own)
-        rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": [acl]})
+    ports: set[str] = set()
+    addresses: list[str] = []
+    for balancer in network.balancers:
+        filtered_ports = [backend.port for backend in balancer.backends if backend.groups]
+        if filtered_ports:
+            ports.update(filtered_ports)
+            addresses += choices.of_balancer(balancer)
+    if ports:
+        name = network.group("backends")
+        from_balancers = _among("src", dict.fromkeys(addresses))
+        acl = _acl("to-lport", ALLOW, "allow", f"outport == @{name}", "flags.loopback == 1", from_balancers)
+        rows.add("port_groups", "security_groups", {"name": name, "ports": sorted(ports), "acls": [acl]})
 
 
 def _add_impostor_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
@@ -176,27 +182,21 @@ def _add_impostor_filter(rows: SourcedDocument, network: DesiredNetwork) -> None
     ports += [workload.port for workload in network.workloads.values() if workload.permitted is None]
     if ports:
         name = network.group("unsecured")
-        servers = sorted(
-            {row["options"].get("server_mac") or row["options"]["server_id"] for row in rows.document["dhcp_options"]}
-        )
-        acl = _acl(
-            "from-lport",
-            _ABOVE_RULES,
-            "drop",
-            f"inport == @{name}",
-            any_of([f"eth.src == {_MONITOR}", one_of("eth.src", servers)]),
-        )
+        dhcp_options = [row["options"] for row in rows.document["dhcp_options"]]
+        server_macs = sorted({options.get("server_mac") or options["server_id"] for options in dhcp_options})
+        senders = any_of([f"eth.src == {_MONITOR}", one_of("eth.src", server_macs)])
+        acl = _acl("from-lport", _ABOVE_RULES, "drop", f"inport == @{name}", senders)
         rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": [acl]})
 
 
 def _add_dns_guard(rows: SourcedDocument, network: DesiredNetwork) -> None:
-    """Before 25.03, OVN can deliver every UDP packet from port 53 past ingress rules, if the switch has DNS names
-    (CVE-2025-0650).
+    """Let workloads open no connection from UDP port 53.
 
-    So workloads open no connection from this port. Packets from outside are not tracked yet, and only their destination
-    port tells them from replies.
+    Before 25.03, OVN can deliver every such packet past ingress rules, if the switch has DNS names (CVE-2025-0650).
+    Packets from outside are not tracked yet, and only their destination port tells them from replies.
     """
-    name, filtered = network.group("all"), network.group("sg")
+    name = network.group("all")
+    filtered = network.group("sg")
     targets = f"(ip4.dst == ${filtered}_ip4 || ip6.dst == ${filtered}_ip6)"
     acls = [
         _acl("from-lport", _ABOVE_RULES, "drop", f"inport == @{name}", "udp.src == 53"),
@@ -204,8 +204,5 @@ def _add_dns_guard(rows: SourcedDocument, network: DesiredNetwork) -> None:
         # makes each switch track connections, so that replies pass
         _acl("from-lport", 0, "allow-related", f"inport == @{name}", "udp.dst == 53"),
     ]
-    rows.add(
-        "port_groups",
-        "security_groups",
-        {"name": name, "ports": [workload.port for workload in network.workloads.values()], "acls": acls},
-    )
+    ports = [workload.port for workload in network.workloads.values()]
+    rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": acls})

@@ -14,21 +14,26 @@ from .options import read_network
 
 # The options that say how and where a network is applied.
 TASK_OPTIONS = (
-    *(
-        "wait",
-        "backup",
-        "backup_dir",
-        "backup_keep",
-        "digest",
-        "site",
-        "user",
-        "comment",
-        "managed_elsewhere",
-        "prune_limit",
-        "refuse",
-        "only_own",
-    ),
-    *("repository", "remotes", "sb_remotes", "leader_only", "private_key", "certificate", "ca_cert", "timeout"),
+    "wait",
+    "backup",
+    "backup_dir",
+    "backup_keep",
+    "digest",
+    "site",
+    "user",
+    "comment",
+    "managed_elsewhere",
+    "prune_limit",
+    "refuse",
+    "only_own",
+    "repository",
+    "remotes",
+    "sb_remotes",
+    "leader_only",
+    "private_key",
+    "certificate",
+    "ca_cert",
+    "timeout",
 )
 
 
@@ -37,10 +42,6 @@ def network_in(options: Mapping[str, Any]) -> DesiredNetwork:
     state = options.get("state", "present")
     if state not in ("present", "absent"):
         raise InvalidValue(f"must be one of present, absent, not {state!r}", option="state")
-    return read_network(
-        {
-            key: value
-            for key, value in options.items()
-            if key == "name" or (state == "present" and key not in (*TASK_OPTIONS, "state"))
-        }
-    )
+    if state == "absent":
+        return read_network({key: value for key, value in options.items() if key == "name"})
+    return read_network({key: value for key, value in options.items() if key not in (*TASK_OPTIONS, "state")})

@@ -50,9 +50,9 @@ def read_uplink(options: Any, findings: OptionMistakes) -> Uplink:
     mtu = entry.read("mtu", partial(_mtu, routers or ()))
     if entry.has_mistakes or physical is None or ranges is None or routers is None:
         raise AlreadyReported
-    for one in ranges:
-        version = version_of(one.first)
-        expect(version in routers, "uplink.addresses", f"{one.text} needs an IPv{version} address in uplink.gateway")
+    for part in ranges:
+        version = version_of(part.first)
+        expect(version in routers, "uplink.addresses", f"{part.text} needs an IPv{version} address in uplink.gateway")
     return Uplink(
         key="uplink",
         cidrs={version: cidr for version, (_gateway, cidr) in routers.items()},
@@ -77,63 +77,59 @@ def _uplink_gateways(given: list[Any], ranges: Optional[list[SubnetRange]]) -> d
 
     A link-local IPv6 router is in the /64 of the first range.
     """
-    local = [word for word in given if str(word).lower().startswith("fe80:")]
-    found = values.interfaces([word for word in given if word not in local], "uplink.gateway", "192.0.2.254/24")
-    for gateway, cidr in found.values():
-        expect(
-            values.hosts(cidr).has(gateway),
-            "uplink.gateway",
-            f"{text_of(gateway)} must be the address of the physical router in {cidr.text}",
-        )
-    for word in local:
-        own = next(
-            (subnet_of(f"{text_of(one.first)}/64") for one in readable(ranges) if version_of(one.first) == 6), None
-        )
-        if own is None or 6 in found:
-            raise InvalidPolicy(
-                f"uplink.gateway: {word} must be the only IPv6 gateway, and needs an IPv6 range in uplink.addresses"
-            )
-        found[6] = values.address(word, "uplink.gateway"), own
-    return found
+    place = "uplink.gateway"
+    link_local = [word for word in given if str(word).lower().startswith("fe80:")]
+    routers = values.interfaces([word for word in given if word not in link_local], place, "192.0.2.254/24")
+    for gateway, cidr in routers.values():
+        problem = f"{text_of(gateway)} must be the address of the physical router in {cidr.text}"
+        expect(values.hosts(cidr).has(gateway), place, problem)
+    for word in link_local:
+        subnet = _first_ipv6_subnet(readable(ranges))
+        if subnet is None or 6 in routers:
+            problem = f"{word} must be the only IPv6 gateway, and needs an IPv6 range in uplink.addresses"
+            raise InvalidPolicy(problem, option=place)
+        routers[6] = values.address(word, place), subnet
+    return routers
+
+
+def _first_ipv6_subnet(ranges: list[SubnetRange]) -> Optional[SubnetRange]:
+    for part in ranges:
+        if version_of(part.first) == 6:
+            return subnet_of(f"{text_of(part.first)}/64")
+    return None
 
 
 def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink], findings: OptionMistakes) -> Subnet:
-    """Return one subnet."""
+    """Return one subnet. All keys are read first, then they are compared, and then omitted ones get defaults."""
     place = f"subnets.{name}"
-    expect(name != "uplink", place, "this name is reserved; use another one")
+    expect(name != "uplink", place, "this name is reserved", "use another one")
     entry = OptionReader(options, _SUBNET, place, findings)
     cidrs = entry.require("cidr", _cidrs, "10.1.0.0/24") or {}
     physical = entry.read("physical", values.name)
     vlan = entry.read("vlan", values.vlan)
-    isolated = entry.read("isolated", flag) or False
+    isolated = bool(entry.read("isolated", flag))
     named_gateways = entry.read("gateway", partial(_gateways, cidrs)) or {}
     ranges = entry.read("addresses", partial(_ranges, cidrs)) or []
     modes = entry.read("outside", partial(_outside_modes, findings)) or {}
     servers = entry.read("dns", _servers)
     domain = entry.read("domain", _domain)
     mtu = entry.read("mtu", partial(_mtu, cidrs))
-    link_local = entry.read("link_local", lambda given, key: values.choice(given, _LINK_LOCAL, key))
+    link_local = entry.read("link_local", _link_local)
     _warn_of_missing_values(entry)
     if entry.has_mistakes:
         raise AlreadyReported
 
-    expect(vlan is None or physical is not None, f"{place}.vlan", "needs physical, the name of the physical network")
-    segment = Segment(physical, vlan) if physical else None
+    segment = _segment(physical, vlan, place)
     outside = _outside(entry, cidrs, modes, is_behind_router=not segment and not isolated)
-    gateways = _router_addresses(
-        cidrs, named_gateways, isolated, uplink.gateways if uplink and uplink.segment == segment else {}
-    )
+    gateways = _router_addresses(cidrs, named_gateways, isolated, _physical_routers(uplink, segment))
     if servers is None:
         servers = _inherited_servers(uplink, outside, is_physical=bool(segment) and not isolated)
-    if link_local is None:  # in a physical network, a workload could take the address of a real router
-        link_local = "eui64" if segment else "any"
     return Subnet(
         key=place,
         cidrs=cidrs,
         gateways=gateways,
         ranges=_with_default_ranges(ranges, cidrs, segment, place),
-        # Without a server, the gateway takes its place. OVN answers for the network's own names at any address.
-        dns=[server for server in servers if version_of(server) in cidrs] or [*gateways.values()][:1],
+        dns=_usable_servers(servers, gateways),
         segment=segment,
         name=name,
         isolated=isolated,
@@ -141,8 +137,39 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink],
         next_hops=named_gateways if isolated else gateways,
         domain=domain or _domain(f"{network}.internal", f"{place}.domain"),
         mtu=mtu,
-        any_link_local=6 in cidrs and link_local == "any",
+        any_link_local=6 in cidrs and _permits_any_link_local(link_local, segment),
     )
+
+
+def _segment(physical: Optional[str], vlan: Optional[int], place: str) -> Optional[Segment]:
+    if physical:
+        return Segment(physical, vlan)
+    expect(vlan is None, f"{place}.vlan", "needs physical, the name of the physical network")
+    return None
+
+
+def _physical_routers(uplink: Optional[Uplink], segment: Optional[Segment]) -> dict[int, int]:
+    """Return the gateways of the uplink, if a subnet is in the same physical network."""
+    return uplink.gateways if uplink and uplink.segment == segment else {}
+
+
+def _usable_servers(servers: list[int], gateways: Mapping[int, int]) -> list[int]:
+    """Return the DNS servers in the IP versions of a subnet, or else its first gateway.
+
+    OVN answers for the network's own names at any address.
+    """
+    usable = [server for server in servers if version_of(server) in gateways]
+    return usable or list(gateways.values())[:1]
+
+
+def _link_local(given: Any, place: str) -> str:
+    return values.choice(given, _LINK_LOCAL, place)
+
+
+def _permits_any_link_local(link_local: Optional[str], segment: Optional[Segment]) -> bool:
+    if link_local is None:  # in a physical network, a workload could take the address of a real router
+        return segment is None
+    return link_local == "any"
 
 
 def _outside(
@@ -154,7 +181,8 @@ def _outside(
     expect(
         not entry.has("outside"),
         entry.place_of("outside"),
-        "has no effect in an isolated or physical subnet, which is not behind the router; remove it",
+        "has no effect in an isolated or physical subnet, which is not behind the router",
+        "remove it",
     )
     return dict.fromkeys(versions, "none")
 
@@ -174,12 +202,14 @@ def _cidrs(given: Any, place: str) -> dict[int, SubnetRange]:
         expect(
             address == cidr.first,
             place,
-            f"{text_of(address)} is a host of {cidr.text}; write {cidr.text}, and set gateway for the router",
+            f"{text_of(address)} is a host of {cidr.text}",
+            f"write {cidr.text}, and set gateway for the router",
         )
         expect(
             cidr.last - cidr.first > 2,
             place,
-            f"{cidr.text} has no room for a router and a workload; use a shorter prefix",
+            f"{cidr.text} has no room for a router and a workload",
+            "use a shorter prefix",
         )
         cidrs[version] = cidr
     return cidrs
@@ -229,18 +259,22 @@ def _mtu(versions: Collection[int], given: Any, place: str) -> int:
 
 def check_overlaps(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> None:
     """Refuse subnets that the router, or a workload behind it, could not tell apart."""
-    links: list[Link] = [*([uplink] if uplink else []), *(subnet for subnet in subnets if not subnet.isolated)]
-    earlier: list[tuple[SubnetRange, Link]] = []
-    for cidr, link in sorted(((cidr, one) for one in links for cidr in one.cidrs.values()), key=lambda pair: pair[0]):
-        earlier = [(other, its) for other, its in earlier if other.overlaps(cidr)]
-        for other, its in earlier:
-            is_same = link.segment is not None and link.segment == its.segment
+    links: list[Link] = [uplink] if uplink else []
+    links += [subnet for subnet in subnets if not subnet.isolated]
+    cidrs: list[tuple[SubnetRange, Link]] = []
+    for link in links:
+        cidrs += [(cidr, link) for cidr in link.cidrs.values()]
+    overlapping: list[tuple[SubnetRange, Link]] = []
+    for cidr, link in sorted(cidrs, key=lambda pair: pair[0]):
+        overlapping = [(other_cidr, other) for other_cidr, other in overlapping if other_cidr.overlaps(cidr)]
+        for other_cidr, other in overlapping:
             expect(
-                is_same,
-                f"{link.key}: {cidr.text}",
-                f"overlaps {other.text} of {its.key}; use different subnets, or put them into different networks",
+                link.segment is not None and link.segment == other.segment,
+                link.key,
+                f"{cidr.text}: overlaps {other_cidr.text} of {other.key}",
+                "use different subnets, or put them into different networks",
             )
-        earlier.append((cidr, link))
+        overlapping.append((cidr, link))
 
 
 def _servers(given: Any, place: str) -> list[int]:
@@ -257,8 +291,8 @@ def _expect_inside(part: SubnetRange, cidrs: Iterable[SubnetRange], place: str) 
 
 def _ranges(cidrs: Mapping[int, SubnetRange], given: Any, place: str) -> list[SubnetRange]:
     ranges = values.ranges(given, place)
-    for one in ranges:
-        _expect_inside(one, cidrs.values(), place)
+    for part in ranges:
+        _expect_inside(part, cidrs.values(), place)
     return ranges
 
 
@@ -266,15 +300,15 @@ def _with_default_ranges(
     ranges: list[SubnetRange], cidrs: Mapping[int, SubnetRange], segment: Optional[Segment], place: str
 ) -> list[SubnetRange]:
     """Return where addresses are chosen: by default in the whole subnet."""
-    covered = {version_of(one.first) for one in ranges}
+    covered = {version_of(part.first) for part in ranges}
     defaults = []
     for version, cidr in cidrs.items():
         if version in covered:
             continue
         if segment and segment.vlan is None:
             raise InvalidPolicy(
-                f"{place}.addresses: needs the free range of {cidr.text}, "
-                "since OVN does not know the hosts of a physical network"
+                f"needs the free range of {cidr.text}, since OVN does not know the hosts of a physical network",
+                option=f"{place}.addresses",
             )
         defaults.append(cidr._replace(last=min(cidr.last, cidr.first + _SHORT)) if version == 6 else cidr)
     return sorted([*ranges, *defaults])

@@ -9,6 +9,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
 from functools import cached_property
+from typing import Any
 
 from ..._base.addresses import subnet_of, text_of
 from ..._base.errors import few
@@ -25,6 +26,8 @@ from .own import Own
 from .policies import is_generated
 from .raw import SourcedDocument
 from .rule_changes import widenings
+
+_DROPPING = ("drop", "reject")  # actions
 
 
 class Loss(Enum):
@@ -72,6 +75,7 @@ class NetworkComparison:
         gone = set(removed_workloads(self.network, self.own))
         closed, redirected = self._changed_listeners()
         reach = [*self._changed_reach()]
+        opened = [f"{name} (from {old.name.lower()} to {new.name.lower()})" for name, old, new in reach if new > old]
         names: dict[Loss, Iterable[str]] = {
             Loss.WORKLOADS: gone,
             Loss.SUBNETS: self._removed_subnets(),
@@ -91,9 +95,7 @@ class NetworkComparison:
             Loss.RULE_LIMITS: self._widened_rules(),
             Loss.DROP_RULES: self._removed_drop_rules(),
             Loss.INSIDE_ONLY: self._published_balancers(),
-            Loss.SEPARATION: [
-                f"{name} (from {old.name.lower()} to {new.name.lower()})" for name, old, new in reach if new > old
-            ],
+            Loss.SEPARATION: opened,
             Loss.SEGMENTS: self._moved_subnets(),
         }
         losses = {loss: sorted(set(lost)) for loss, lost in names.items()}
@@ -110,7 +112,8 @@ class NetworkComparison:
                     yield f"{cidr.text} of {name}"
 
     def _left_switch(self) -> Iterator[str]:
-        old, physical = self.own.holdings.switch, self.site.physical
+        old = self.own.holdings.switch
+        physical = self.site.physical
         if old and physical is None:
             yield old
         elif old and physical and physical.switch != old:
@@ -118,72 +121,58 @@ class NetworkComparison:
 
     def _released(self, section: str, except_of: Container[str] = ()) -> Iterator[str]:
         """Find the addresses in one section of the result `addresses` that the network gives up."""
-        kept = {
-            address
-            for (kind, _name), addresses in self.choices.addresses.items()
-            if kind == section
-            for address in addresses
-        }
+        kept = set()
+        for (kind, _name), addresses in self.choices.addresses.items():
+            if kind == section:
+                kept.update(addresses)
         for (kind, name), held in self.own.holdings.held.items():
-            if kind == section and name not in except_of:
-                yield from (
-                    f"{address} of {name or 'the router'}"
-                    for address in map(text_of, held.addresses)
-                    if address not in kept
-                )
+            if kind != section or name in except_of:
+                continue
+            for address in map(text_of, held.addresses):
+                if address not in kept:
+                    yield f"{address} of {name or 'the router'}"
 
     def _changed_listeners(self) -> tuple[list[str], list[str]]:
-        """Return the addresses and ports that no load balancer or forward serves any more, and those that lead to
-        another port.
+        """Return the listeners that nothing serves any more, and those that lead to another port.
 
-        Names do not count.
+        A listener is an address with a port. Names of load balancers and forwards do not count.
         """
-        new = {
-            (vip, row.get("protocol") or "tcp"): backends
-            for row in self._new_rows("load_balancers")
-            for vip, backends in (row.get("vips") or {}).items()
-        }
-        closed, redirected = [], []
+        new_backends = {}
+        for row in self._new_rows("load_balancers"):
+            for vip, backends in (row.get("vips") or {}).items():
+                new_backends[vip, row.get("protocol") or "tcp"] = backends
+        closed = []
+        redirected = []
         for row in self.exposure.balancers:
-            protocol, ids = row["protocol"] or "tcp", row["external_ids"]
-            name = ids.get(marks.LOAD_BALANCER) or ids.get(marks.WORKLOAD) or row["name"]
+            protocol = row["protocol"] or "tcp"
             for vip, backends in row["vips"].items():
-                if (vip, protocol) not in new:
-                    closed.append(f"{vip}/{protocol} of {name}")
-                elif backends and new[vip, protocol] and _last_port(backends) != _last_port(str(new[vip, protocol])):
-                    redirected.append(f"{vip}/{protocol} of {name}")
+                listener = f"{vip}/{protocol} of {_name_in_options(row)}"
+                if (vip, protocol) not in new_backends:
+                    closed.append(listener)
+                elif _is_another_port(backends, new_backends[vip, protocol]):
+                    redirected.append(listener)
         return closed, redirected
 
     def _emptied_balancers(self) -> Iterator[str]:
-        served = {
-            row["external_ids"].get(marks.LOAD_BALANCER) for row in self.exposure.balancers if any(row["vips"].values())
-        }
-        return (
-            balancer.name for balancer in self.network.balancers if not balancer.backends and balancer.name in served
-        )
+        with_backends = [row for row in self.exposure.balancers if any(row["vips"].values())]
+        served = {row["external_ids"].get(marks.LOAD_BALANCER) for row in with_backends}
+        for balancer in self.network.balancers:
+            if not balancer.backends and balancer.name in served:
+                yield balancer.name
 
     def _published_balancers(self) -> Iterator[str]:
-        inside = {
-            row["external_ids"].get(marks.LOAD_BALANCER)
-            for row in self.exposure.balancers
-            if marks.SUBNET in row["external_ids"]
-        }
+        internal_rows = [row for row in self.exposure.balancers if marks.SUBNET in row["external_ids"]]
+        internal = {row["external_ids"].get(marks.LOAD_BALANCER) for row in internal_rows}
         for balancer in self.network.balancers:
-            if (
-                not balancer.is_forward
-                and not isinstance(balancer.link, Subnet)
-                and not inside.isdisjoint((balancer.name, balancer.was))
-            ):
+            is_public = not balancer.is_forward and not isinstance(balancer.link, Subnet)
+            if is_public and (balancer.name in internal or balancer.was in internal):
                 yield balancer.name
 
     def _removed_routes(self) -> Iterator[str]:
-        routes = [
-            route for router in self._new_rows("logical_routers") for route in listed(router.get("static_routes"))
-        ]
-        kept = {subnet_of(str(route.get("ip_prefix"))) for route in routes}
-        return (
-            prefix for prefix in self.exposure.routes if subnet_of(prefix) not in kept and not prefix.endswith("/0")
-        )
+        kept = {subnet_of(str(route.get("ip_prefix"))) for route in self._new_below("logical_routers", "static_routes")}
+        for prefix in self.exposure.routes:
+            if subnet_of(prefix) not in kept and not prefix.endswith("/0"):
+                yield prefix
 
     @cached_property
     def _successors(self) -> dict[str, str]:
@@ -192,14 +181,14 @@ class NetworkComparison:
         A new group with the same workloads is the old one with another name.
         """
         old = self.exposure.security_groups()
-        new = {
-            row["external_ids"][marks.SECURITY_GROUP]: row
-            for row in self._new_rows("port_groups")
-            if marks.SECURITY_GROUP in (row.get("external_ids") or ())
-        }
-        by_members = {
-            frozenset(map(str, listed(row.get("ports")))): row["name"] for group, row in new.items() if group not in old
-        }
+        new = {}
+        for row in self._new_rows("port_groups"):
+            if marks.SECURITY_GROUP in (row.get("external_ids") or ()):
+                new[row["external_ids"][marks.SECURITY_GROUP]] = row
+        by_members = {}
+        for group, row in new.items():
+            if group not in old:
+                by_members[frozenset(map(str, listed(row.get("ports"))))] = row["name"]
         successors = {}
         for group, port_group in old.items():
             members = frozenset(self.own.ports.get(uuid, "") for uuid in self.exposure.groups[port_group]["ports"])
@@ -233,20 +222,14 @@ class NetworkComparison:
         return (workload.name for workload, port in self._old_ports() if not workload.groups and port in filtered)
 
     def _unsecured_workloads(self) -> Iterator[str]:
-        return (
-            workload.name
-            for workload, port in self._old_ports()
-            if workload.permitted is None and port not in self.own.unsecured
-        )
+        for workload, port in self._old_ports():
+            if workload.permitted is None and port not in self.own.unsecured:
+                yield workload.name
 
     def _unpinned_workloads(self) -> Iterator[str]:
         if self.keeps_chassis or not self.exposure.pinned:
             return
-        options = {
-            port.get("name"): port.get("options") or {}
-            for switch in self._new_rows("logical_switches")
-            for port in listed(switch.get("ports"))
-        }
+        options = {port.get("name"): port.get("options") or {} for port in self._new_below("logical_switches", "ports")}
         for workload, port in self._old_ports():
             if port in self.exposure.pinned and "requested-chassis" not in options[workload.port]:
                 yield workload.name
@@ -254,28 +237,29 @@ class NetworkComparison:
     def _widened_rules(self) -> Iterator[str]:
         old = self.exposure.security_groups()
         for group, port_group in self._successors.items():
-            yield from (
-                f"{group} ({how})" for how in widenings(self.exposure.rules_of(old[group]), self._new_acls(port_group))
-            )
+            for how in widenings(self.exposure.rules_of(old[group]), self._new_acls(port_group)):
+                yield f"{group} ({how})"
 
-    def _removed_drop_rules(self) -> Iterator[str]:
-        generated = {
-            acl["_uuid"] for purpose in DROPPING_GROUPS for acl in self.exposure.rules_of(self.network.group(purpose))
-        }
-        old = [
-            acl
-            for uuid, acl in self.exposure.acls.items()
-            if acl["action"] in ("drop", "reject") and uuid not in generated
+    def _removed_drop_rules(self) -> list[str]:
+        old_matches = self._raw_drop_matches()
+        if not old_matches:
+            return []
+        rules = [
+            *self._new_below("port_groups", "acls"),
+            *self._new_below("logical_switches", "acls"),
+            *self._new_below("logical_routers", "policies"),
         ]
-        old += [policy for policy in self.exposure.dropping if not is_generated(self.network, policy["match"])]
-        parents = (
-            [row for table in ("port_groups", "logical_switches", "logical_routers") for row in self._new_rows(table)]
-            if old
-            else []
-        )
-        rules = [rule for parent in parents for option in ("acls", "policies") for rule in listed(parent.get(option))]
-        kept = {" ".join(str(rule.get("match")).split()) for rule in rules if rule.get("action") in ("drop", "reject")}
-        return (rule["match"] for rule in old if " ".join(rule["match"].split()) not in kept)
+        kept = {_single_spaced(str(rule.get("match"))) for rule in rules if rule.get("action") in _DROPPING}
+        return [match for match in old_matches if _single_spaced(match) not in kept]
+
+    def _raw_drop_matches(self) -> list[str]:
+        """Return the matches of the existing ACLs and policies that drop, and that come from `document`."""
+        generated: set[str] = set()
+        for purpose in DROPPING_GROUPS:
+            generated.update(acl["_uuid"] for acl in self.exposure.rules_of(self.network.group(purpose)))
+        acls = [acl for uuid, acl in self.exposure.acls.items() if acl["action"] in _DROPPING and uuid not in generated]
+        policies = [policy for policy in self.exposure.dropping if not is_generated(self.network, policy["match"])]
+        return [rule["match"] for rule in acls + policies]
 
     def _changed_reach(self) -> Iterator[tuple[str, Reach, Reach]]:
         """Return each address range whose connection changes, with the old and the new one.
@@ -288,7 +272,8 @@ class NetworkComparison:
                 continue
             for version, cidr in subnet.cidrs.items():
                 if cidr.text in self.own.subnets.get(name, ()):
-                    old, new = self.exposure.reach(name, cidr.text), reach_of(subnet, version)
+                    old = self.exposure.reach(name, cidr.text)
+                    new = reach_of(subnet, version)
                     if old is not new and (keeps_uplink or old is Reach.ISOLATED):
                         yield f"{cidr.text} of {name}", old, new
 
@@ -300,17 +285,33 @@ class NetworkComparison:
     def _new_rows(self, table: str) -> list[Row]:
         return listed(self.rows.document.get(table))
 
+    def _new_below(self, table: str, option: str) -> Iterator[Row]:
+        for parent in self._new_rows(table):
+            yield from listed(parent.get(option))
+
     def _new_acls(self, port_group: str) -> list[Row]:
-        return [
-            acl
-            for row in self._new_rows("port_groups")
-            if row.get("name") == port_group
-            for acl in listed(row.get("acls"))
-        ]
+        acls = []
+        for row in self._new_rows("port_groups"):
+            if row.get("name") == port_group:
+                acls += listed(row.get("acls"))
+        return acls
 
 
-def _last_port(backends: str) -> str:
-    return backends.rpartition(":")[2]
+def _name_in_options(balancer: Row) -> str:
+    """Return the name of an existing load balancer, or that of the workload whose forwards it is."""
+    ids = balancer["external_ids"]
+    return str(ids.get(marks.LOAD_BALANCER) or ids.get(marks.WORKLOAD) or balancer["name"])
+
+
+def _is_another_port(old_backends: str, new_backends: Any) -> bool:
+    """Whether two values of `vips` both have backends, with different ports."""
+    if not old_backends or not new_backends:
+        return False
+    return old_backends.rpartition(":")[2] != str(new_backends).rpartition(":")[2]
+
+
+def _single_spaced(match: str) -> str:
+    return " ".join(match.split())
 
 
 def loss_warning(network: str, losses: Mapping[Loss, list[str]]) -> str:

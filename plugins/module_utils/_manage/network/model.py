@@ -23,6 +23,11 @@ def version_of(address: int) -> int:
     return 6 if address >= IPV6 else 4
 
 
+def version_of_text(address: str) -> int:
+    """Return the IP version of an address or subnet that is written as text."""
+    return 6 if ":" in address else 4
+
+
 def group_name(network: str, purpose: str) -> str:
     """Return the name of a port group or address set of a network. In a match, it cannot begin with a digit."""
     return re.sub(r"^(?=\d)", "_", f"{port_group_name(network)}_{purpose}")

@@ -55,9 +55,7 @@ def routed_twice(
 
 
 def _routed_beside(client: Client, network: str, switch: str, cidr: SubnetRange) -> Iterator[tuple[str, str]]:
-    """Return the other networks at a switch that have a routed subnet which overlaps some addresses, each with this
-    subnet.
-    """
+    """Return the other networks at a switch with a routed subnet that overlaps `cidr`, each with this subnet."""
     at_switch = with_external_id(Select(ROUTERS, (), ("name",)), marks.UPLINK, switch)
     routers, switches = native_rows(client, at_switch, Select(SWITCHES, (), ("name", "external_ids")))
     neighbors = {router["name"] for router in routers} - {network}

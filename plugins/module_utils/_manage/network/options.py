@@ -1,18 +1,23 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read and check the options of a network, without a database. Pure."""
+"""Read and check the options of a network, without a database. Pure.
+
+A key goes through three files on its way to the database:
+
+1. It is listed and read with an `OptionReader`: here at the top level, in `links` for the uplink and the subnets, and
+   in `workloads` for workloads and load balancers. `values` has the readers of names and addresses.
+2. Its value is a field of a class in `model`.
+3. `compile` turns this field into columns of rows.
+"""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Optional
 
-from ..._base.errors import InvalidValue
 from ..._ovn.values import InvalidPolicy, listed, mapping, text
-from ..security_groups.mistakes import Mistakes
-from ..security_groups.security_groups import check_rule, group_names
+from ..security_groups.security_groups import RulePlace, check_rule, group_names
 from . import values
 from .entry import OptionMistakes, OptionReader, named_entries, readable
 from .links import check_overlaps, read_subnet, read_uplink
@@ -38,7 +43,7 @@ def read_network(given: Mapping[str, Any]) -> DesiredNetwork:
     try:
         return _network(given)
     except InvalidPolicy as e:
-        raise InvalidValue(str(e)) from None
+        raise e.for_task() from None
 
 
 def _network(given: Mapping[str, Any]) -> DesiredNetwork:
@@ -48,10 +53,9 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
     name = top.read("name", values.name) or "unnamed"
     has_uplink = bool(top.raw("uplink"))
     uplink = findings.attempt(read_uplink, given["uplink"], findings) if has_uplink else None
-    subnets = {
-        key: findings.attempt(read_subnet, key, options, name, uplink, findings)
-        for key, options in sections["subnets"].items()
-    }
+    subnets = {}
+    for key, options in sections["subnets"].items():
+        subnets[key] = findings.attempt(read_subnet, key, options, name, uplink, findings)
     valid_subnets = {key: subnet for key, subnet in subnets.items() if subnet}
     findings.attempt(check_overlaps, uplink, valid_subnets.values())
     rules = _rules(sections["security_groups"], name, subnets, findings)
@@ -85,9 +89,7 @@ def _sections(given: Mapping[str, Any], top: OptionReader) -> dict[str, dict[str
     findings = top.findings
     for key in KEYS:
         if key in given and not top.has(key) and key != "addresses":
-            findings.add(
-                f"{key}: has no value, as in a file that was cut off; restore the rest, or write {{}} for none"
-            )
+            findings.add(key, "has no value, as in a file that was cut off", "restore the rest, or write {} for none")
     sections = {key: top.read(key, lambda entries, place: named_entries(entries, place, findings)) for key in _SECTIONS}
     if any(key in given and sections[key] is None for key in _SECTIONS):
         findings.raise_if_any()
@@ -112,7 +114,7 @@ def _workloads(
         holder = holder_of_port.setdefault(workload.port, name)
         if holder != name:
             findings.add(
-                f"workloads.{name}: workloads.{holder} has the port {workload.port} too; give each its own port"
+                f"workloads.{name}", f"workloads.{holder} has the port {workload.port} too", "give each its own port"
             )
     return workloads, all_forwards
 
@@ -126,9 +128,9 @@ def _rules(
     for group, given in groups.items():
         for number, written in enumerate(listed(given)):
             rule = _with_subnets(written, subnets, f"security_groups.{group}", findings)
-            _check_rule(rule, names, f"security_groups.{group}[{number}]", findings)
+            check_rule(rule, names, RulePlace(f"security_groups.{group}[{number}]", separator="."), findings)
             rules[group].append(rule)
-    if not findings.messages:
+    if not findings.errors:
         for group, checked in rules.items():
             findings.warnings += _rules_without_effect(checked, f"security_groups.{group}")
     return rules
@@ -144,14 +146,6 @@ def _rules_without_effect(rules: list[Mapping[str, Any]], place: str) -> Iterato
                     f"{place}[{number}].{key}: has no effect, since the group has the same rule for all addresses; "
                     "remove one of them"
                 )
-
-
-def _check_rule(rule: Any, names: Mapping[str, str], place: str, findings: OptionMistakes) -> None:
-    mistakes = Mistakes()
-    check_rule(rule, names, place, mistakes)
-    # the places of the filter have a colon before a key, and those of a network a dot
-    for message in mistakes.messages:
-        findings.add(re.sub(r"(?<=\]): (?=\w+: )", ".", message, count=1))
 
 
 def _with_subnets(rule: Any, subnets: Mapping[str, Optional[Subnet]], place: str, findings: OptionMistakes) -> Any:
@@ -182,7 +176,9 @@ def _saved(given: Any, findings: OptionMistakes) -> dict[tuple[str, str], list[s
     entry = OptionReader(given, SAVED, "addresses", findings)
     saved = {}
     for kind in filter(entry.has, SAVED):
-        by_name = {"": entry.raw(kind)} if kind == "uplink" else mapping(entry.raw(kind), entry.place_of(kind))
+        by_name: Mapping[Any, Any] = {"": entry.raw(kind)}  # the uplink has no name
+        if kind != "uplink":
+            by_name = mapping(entry.raw(kind), entry.place_of(kind))
         for name, addresses in by_name.items():
             place = f"addresses.{kind}.{name}".rstrip(".")
             saved[kind, str(name)] = findings.attempt(_saved_addresses, listed(addresses), kind, place) or []
@@ -194,7 +190,7 @@ def _saved_addresses(addresses: Collection[Any], kind: str, place: str) -> list[
     texts = [text(address, place) for address in addresses]
     if kind == "workloads":
         values.addresses(texts[1:], place)
-        values.mac(next(iter(texts), None), place)
+        values.mac(texts[0] if texts else None, place)
     else:
         values.addresses(texts, place)
     return texts

@@ -9,7 +9,8 @@ Each read gets a guard.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Any, Optional
+from itertools import chain
+from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import host, parse_numbers
 from ..._base.errors import Conflict
@@ -37,6 +38,13 @@ _ROUTER_PORT = Select(
 _ROUTE = Select("Logical_Router_Static_Route", (), ("ip_prefix", "nexthop", "output_port", "policy", "external_ids"))
 
 
+class _Exit(NamedTuple):
+    """A switch that leads to a physical network, and its localnet port."""
+
+    switch: Row
+    localnet: Row
+
+
 class Others:
     """The rows of others around a network.
 
@@ -44,79 +52,63 @@ class Others:
     """
 
     def __init__(self, client: Client, network: DesiredNetwork, own: Own) -> None:
-        self._client, self._network, self._own = client, network, own
+        self._client = client
+        self._network = network
+        self._own = own
         self._physical: Optional[Physical] = None
         self.guards: list[Operation] = []
 
     def physical(self, segment: Segment) -> Physical:
-        """Return the switch for an uplink: the one that it has, one that leads to its physical network, or a new
-        one.
-        """
+        """Return the switch for an uplink: its present one, one that leads to its physical network, or a new one."""
         name = segment.network if segment.vlan is None else f"{segment.network}-{segment.vlan}"
-        found = [
-            pair
-            for pair in self._switches(segment)
-            if marks.SUBNET not in pair[0]["external_ids"] and not self._is_own(pair[0])
-        ]
-        found.sort(
-            key=lambda pair: (pair[0]["name"] != self._own.holdings.switch, pair[0]["name"] != name, pair[0]["name"])
-        )
-        switch, localnet = found[0] if found else self._named(name, segment)
-        is_shared = not switch or (marks.SHARED in switch["external_ids"] and OWNER_KEY not in switch["external_ids"])
-        if localnet:
-            segment = Segment(localnet["options"].get("network_name", ""), _vlan(localnet))
-        self._physical = Physical(
-            switch.get("name", name), localnet.get("name", f"{name}-localnet") if is_shared else None, segment
-        )
+        candidates = []
+        for candidate in self._exits(segment):
+            if marks.SUBNET not in candidate.switch["external_ids"] and not self._is_own(candidate.switch):
+                candidates.append(candidate)
+
+        def preference(candidate: _Exit) -> tuple[bool, bool, str]:
+            its_name = candidate.switch["name"]
+            return its_name != self._own.holdings.switch, its_name != name, its_name
+
+        self._physical = _physical_of(min(candidates, key=preference)) if candidates else self._named(name, segment)
         return self._physical
 
-    def _is_own(self, row: Row) -> bool:
-        return bool(row["external_ids"].get(OWNER_KEY) == self._network.name)
+    def _named(self, name: str, segment: Segment) -> Physical:
+        """Return the switch with the usual name for a physical network, which may have to be created."""
+        by_name = Select(SWITCHES, (("name", "==", name),), ("name", "ports", "external_ids"))
+        (switches,) = native_rows(self._client, by_name)
+        if not switches:
+            return Physical(name, f"{name}-localnet", segment)
+        switch = switches[0]
+        (localnets,) = native_rows(self._client, Select(PORTS, (("type", "==", "localnet"),), _LOCALNET))
+        localnet = next((port for port in localnets if port["_uuid"] in switch["ports"]), None)
+        if self._is_own(switch):
+            problem = f'the switch "{name}" belongs to this owner, but networks share it'
+            remedy = "apply it with another owner, or remove it"
+        elif marks.SHARED in switch["external_ids"]:  # its localnet port is repaired
+            port = localnet["name"] if localnet else f"{name}-localnet"
+            return Physical(name, port if _is_shared(switch) else None, segment)
+        elif localnet and segment.vlan in (None, _vlan(localnet)):
+            return _physical_of(_Exit(switch, localnet))
+        else:
+            problem = f'the switch "{name}" has no localnet port for this physical network'
+            remedy = "add one, or rename the switch"
+        raise Conflict(problem, option="uplink.network", remedy=remedy, table=SWITCHES, object=name)
 
-    def _named(self, name: str, segment: Segment) -> tuple[Row, Row]:
-        """Return the switch of this name with its localnet port, or nothing if it must be created."""
-        for switch in native_rows(
-            self._client, Select(SWITCHES, (("name", "==", name),), ("name", "ports", "external_ids"))
-        )[0]:
-            ports = native_rows(self._client, Select(PORTS, (("type", "==", "localnet"),), _LOCALNET))[0]
-            localnet = next((port for port in ports if port["_uuid"] in switch["ports"]), {})
-            if self._is_own(switch):
-                problem = (
-                    f'the switch "{name}" belongs to this owner, but networks share it; apply it with another owner, '
-                    "or remove it"
-                )
-            elif marks.SHARED in switch["external_ids"]:
-                return switch, {
-                    "name": localnet["name"],
-                    "options": {"network_name": segment.network},
-                    "tag_request": segment.vlan,
-                } if localnet else {}
-            elif localnet and segment.vlan in (None, _vlan(localnet)):
-                return switch, localnet
-            else:
-                problem = (
-                    f'the switch "{name}" has no localnet port for this physical network; add one, or rename the switch'
-                )
-            raise Conflict(problem, option="uplink.network", table=SWITCHES, object=name)
-        return {}, {}
-
-    def _switches(self, segment: Segment) -> list[tuple[Row, Row]]:
-        """Return the switches that lead to a physical network, each with its localnet port."""
+    def _exits(self, segment: Segment) -> list[_Exit]:
+        """Return the switches that lead to a physical network."""
         where = (("type", "==", "localnet"), ("options", "includes", ["map", [["network_name", segment.network]]]))
         self._read(Select(PORTS, where, ("_uuid",)))
-        ports = [
-            port
-            for port in native_rows(self._client, Select(PORTS, where, _LOCALNET))[0]
-            if _vlan(port) == segment.vlan
-        ]
-        holders = native_rows(
-            self._client,
-            *(
-                Select(SWITCHES, (("ports", "includes", ["uuid", port["_uuid"]]),), ("name", "external_ids"))
-                for port in ports
-            ),
-        )
-        return [(switch, port) for port, switches in zip(ports, holders) for switch in switches]
+        (in_any_vlan,) = native_rows(self._client, Select(PORTS, where, _LOCALNET))
+        localnets = [port for port in in_any_vlan if _vlan(port) == segment.vlan]
+        selects = []
+        for port in localnets:
+            has_port = ("ports", "includes", ["uuid", port["_uuid"]])
+            selects.append(Select(SWITCHES, (has_port,), ("name", "external_ids")))
+        exits = []
+        for port, switches in zip(localnets, native_rows(self._client, *selects)):
+            exits += [_Exit(switch, port) for switch in switches]
+        return exits
 
     def in_router(self) -> RouterRows:
         """Return the ports and routes that others have added to the network's router.
@@ -127,21 +119,22 @@ class Others:
         routers = self._read(Select(ROUTERS, (("name", "==", name), *marked_by(name)), ("ports", "static_routes")))
 
         def foreign(select: Select, column: str) -> list[Row]:
-            rows = rows_of(self._client, select, {uuid for router in routers for uuid in router[column]})
+            rows = rows_of(self._client, select, _referred(routers, column))
             return [row for row in rows if row["external_ids"].get(OWNER_KEY) not in (name, marks.CLUSTER_OWNER)]
 
-        return RouterRows(
-            sorted(foreign(_ROUTER_PORT, "ports"), key=lambda port: str(port["name"])), foreign(_ROUTE, "static_routes")
-        )
+        ports = sorted(foreign(_ROUTER_PORT, "ports"), key=lambda port: str(port["name"]))
+        return RouterRows(ports, foreign(_ROUTE, "static_routes"))
 
     def physical_subnets(self, segment: Segment) -> list[str]:
         """Return the other networks that have a subnet in a physical network."""
-        switches = [
-            switch
-            for switch, _port in self._switches(segment)
-            if marks.SUBNET in switch["external_ids"] and not self._is_own(switch)
-        ]
-        return sorted({switch["external_ids"].get(OWNER_KEY, switch["name"]) for switch in switches})
+        networks = set()
+        for switch, _localnet in self._exits(segment):
+            if marks.SUBNET in switch["external_ids"] and not self._is_own(switch):
+                networks.add(switch["external_ids"].get(OWNER_KEY, switch["name"]))
+        return sorted(networks)
+
+    def _is_own(self, row: Row) -> bool:
+        return bool(row["external_ids"].get(OWNER_KEY) == self._network.name)
 
     def drained(self) -> set[str]:
         """Return the chassis that are drained."""
@@ -150,41 +143,53 @@ class Others:
 
     def taken(self, domain: Domain) -> dict[int, str]:
         """Return the addresses of others in a subnet or physical network, each with its holder."""
-        if isinstance(domain, str):
-            names = {self._network.row(domain)}
-        else:
-            physical = self._physical if self._network.uplink and self._network.uplink.segment == domain else None
-            names = {switch["name"] for switch, _port in self._switches(physical.segment if physical else domain)} | {
-                *(physical[:1] if physical else ())
-            }
-        switches = self._read(
-            *(Select(SWITCHES, (("name", "==", str(name)),), ("ports",)) for name in sorted(names, key=str))
-        )
-        ports = self._rows(_PORT, {uuid for switch in switches for uuid in switch["ports"]} - self._own.ports.keys())
-        texts = [(text, _holder("port", port)) for port in ports for text in _addresses(port)]
+        names = sorted(self._switches_of(domain))
+        switches = self._read(*(Select(SWITCHES, (("name", "==", name),), ("ports",)) for name in names))
+        ports = self._rows(_PORT, _referred(switches, "ports") - self._own.ports.keys())
+        texts = []
+        for port in ports:
+            texts += [(text, _holder("port", port)) for text in _addresses(port)]
         texts += self._of_routers({port["options"].get("router-port") for port in ports if port["type"] == "router"})
-        return {address: holder for text, holder in texts for address in parse_numbers(text)[1]}
+        holders: dict[int, str] = {}
+        for text, holder in texts:
+            _mac, addresses = parse_numbers(text)
+            holders.update(dict.fromkeys(addresses, holder))
+        return holders
 
-    def _of_routers(self, links: set[str]) -> Iterator[tuple[str, str]]:
-        """Return the addresses of the routers that have these ports."""
-        if not links:
+    def _switches_of(self, domain: Domain) -> set[str]:
+        """Return the names of the switches in a subnet or physical network."""
+        if isinstance(domain, str):
+            return {self._network.row(domain)}
+        if self._physical and self._network.uplink and self._network.uplink.segment == domain:
+            return {self._physical.switch, *(switch["name"] for switch, _port in self._exits(self._physical.segment))}
+        return {switch["name"] for switch, _port in self._exits(domain)}
+
+    def _of_routers(self, port_names: set[str]) -> Iterator[tuple[str, str]]:
+        """Return the addresses of the routers that have these ports, each with its holder."""
+        if not port_names:
             return
-        ports, routers = native_rows(
+        all_ports, all_routers = native_rows(
             self._client, Select("Logical_Router_Port", (), ("_uuid", "name")), Select(ROUTERS, (), ("_uuid", "ports"))
         )
-        wanted = {port["_uuid"] for port in ports if port["name"] in links}
-        for port in self._rows(Select("Logical_Router_Port", (), ("name", "networks", "external_ids")), wanted):
+        ports = {port["_uuid"] for port in all_ports if port["name"] in port_names}
+        for port in self._rows(Select("Logical_Router_Port", (), ("name", "networks", "external_ids")), ports):
             yield " ".join(port["networks"]), _holder("router port", port)
-        found = self._rows(_ROUTER, [router["_uuid"] for router in routers if not wanted.isdisjoint(router["ports"])])
-        holders = {uuid: _holder("router", router) for router in found for uuid in router["nat"]}
+        routers = self._rows(_ROUTER, [row["_uuid"] for row in all_routers if not ports.isdisjoint(row["ports"])])
+        yield from self._of_nat_rules(routers)
+        yield from self._of_balancers(routers)
+
+    def _of_nat_rules(self, routers: list[Row]) -> Iterator[tuple[str, str]]:
+        holders: dict[str, str] = {}
+        for router in routers:
+            holders.update(dict.fromkeys(router["nat"], _holder("router", router)))
         for nat in self._rows(Select("NAT", (), ("_uuid", "external_ip")), holders):
             yield nat["external_ip"], holders[nat["_uuid"]]
-        groups = self._rows(
-            Select("Load_Balancer_Group", (), ("load_balancer",)),
-            {uuid for router in found for uuid in router["load_balancer_group"]},
-        )
-        balancers = {uuid for row in (*found, *groups) for uuid in row["load_balancer"]}
-        for balancer in self._rows(Select("Load_Balancer", (), ("name", "vips", "external_ids")), balancers):
+
+    def _of_balancers(self, routers: list[Row]) -> Iterator[tuple[str, str]]:
+        group_uuids = _referred(routers, "load_balancer_group")
+        groups = self._rows(Select("Load_Balancer_Group", (), ("load_balancer",)), group_uuids)
+        uuids = _referred([*routers, *groups], "load_balancer")
+        for balancer in self._rows(Select("Load_Balancer", (), ("name", "vips", "external_ids")), uuids):
             yield " ".join(map(host, balancer["vips"])), _holder("load balancer", balancer)
 
     def _rows(self, select: Select, uuids: Iterable[str]) -> list[Row]:
@@ -193,7 +198,25 @@ class Others:
     def _read(self, *selects: Select) -> list[Row]:
         results = self._client.select(*selects)
         self.guards += map(guard, selects, results)
-        return [row for select, wires in zip(selects, results) for row in native_of(self._client.schema, select, wires)]
+        rows: list[Row] = []
+        for select, wires in zip(selects, results):
+            rows += native_of(self._client.schema, select, wires)
+        return rows
+
+
+def _referred(rows: list[Row], column: str) -> set[str]:
+    """Return the uuids in one column of some rows."""
+    return set(chain.from_iterable(row[column] for row in rows))
+
+
+def _is_shared(switch: Row) -> bool:
+    return marks.SHARED in switch["external_ids"] and OWNER_KEY not in switch["external_ids"]
+
+
+def _physical_of(existing: _Exit) -> Physical:
+    switch, localnet = existing
+    segment = Segment(localnet["options"].get("network_name", ""), _vlan(localnet))
+    return Physical(switch["name"], localnet["name"] if _is_shared(switch) else None, segment)
 
 
 def _vlan(localnet: Row) -> Optional[int]:

@@ -16,15 +16,21 @@ from ..._ovn.tables.named import NAME_KEY
 from ..security_groups.text import Row
 from ..topology.kinds import ROOTS
 from .choices import UPLINK, Held, Holdings
-from .raw import SourcedDocument
+from .raw import PHYSICAL_SWITCH_KEY, SourcedDocument
 
-PORTS, SWITCHES, ROUTERS = "Logical_Switch_Port", "Logical_Switch", "Logical_Router"
+PORTS = "Logical_Switch_Port"
+SWITCHES = "Logical_Switch"
+ROUTERS = "Logical_Router"
 _COLUMNS = {
     PORTS: ("name", "type", "addresses", "up"),
-    **dict.fromkeys(
-        (SWITCHES, ROUTERS, "Logical_Router_Port", "Load_Balancer", "Port_Group", "Address_Set"), ("name",)
-    ),
-    **dict.fromkeys(("DHCP_Options", "DNS"), ()),
+    SWITCHES: ("name",),
+    ROUTERS: ("name",),
+    "Logical_Router_Port": ("name",),
+    "Load_Balancer": ("name",),
+    "Port_Group": ("name",),
+    "Address_Set": ("name",),
+    "DHCP_Options": (),
+    "DNS": (),
 }
 
 
@@ -55,44 +61,42 @@ def marked_by(owner: str) -> tuple[tuple[str, str, Any], ...]:
 
 def read_own(client: Client, owner: str) -> Own:
     """Read the rows of an owner in one consistent view."""
-    results = dict(
-        zip(
-            _COLUMNS,
-            client.select(
-                *(
-                    Select(table, marked_by(owner), ("_uuid", "external_ids", *columns))
-                    for table, columns in _COLUMNS.items()
-                )
-            ),
-        )
-    )
-    holdings, names, is_network = Holdings(), {table: set[str]() for table in _COLUMNS}, False
+    selects = [Select(table, marked_by(owner), ("_uuid", "external_ids", *_COLUMNS[table])) for table in _COLUMNS]
+    wires = dict(zip(_COLUMNS, client.select(*selects)))
     addresses = client.schema.column(PORTS, "addresses")
-    for table, wires in results.items():
-        for wire in wires:
+    holdings = Holdings()
+    names: dict[str, set[str]] = {table: set() for table in _COLUMNS}
+    is_network = False
+    for table in _COLUMNS:
+        for wire in wires[table]:
             ids = dict(wire["external_ids"][1])
             names[table].add(wire.get("name") or ids.get(NAME_KEY, ""))
-            is_network = is_network or marks.SUBNET in ids or marks.UPLINK in ids
+            if marks.SUBNET in ids or marks.UPLINK in ids:
+                is_network = True
             # a port that `topology` has made keeps its addresses too
             if table == PORTS and not wire["type"] and marks.WORKLOAD not in ids:
-                ids = {
-                    marks.WORKLOAD: wire["name"],
-                    marks.ADDRESSES: next(iter(sorted(addresses.to_native(wire["addresses"]))), ""),
-                }
+                first_entry = min(addresses.to_native(wire["addresses"]), default="")
+                ids = {marks.WORKLOAD: wire["name"], marks.ADDRESSES: first_entry}
             _note(holdings, table, wire.get("name", ""), ids)
-    running = {wire["name"] for wire in results[PORTS] if wire["up"] is True}
-    unsecured = {wire["name"] for wire in results[PORTS] if "unknown" in addresses.to_native(wire["addresses"])}
-    of_switches = [dict(wire["external_ids"][1]) for wire in results[SWITCHES]]
-    subnets = {ids[marks.SUBNET]: ids.get(marks.CIDR, "").split() for ids in of_switches if marks.SUBNET in ids}
+    ports = wires[PORTS]
     return Own(
-        holdings,
-        names,
-        {wire["_uuid"][1]: wire["name"] for wire in results[PORTS]},
-        running,
-        unsecured,
-        subnets,
-        is_network,
+        holdings=holdings,
+        names=names,
+        ports={port["_uuid"][1]: port["name"] for port in ports},
+        running={port["name"] for port in ports if port["up"] is True},
+        unsecured={port["name"] for port in ports if "unknown" in addresses.to_native(port["addresses"])},
+        subnets=_subnets(wires[SWITCHES]),
+        is_network=is_network,
     )
+
+
+def _subnets(switches: list[dict[str, Any]]) -> dict[str, list[str]]:
+    subnets = {}
+    for wire in switches:
+        ids = dict(wire["external_ids"][1])
+        if marks.SUBNET in ids:
+            subnets[ids[marks.SUBNET]] = ids.get(marks.CIDR, "").split()
+    return subnets
 
 
 def _note(holdings: Holdings, table: str, name: str, ids: Mapping[str, str]) -> None:
@@ -106,11 +110,9 @@ def _note(holdings: Holdings, table: str, name: str, ids: Mapping[str, str]) -> 
         if marks.FLOATING_IPS in ids:
             holdings.held["floating_ips", workload] = Held("uplink", *parse_numbers(ids[marks.FLOATING_IPS]))
     elif table == ROUTERS:
-        holdings.held[UPLINK], holdings.switch, holdings.chassis = (
-            held,
-            ids.get(marks.UPLINK),
-            ids.get(marks.CHASSIS, "").split(),
-        )
+        holdings.held[UPLINK] = held
+        holdings.switch = ids.get(marks.UPLINK)
+        holdings.chassis = ids.get(marks.CHASSIS, "").split()
     elif table == SWITCHES:
         holdings.held["subnets", held.where] = held
     elif marks.LOAD_BALANCER in ids:
@@ -118,39 +120,39 @@ def _note(holdings: Holdings, table: str, name: str, ids: Mapping[str, str]) -> 
 
 
 def new_names(rows: SourcedDocument, own: Own) -> dict[tuple[str, str], str]:
-    """Return table and name of the rows that a network would create from its keys, each with the remedy if others have
-    the name.
-    """
+    """Return table and name of the rows that a network would create, each with the remedy if others have the name."""
     remedies = {}
-    for table, row, key in _generated(rows):
-        if row["name"] not in own.names[table]:
-            is_workload = table == PORTS and key.startswith("workloads.")
-            remedies[table, row["name"]] = (
-                f"set {key}.port to another name" if is_workload else "rename the entry or the network"
-            )
+    for table, row in _generated(rows):
+        if row["name"] in own.names[table]:
+            continue
+        if table == PORTS and marks.WORKLOAD in _marks_of(row):
+            remedies[table, row["name"]] = f"set {rows.key_of(row)}.port to another name"
+        else:
+            remedies[table, row["name"]] = "rename the entry or the network"
     return remedies
 
 
-def _generated(rows: SourcedDocument) -> Iterator[tuple[str, Row, str]]:
+def _marks_of(row: Row) -> Mapping[str, Any]:
+    return row.get("external_ids") or {}
+
+
+def _generated(rows: SourcedDocument) -> Iterator[tuple[str, Row]]:
     """Return the named rows that were made from the user's keys, except for the switch of the physical network."""
     for option, kind in ROOTS.items():
         table = kind.entity.table
         for row in rows.generated(rows.document.get(option)):
-            if rows.key_of(row) != "uplink.network":
-                yield table, row, rows.key_of(row)
+            if rows.key_of(row) != PHYSICAL_SWITCH_KEY:
+                yield table, row
             if table in (SWITCHES, ROUTERS):
-                yield from (
-                    (kind.branches["ports"].kind.entity.table, port, rows.key_of(port))
-                    for port in rows.generated(row["ports"])
-                )
+                port_table = kind.branches["ports"].kind.entity.table
+                for port in rows.generated(row["ports"]):
+                    yield port_table, port
 
 
 def repairs(rows: SourcedDocument) -> frozenset[str]:
     """Return the names of the shared rows of a network in which `document` sets no value."""
-    names: set[str] = set()
+    shared = []
     for switch in rows.generated(rows.document.get("logical_switches")):
-        if rows.key_of(switch) == "uplink.network":
-            names.update(
-                row["name"] for row in (switch, *switch["ports"]) if "name" in row and not rows.has_raw_values(row)
-            )
-    return frozenset(names)
+        if rows.key_of(switch) == PHYSICAL_SWITCH_KEY:
+            shared += [switch, *switch["ports"]]
+    return frozenset(row["name"] for row in shared if "name" in row and not rows.has_raw_values(row))

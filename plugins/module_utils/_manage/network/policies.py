@@ -12,14 +12,15 @@ from ..._base.addresses import SubnetRange
 from ..._ovn.values import listed
 from ..security_groups.text import Row, one_of
 from .choices import Choices
-from .model import DesiredNetwork, version_of
+from .model import DesiredNetwork, Workload, version_of, version_of_text
 from .routes import EVERYTHING, Route, RouterRows, routes_of, size_of, without
 
 _GUARD = 1000
-_EXCEPTION, _CLOSED = 2, 1  # below the policies that a user adds
-_FOR_OVN = (
-    "(udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547)"  # groups always allow these DHCP packets
-)
+# These two priorities are below the policies that a user adds.
+_EXCEPTION = 2
+_CLOSED = 1
+# groups always allow these DHCP packets
+_FOR_OVN = "(udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547)"
 _INTERNET = 64  # a route to this fraction of all addresses, or more, is a default route, such as 0.0.0.0/1 of a VPN
 
 
@@ -27,17 +28,24 @@ def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
     """Return the policies that follow from the keys of a network."""
     if any(workload.groups for workload in network.workloads.values()):
         yield _policy(_GUARD, "drop", _FOR_OVN)
-    link = json.dumps(network.router_port("uplink"))
-    for version in (4, 6) if network.uplink else ():
-        inside = [subnet for subnet in network.subnets.values() if subnet.at_router and version in subnet.cidrs]
-        closed = {subnet.name: subnet.cidrs[version].text for subnet in inside if subnet.outside[version] == "none"}
-        # the filter of the uplink drops these packets too, but only after the router has asked for the next hop
-        if closed:
-            yield _policy(_CLOSED, "drop", f"outport == {link}", one_of(f"ip{version}.src", [*closed.values()]))
-            yield from (
-                _policy(_EXCEPTION, "allow", match)
-                for match in dict.fromkeys(_translated(network, choices, version, {*closed}))
-            )
+    if network.uplink:
+        for version in (4, 6):
+            yield from _closed_subnets(network, choices, version)
+
+
+def _closed_subnets(network: DesiredNetwork, choices: Choices, version: int) -> Iterator[Row]:
+    """Drop packets to the uplink from subnets with `outside: none`.
+
+    The filter of the uplink drops them too, but only after the router has asked for the next hop.
+    """
+    inside = [subnet for subnet in network.subnets.values() if subnet.at_router and version in subnet.cidrs]
+    closed = {subnet.name: subnet.cidrs[version].text for subnet in inside if subnet.outside[version] == "none"}
+    if not closed:
+        return
+    uplink = json.dumps(network.router_port("uplink"))
+    yield _policy(_CLOSED, "drop", f"outport == {uplink}", one_of(f"ip{version}.src", [*closed.values()]))
+    for match in dict.fromkeys(_translated(network, choices, version, set(closed))):
+        yield _policy(_EXCEPTION, "allow", match)
 
 
 def add_anti_spoofing(router: Row, uplink: str, foreign: RouterRows) -> None:
@@ -51,10 +59,8 @@ def add_anti_spoofing(router: Row, uplink: str, foreign: RouterRows) -> None:
     own = RouterRows(_rows(router, "ports"), _rows(router, "static_routes"))
     ports = [*own.ports, *foreign.ports]
     routes = routes_of(RouterRows(ports, [*own.static_routes, *foreign.static_routes]))
-    outside = {
-        uplink,
-        *(str(port.get("name")) for port in ports if port.get("gateway_chassis") or port.get("ha_chassis_group")),
-    }
+    outside = {str(port.get("name")) for port in ports if port.get("gateway_chassis") or port.get("ha_chassis_group")}
+    outside.add(uplink)
     inside = [str(port.get("name")) for port in own.ports if str(port.get("name")) not in outside]
     filters: list[Row] = []
     for version in (4, 6):
@@ -63,10 +69,8 @@ def add_anti_spoofing(router: Row, uplink: str, foreign: RouterRows) -> None:
         if any(route.port == uplink for route in of_version):
             filters += _outward(uplink, version, of_version, inside)
     written = [(policy.get("priority"), policy.get("match")) for policy in _rows(router, "policies")]
-    router["policies"] = [
-        *listed(router["policies"]),
-        *(policy for policy in filters if (policy["priority"], policy["match"]) not in written),
-    ]
+    missing = [policy for policy in filters if (policy["priority"], policy["match"]) not in written]
+    router["policies"] = listed(router["policies"]) + missing
 
 
 def _rows(router: Row, option: str) -> list[Row]:
@@ -82,9 +86,8 @@ def _inward(uplink: str, version: int, routes: list[Route], outside: set[str]) -
             # the longest prefix wins
             behind += without(cidr, [other for other in leaving if size_of(other) <= size_of(cidr)])
     if behind:
-        yield _policy(
-            _GUARD, "drop", f"inport == {json.dumps(uplink)}", one_of(f"ip{version}.src", [*dict.fromkeys(behind)])
-        )
+        sources = one_of(f"ip{version}.src", [*dict.fromkeys(behind)])
+        yield _policy(_GUARD, "drop", f"inport == {json.dumps(uplink)}", sources)
 
 
 def _outward(uplink: str, version: int, routes: list[Route], inside: list[str]) -> Iterator[Row]:
@@ -115,29 +118,24 @@ def _policy(priority: int, action: str, *terms: str) -> Row:
 
 
 def _translated(network: DesiredNetwork, choices: Choices, version: int, closed: set[str]) -> Iterator[str]:
-    """Return matches for the packets of subnets without SNAT that get an outside address anyway: those of floating IPs,
-    and replies of backends.
+    """Return matches for the packets of closed subnets that get an outside address anyway.
+
+    They are those of floating IPs, and the replies of backends.
     """
-
-    def of(kind: str, names: list[str]) -> list[str]:
-        return [
-            address for name in names for address in choices.addresses[kind, name] if (":" in address) == (version == 6)
-        ]
-
-    senders = of(
-        "workloads",
-        [
-            name
-            for name, workload in network.workloads.items()
-            if version in workload.floating and workload.subnet.name in closed
-        ],
-    )
-    if senders:
+    with_floating_ip = [workload for workload in network.workloads.values() if version in workload.floating]
+    if senders := _addresses_in(closed, with_floating_ip, choices, version):
         yield one_of(f"ip{version}.src", senders)
     for balancer in network.balancers:
-        backends = of("workloads", [backend.name for backend in balancer.backends if backend.subnet.name in closed])
+        backends = _addresses_in(closed, balancer.backends, choices, version)
         if backends and balancer.link in (None, network.uplink):
-            yield (
-                f"{one_of(f'ip{version}.src', backends)} && "
-                f"{one_of(f'{balancer.protocol}.src', [*map(str, sorted({*balancer.ports.values()}))])}"
-            )
+            ports = [str(port) for port in sorted(set(balancer.ports.values()))]
+            yield f"{one_of(f'ip{version}.src', backends)} && {one_of(f'{balancer.protocol}.src', ports)}"
+
+
+def _addresses_in(subnets: set[str], workloads: list[Workload], choices: Choices, version: int) -> list[str]:
+    """Return the addresses of one IP version that some workloads have in some subnets."""
+    addresses = []
+    for workload in workloads:
+        if workload.subnet.name in subnets:
+            addresses += choices.addresses["workloads", workload.name]
+    return [address for address in addresses if version_of_text(address) == version]

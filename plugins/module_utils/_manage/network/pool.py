@@ -9,13 +9,13 @@ Pure.
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import NamedTuple
 
 from ..._base.addresses import SubnetRange, text_of
-from ..._base.errors import Conflict, InvalidValue
+from ..._base.errors import Conflict, InvalidValue, OvsdbError
 from .model import Link, Subnet, Uplink, version_of
 from .values import hosts
 
@@ -40,8 +40,8 @@ class Need(NamedTuple):
     link: Link
     versions: Iterable[int]
     pinned: Iterable[int]
-    held: list[int]
-    is_bound: bool
+    held: Sequence[int] = ()
+    is_bound: bool = False
     on_link: bool = True
     shares: bool = False
 
@@ -69,136 +69,146 @@ class AddressPool:
 
     def give(self, needs: list[Need]) -> list[list[int]]:
         """Return the addresses of each need, IPv4 first."""
-        found: list[dict[int, int]] = [
-            {version_of(address): self._pin(need, address) for address in need.pinned} for need in needs
-        ]
-        for need, own in zip(needs, found):
+        given: list[dict[int, int]] = []  # for each need, by IP version
+        for need in needs:
+            given.append({version_of(address): self._pin(need, address) for address in need.pinned})
+        for need, by_version in zip(needs, given):
             for address in need.held:
-                if (
-                    version_of(address) in need.versions
-                    and version_of(address) not in own
-                    and self._keep(need, address)
-                ):
-                    own[version_of(address)] = address
-        return [
-            [own.get(version) or self._choose(need, version) for version in need.versions]
-            for need, own in zip(needs, found)
-        ]
+                version = version_of(address)
+                if version in need.versions and version not in by_version and self._keep(need, address):
+                    by_version[version] = address
+        addresses = []
+        for need, by_version in zip(needs, given):
+            addresses.append([by_version.get(version) or self._choose(need, version) for version in need.versions])
+        return addresses
 
     def _pin(self, need: Need, address: int) -> int:
-        if not _is_usable(need, address) or not (
-            need.link.cidrs[version_of(address)].has(address) or _is_in_range(need, address)
-        ):
-            cidr = need.link.cidrs[version_of(address)].text
-            where = f"a host of {cidr}, the subnet of {need.link.key}" + (
-                "" if need.on_link else ", or in uplink.addresses"
-            )
-            raise InvalidValue(f"{need.pin}: {text_of(address)} must be {where}", object=text_of(address))
-        self._claim(need, address, f"{need.pin}: {text_of(address)}", "use another address")
+        """Give out an address that the options name."""
+        cidr = need.link.cidrs[version_of(address)]
+        if not _is_usable(need, address) or not (cidr.has(address) or _is_in_range(need, address)):
+            problem = f"{text_of(address)} must be a host of {cidr.text}, the subnet of {need.link.key}"
+            if not need.on_link:
+                problem += ", or in uplink.addresses"
+            raise InvalidValue(problem, option=need.pin, object=text_of(address))
+        self._claim(need, address, is_pinned=True)
         return address
 
     def _keep(self, need: Need, address: int) -> bool:
+        """Give out an address that an entry has, and return whether it still fits."""
         if not _is_usable(need, address) or not _is_in_range(need, address):
-            if need.is_bound:
-                remedy = f"restore its addresses, or set {need.pin}" + (
-                    "" if isinstance(need.link, Uplink) else "; to renumber a subnet, rename it"
-                )
-                raise InvalidValue(
-                    f"{need.key}: its address {text_of(address)} would change, since {need.link.key} no longer has it",
-                    remedy=remedy,
-                )
-            return False
+            if not need.is_bound:
+                return False
+            problem = f"its address {text_of(address)} would change, since {need.link.key} no longer has it"
+            remedy = f"restore its addresses, or set {need.pin}"
+            if not isinstance(need.link, Uplink):
+                remedy += "; to renumber a subnet, rename it"
+            raise InvalidValue(problem, option=need.key, remedy=remedy)
         other = self._holders.get(address)
         if other and not (other.shares and need.shares) and address in other.pinned:
             raise Conflict(
-                f"{other.pin}: {text_of(address)} is the address of {need.key}",
+                f"{text_of(address)} is the address of {need.key}",
+                option=other.pin,
                 remedy=f"use another one, or set {need.pin} too",
                 object=text_of(address),
             )
-        self._claim(need, address, f"{need.key}: its address {text_of(address)}", f"set {need.pin} to another one")
+        self._claim(need, address, is_pinned=False)
         return True
 
-    def _claim(self, need: Need, address: int, what: str, remedy: str) -> None:
+    def _claim(self, need: Need, address: int, is_pinned: bool) -> None:
+        """Record the holder of a pinned or kept address, and fail if something else has it."""
+        link = need.link
         other = self._holders.setdefault(address, need)
-        if address in need.link.gateways.values() and isinstance(need.link, Subnet) and need.link.isolated:
-            raise InvalidValue(
-                f"{what} is OVN's DHCP server in {need.link.key}",
-                remedy=f"{remedy}, or set {need.link.key}.gateway to it",
-                object=text_of(address),
-            )
-        if address in need.link.gateways.values():
-            raise InvalidValue(f"{what} is the gateway of {need.link.key}", remedy=remedy, object=text_of(address))
+        if address in link.gateways.values() and isinstance(link, Subnet) and link.isolated:
+            alternative = f", or set {link.key}.gateway to it"
+            raise _in_use(InvalidValue, need, address, is_pinned, f"is OVN's DHCP server in {link.key}", alternative)
+        if address in link.gateways.values():
+            raise _in_use(InvalidValue, need, address, is_pinned, f"is the gateway of {link.key}")
         if other is not need and not (other.shares and need.shares):
-            sharing = ", or write router to use the router's address" if need.shares and other.key == "uplink" else ""
-            raise InvalidValue(
-                f"{what} is also the address of {other.key}", remedy=f"{remedy}{sharing}", object=text_of(address)
-            )
+            can_share = need.shares and other.key == "uplink"
+            alternative = ", or write router to use the router's address" if can_share else ""
+            raise _in_use(InvalidValue, need, address, is_pinned, f"is also the address of {other.key}", alternative)
         if address not in self.existing and address in self._taken:
-            raise Conflict(f"{what} belongs to {self._taken[address]}", remedy=remedy, object=text_of(address))
+            raise _in_use(Conflict, need, address, is_pinned, f"belongs to {self._taken[address]}")
 
     def _choose(self, need: Need, version: int) -> int:
-        """Return the first free address from a start that depends only on the names, so that other changes rarely alter
-        a preview.
+        """Give out the first free address.
+
+        The search starts at a place that depends only on the names, so that other changes rarely alter a preview.
         """
-        ranges = [one for one in need.link.ranges if version_of(one.first) == version]
-        cidr = hosts(need.link.cidrs[version])
-        usable = (
-            [
-                SubnetRange(max(one.first, cidr.first), min(one.last, cidr.last), "")
-                for one in ranges
-                if one.overlaps(cidr)
-            ]
-            if need.on_link
-            else ranges
-        )
-        size = sum(one.last - one.first + 1 for one in usable)
-        start, taken = int.from_bytes(digest(self.network, need.key)[:16], "big"), self._taken
+        ranges = [part for part in need.link.ranges if version_of(part.first) == version]
+        usable = _clipped(ranges, hosts(need.link.cidrs[version])) if need.on_link else ranges
+        size = sum(part.last - part.first + 1 for part in usable)
+        start = int.from_bytes(digest(self.network, need.key)[:16], "big")
+        taken = self._taken
         for step in range(size):
             address = _at(usable, (start + step) % size)
-            is_used = (
-                address in self._holders or address in self.existing or address in taken or address in self.avoided
-            )
-            if not is_used and _is_usable(need, address):
+            if address in self._holders or address in self.existing or address in taken or address in self.avoided:
+                continue
+            if _is_usable(need, address):
                 self._holders[address] = need
                 return address
-        raise self._full(need, version, ranges, bool(size))
+        if size == 0:
+            problem = f"uplink.addresses has no address in {need.link.cidrs[version].text}"
+            raise Conflict(problem, option=need.key, remedy=f"add a range, or set {need.pin}")
+        texts = ", ".join(part.text for part in ranges)
+        remedy = self._remedy_if_full(need, version, ranges)
+        raise Conflict(f"the range {texts} of {need.link.key} is full", option=need.key, remedy=remedy, object=texts)
 
-    def _full(self, need: Need, version: int, ranges: list[SubnetRange], has_some: bool) -> Conflict:
+    def _remedy_if_full(self, need: Need, version: int, ranges: list[SubnetRange]) -> str:
         is_outside = isinstance(need.link, Uplink)
-        if not has_some:
-            return Conflict(
-                f"{need.key}: uplink.addresses has no address in {need.link.cidrs[version].text}",
-                remedy=f"add a range, or set {need.pin}",
-            )
-        texts = ", ".join(one.text for one in ranges)
-        remedy = (
-            "enlarge "
-            f"{need.link.key}.{'addresses' if is_outside or ranges[0].text != need.link.cidrs[version].text else 'cidr'}"
-        )
-        if any(address not in self._holders and any(one.has(address) for one in ranges) for address in self.existing):
-            remedy += ", or add the entry in a later run, since an address that this run frees is not reused at once"
-        elif is_outside and not need.on_link:
-            remedy += ", or share the router's address: " + (
-                "address: router" if need.shares else "forward instead of floating_ip"
-            )
-        return Conflict(f"{need.key}: the range {texts} of {need.link.key} is full", remedy=remedy, object=texts)
+        is_whole_subnet = not is_outside and ranges[0].text == need.link.cidrs[version].text
+        enlarge = f"enlarge {need.link.key}.{'cidr' if is_whole_subnet else 'addresses'}"
+        for freed in self.existing - self._holders.keys():
+            if any(part.has(freed) for part in ranges):
+                reason = "an address that this run frees is not reused at once"
+                return f"{enlarge}, or add the entry in a later run, since {reason}"
+        if is_outside and not need.on_link:
+            sharing = "address: router" if need.shares else "forward instead of floating_ip"
+            return f"{enlarge}, or share the router's address: {sharing}"
+        return enlarge
+
+
+def _in_use(
+    error: type[OvsdbError], need: Need, address: int, is_pinned: bool, problem: str, alternative: str = ""
+) -> OvsdbError:
+    """Return the error for an address that something else has.
+
+    :param problem: continues the address.
+    :param alternative: continues the usual remedy.
+    """
+    text = text_of(address)
+    if is_pinned:
+        return error(f"{text} {problem}", option=need.pin, remedy=f"use another address{alternative}", object=text)
+    remedy = f"set {need.pin} to another one{alternative}"
+    return error(f"its address {text} {problem}", option=need.key, remedy=remedy, object=text)
+
+
+def _clipped(ranges: list[SubnetRange], limits: SubnetRange) -> list[SubnetRange]:
+    """Return the parts of some ranges that are within another one."""
+    clipped = []
+    for part in ranges:
+        if part.overlaps(limits):
+            clipped.append(SubnetRange(max(part.first, limits.first), min(part.last, limits.last), ""))
+    return clipped
 
 
 def _at(ranges: list[SubnetRange], index: int) -> int:
-    for one in ranges:
-        if index <= one.last - one.first:
+    """Return the address at a position in consecutive ranges."""
+    for part in ranges:
+        if index <= part.last - part.first:
             break
-        index -= one.last - one.first + 1
-    return one.first + index
+        index -= part.last - part.first + 1
+    return part.first + index
 
 
 def _is_in_range(need: Need, address: int) -> bool:
-    return any(one.has(address) for one in need.link.ranges)
+    return any(part.has(address) for part in need.link.ranges)
 
 
 def _is_usable(need: Need, address: int) -> bool:
-    """Whether a host can have an address: it is neither the first or last one of the subnet, nor outside of it if it
-    must be on the link.
+    """Whether a host can have an address.
+
+    It cannot have the first or last one of the subnet, nor one outside of it if it must be on the link.
     """
     cidr = need.link.cidrs[version_of(address)]
     return hosts(cidr).has(address) or not (need.on_link or cidr.has(address))

@@ -1,24 +1,19 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Merge the option `document` into the rows of a network, and lead the places in messages back to the user's keys.
-
-Pure.
-"""
+"""The document of a network: the key from which each row was made, and the raw rows of the option `document`. Pure."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..._base.addresses import host, number_of
 from ..._ovn.values import listed
 from ..security_groups.text import Row
 
+PHYSICAL_SWITCH_KEY = "uplink.network"  # the key of the switch that networks share
 _WITH_ADDRESSES = ("addresses", "networks", "external_ip", "vips", "virtual-ip")
-_PATH = re.compile(r"(?<![\w.])[a-z_]+\[\d+\](?:\.[a-z_]+\[\d+\])*")
-_STEP = re.compile(r"([a-z_]+)\[(\d+)\]")
 
 
 class SourcedDocument:
@@ -26,8 +21,10 @@ class SourcedDocument:
 
     def __init__(self) -> None:
         self.document: dict[str, Any] = {}
+        # All of these have the id of a row's dictionary.
         self._keys: dict[int, str] = {}
-        self._extended: dict[int, list[str]] = {}  # the places in `document` that add to a row
+        self._additions: dict[int, list[str]] = {}  # the places in `document` that add to a row
+        self._raw_rows: set[int] = set()  # those that only `document` has
         self._with_raw_values: set[int] = set()
 
     def of(self, key: str, row: Row) -> Row:
@@ -44,11 +41,15 @@ class SourcedDocument:
         """Return the key of a row; it is empty for a row that is part of another one."""
         return self._keys.get(id(row), "")
 
+    def additions_to(self, row: Row) -> Sequence[str]:
+        """Return the places in `document` that add to a row."""
+        return self._additions.get(id(row), ())
+
     def generated(self, rows: Any) -> list[Row]:
         """Return those of some rows that were made from other keys than `document`."""
         if not isinstance(rows, list):
             return []
-        return [row for row in rows if self.key_of(row) and not self.key_of(row).startswith("document")]
+        return [row for row in rows if id(row) in self._keys and id(row) not in self._raw_rows]
 
     def has_raw_values(self, row: Row) -> bool:
         """Whether `document` gives a row more than its name and its ports."""
@@ -58,57 +59,61 @@ class SourcedDocument:
         """Add raw rows. One with the name of a row of the network adds to this row."""
         self._merge(self.document, raw, "document")
 
-    def _merge(self, own: dict[str, Any], raw: Mapping[str, Any], path: str) -> None:
+    def _merge(self, target: dict[str, Any], raw: Mapping[str, Any], path: str) -> None:
         for option, value in raw.items():
-            old = own.get(option)
-            if isinstance(value, list) and all(isinstance(one, dict) for one in value):
-                rows = own[option] = [*listed(old)]
-                named = {row.get("name"): row for row in rows if isinstance(row, dict) and row.get("name")}
-                for index, row in enumerate(value):
-                    where = f"{path}.{option}[{index}]"
-                    same = named.get(str(row.get("name")))
-                    if same is None:
-                        same = self.of(where, {})
-                        rows.append(same)
-                    else:
-                        self._extended.setdefault(id(same), []).append(where)
-                    if row.keys() - {"name", "ports"}:
-                        self._with_raw_values.add(id(same))
-                    self._merge(same, row, where)
-            elif isinstance(old, dict) and isinstance(value, dict):
-                own[option] = {**old, **value}
-            elif isinstance(old, list) and value is not None:
-                own[option] = [*old, *(one for one in listed(value) if one not in old)]
-            elif value is not None or old is None:
-                own[option] = value
+            old = target.get(option)
+            if isinstance(value, list) and all(isinstance(entry, dict) for entry in value):
+                target[option] = self._merged_rows(listed(old), value, f"{path}.{option}")
+            else:
+                target[option] = _merged_value(old, value)
 
-    def in_keys(self, text: str) -> str:
-        """Return a message with the user's keys in place of the paths of rows."""
-        return _PATH.sub(self._key, text)
-
-    def _key(self, path: re.Match[str]) -> str:
-        row: Any = self.document
-        found = path[0]
-        for option, index in _STEP.findall(path[0]):
-            rows = row.get(option) if isinstance(row, dict) else None
-            if not isinstance(rows, list) or int(index) >= len(rows):
-                break
-            row = rows[int(index)]
-            found = " with ".join([self._keys.get(id(row), found), *self._extended.get(id(row), ())])
-        return found
+    def _merged_rows(self, rows: list[Any], raw_rows: list[Row], path: str) -> list[Any]:
+        by_name = {row["name"]: row for row in rows if isinstance(row, dict) and row.get("name")}
+        for index, raw_row in enumerate(raw_rows):
+            place = f"{path}[{index}]"
+            row = by_name.get(str(raw_row.get("name")))
+            if row is None:
+                row = self.of(place, {})
+                self._raw_rows.add(id(row))
+                rows.append(row)
+            else:
+                self._additions.setdefault(id(row), []).append(place)
+            if raw_row.keys() - {"name", "ports"}:
+                self._with_raw_values.add(id(row))
+            self._merge(row, raw_row, place)
+        return rows
 
 
-def raw_addresses(raw: Any, wanted: bool = False) -> Iterator[int]:
+def _merged_value(old: Any, raw: Any) -> Any:
+    """Return the value of a column: raw values add to maps and lists, and replace others."""
+    if raw is None:
+        return old
+    if isinstance(old, dict) and isinstance(raw, dict):
+        return {**old, **raw}
+    if isinstance(old, list):
+        return old + [entry for entry in listed(raw) if entry not in old]
+    return raw
+
+
+def raw_addresses(raw: Any) -> Iterator[int]:
     """Return the IP addresses that raw rows give to ports, routers and load balancers."""
-    if isinstance(raw, Mapping):
+    if isinstance(raw, list):
+        for row in raw:
+            yield from raw_addresses(row)
+    elif isinstance(raw, Mapping):
         for option, value in raw.items():
-            yield from (
-                raw_addresses(option if wanted else value, wanted or option in _WITH_ADDRESSES)
-                if option != "address_sets"
-                else ()
-            )
-    elif isinstance(raw, list):
-        for one in raw:
-            yield from raw_addresses(one, wanted)
-    elif wanted and isinstance(raw, str):
-        yield from filter(None, (number_of(host(word)) for word in raw.split()))
+            if option in _WITH_ADDRESSES:
+                yield from _addresses_in(value)
+            elif option != "address_sets":
+                yield from raw_addresses(value)
+
+
+def _addresses_in(value: Any) -> Iterator[int]:
+    """Return the IP addresses in a text, in a list, or in the keys of a map."""
+    if isinstance(value, (list, Mapping)):
+        for entry in value:
+            yield from _addresses_in(entry)
+    elif isinstance(value, str):
+        for word in value.split():
+            if address := number_of(host(word)):
+                yield address

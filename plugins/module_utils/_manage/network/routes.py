@@ -32,7 +32,9 @@ class Route(NamedTuple):
 
 def routes_of(router: RouterRows) -> list[Route]:
     """Return the subnets of the ports, and then the static routes to destinations, sorted."""
-    connected = [Route(cidr, str(port.get("name"))) for port in router.ports for cidr in _cidrs(port.get("networks"))]
+    connected = []
+    for row in router.ports:
+        connected += [Route(cidr, str(row.get("name"))) for cidr in _cidrs(row.get("networks"))]
     static = []
     for row in router.static_routes:
         port = row.get("output_port") or _port_towards(number_of(str(row.get("nexthop"))), connected)

@@ -37,7 +37,8 @@ class RuleLimits(NamedTuple):
 
 def widenings(old: Iterable[Row], new: Iterable[Row]) -> Iterator[str]:
     """Describe how the new ACLs of a group allow more than those that they replace."""
-    before, after = _identities(old), _identities(new)
+    before = _identities(old)
+    after = _identities(new)
     removed = {_rule(*acl) for acl in before - after}
     for added in {_rule(*acl) for acl in after - before} - removed:
         for replaced in removed:
@@ -75,6 +76,10 @@ def _differences(old: RuleLimits, new: RuleLimits) -> Iterator[str]:
         yield "now all addresses"
     elif old.has_family and not new.has_family and not new.peers:
         yield "now both IP versions"
+    yield from _wider_subnets(old, new)
+
+
+def _wider_subnets(old: RuleLimits, new: RuleLimits) -> Iterator[str]:
     for wide in _cidrs(new.peers - old.peers):
         for narrow in _cidrs(old.peers - new.peers):
             if wide.has(narrow.first) and wide.has(narrow.last):

@@ -21,26 +21,31 @@ _NEVER = [*filter(None, map(subnet_of, ("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3
 def unknown(wrong: Any, known: Collection[str]) -> str:
     """Return the remedy for an unknown name."""
     near = difflib.get_close_matches(str(wrong), [*known][:1000], 1)
-    return f"did you mean {near[0]}?" if near else f"use one of {', '.join([*known][:20])}" if known else "add it"
+    if near:
+        return f"did you mean {near[0]}?"
+    if known:
+        return f"use one of {', '.join([*known][:20])}"
+    return "add it"
 
 
 def name(value: Any, place: str) -> str:
     """Return a name, which becomes part of the names of rows and of DNS names."""
-    found = text(value, place)
-    if not _NAME.fullmatch(found):
+    written = text(value, place)
+    if not _NAME.fullmatch(written):
         raise InvalidPolicy(
-            f"{place}: {excerpt(value)} is not a valid name; use letters, digits, hyphens, underscores and dots, "
-            "as in a host name"
+            f"{excerpt(value)} is not a valid name",
+            option=place,
+            remedy="use letters, digits, hyphens, underscores and dots, as in a host name",
         )
-    return found
+    return written
 
 
 def reference(value: Any, known: Collection[str], place: str, section: str) -> str:
     """Return the name of an entry of another key."""
-    found = text(value, place)
-    if found not in known:
-        raise InvalidPolicy(f"{place}: {excerpt(value)} is not in {section}; {unknown(found, known)}")
-    return found
+    written = text(value, place)
+    if written not in known:
+        raise InvalidPolicy(f"{excerpt(value)} is not in {section}", option=place, remedy=unknown(written, known))
+    return written
 
 
 def references(given: Any, known: Collection[str], place: str, section: str) -> list[str]:
@@ -61,78 +66,81 @@ def vlan(value: Any, place: str) -> int:
 
 def mac(value: Any, place: str) -> str:
     """Return the MAC address of one interface."""
-    found = parse_entry(value.replace("-", ":")).mac if isinstance(value, str) and " " not in value else None
-    if not found or int(found[:2], 16) & 1 or found == "00:00:00:00:00:00":
+    parsed = parse_entry(value.replace("-", ":")).mac if isinstance(value, str) and " " not in value else None
+    if not parsed or int(parsed[:2], 16) & 1 or parsed == "00:00:00:00:00:00":
         raise InvalidPolicy(
-            f"{place}: {excerpt(value)} is not a valid unicast MAC address; write it in quotes, "
-            'such as "02:00:00:00:01:11"'
+            f"{excerpt(value)} is not a valid unicast MAC address",
+            option=place,
+            remedy='write it in quotes, such as "02:00:00:00:01:11"',
         )
-    return found
+    return parsed
 
 
 def address(value: Any, place: str) -> int:
     """Return an IP address. A prefix length is ignored, since address managers such as NetBox append one."""
-    found = number_of(value) if isinstance(value, str) and ("/" not in value or subnet_of(value)) else None
-    if found is None:
-        raise InvalidPolicy(f"{place}: {excerpt(value)} is not a valid IP address")
-    return found
+    parsed = number_of(value) if isinstance(value, str) and ("/" not in value or subnet_of(value)) else None
+    if parsed is None:
+        raise InvalidPolicy(f"{excerpt(value)} is not a valid IP address", option=place)
+    return parsed
 
 
 def addresses(given: Any, place: str) -> list[int]:
     """Return at most one address for each IP version, IPv4 first."""
-    found = sorted(address(value, place) for value in listed(given))
-    expect(len({*map(version_of, found)}) == len(found), place, "must have at most one IPv4 and one IPv6 address")
-    return found
+    parsed = sorted(address(value, place) for value in listed(given))
+    expect(len({*map(version_of, parsed)}) == len(parsed), place, "must have at most one IPv4 and one IPv6 address")
+    return parsed
 
 
 def interfaces(given: Any, place: str, example: str) -> dict[int, tuple[int, SubnetRange]]:
     """Return addresses with their subnets, by IP version."""
-    found: dict[int, tuple[int, SubnetRange]] = {}
+    by_version: dict[int, tuple[int, SubnetRange]] = {}
     for value in listed(given):
         cidr = subnet_of(value) if isinstance(value, str) and "/" in value else None
         if cidr is None:
             raise InvalidPolicy(
-                f"{place}: {excerpt(value)} is not a valid address with a prefix length, such as {example}"
+                f"{excerpt(value)} is not a valid address with a prefix length, such as {example}", option=place
             )
         expect(
             not any(map(cidr.overlaps, _NEVER)),
             place,
-            f"{value} has addresses that a host cannot use; use another subnet",
+            f"{value} has addresses that a host cannot use",
+            "use another subnet",
         )
-        expect(version_of(cidr.first) not in found, place, "must have at most one IPv4 and one IPv6 subnet")
-        found[version_of(cidr.first)] = address(value, place), cidr
-    return dict(sorted(found.items()))
+        expect(version_of(cidr.first) not in by_version, place, "must have at most one IPv4 and one IPv6 subnet")
+        by_version[version_of(cidr.first)] = address(value, place), cidr
+    return dict(sorted(by_version.items()))
 
 
 def hosts(cidr: SubnetRange) -> SubnetRange:
     """Return the addresses of a subnet that hosts can have."""
-    return (
-        cidr if cidr.last - cidr.first < 2 else SubnetRange(cidr.first + 1, cidr.last - (cidr.first < IPV6), cidr.text)
-    )
+    if cidr.last - cidr.first < 2:
+        return cidr
+    last = cidr.last - 1 if cidr.first < IPV6 else cidr.last  # only IPv4 has a broadcast address
+    return SubnetRange(cidr.first + 1, last, cidr.text)
 
 
 def ranges(given: Any, place: str) -> list[SubnetRange]:
     """Return the ranges of addresses, sorted. Each is written as FIRST-LAST, as one address or as a subnet."""
-    found = []
-    for value in listed(given):
-        ends = (
-            [address(end.strip(), place) for end in value.split("-", 1)]
-            if isinstance(value, str)
-            else [address(value, place)]
-        )
-        expect(
-            ends == sorted(ends) and len({*map(version_of, ends)}) == 1,
-            place,
-            f"{value} must be a range from a lower to a higher address",
-        )
-        cidr = subnet_of(value) if len(ends) == 1 and "/" in value else None
-        expect(
-            not cidr or cidr.first == ends[0],
-            place,
-            f"{value} is an address with a prefix length; write {text_of(ends[0])} or {cidr and cidr.text}",
-        )
-        found.append(cidr or SubnetRange(ends[0], ends[-1], "-".join(map(text_of, ends))))
-    return sorted(found)
+    return sorted(_range(value, place) for value in listed(given))
+
+
+def _range(value: Any, place: str) -> SubnetRange:
+    if isinstance(value, str) and "-" in value:
+        first, last = (address(end.strip(), place) for end in value.split("-", 1))
+        is_ascending = first <= last and version_of(first) == version_of(last)
+        expect(is_ascending, place, f"{value} must be a range from a lower to a higher address")
+        return SubnetRange(first, last, f"{text_of(first)}-{text_of(last)}")
+    first = address(value.strip() if isinstance(value, str) else value, place)
+    cidr = subnet_of(value) if "/" in value else None
+    if not cidr:
+        return SubnetRange(first, first, text_of(first))
+    expect(
+        cidr.first == first,
+        place,
+        f"{value} is an address with a prefix length",
+        f"write {text_of(first)} or {cidr.text}",
+    )
+    return cidr
 
 
 def ports(given: Any, place: str) -> list[int]:
@@ -148,16 +156,19 @@ def port_pairs(outer: list[int], inner: list[int], inner_place: str) -> list[tup
     expect(
         len(inner) in (0, 1, len(outer)), inner_place, f"must be one port, or as many as the {len(outer)} outside ports"
     )
-    return [*zip(outer, inner * len(outer) or outer)]
+    if len(inner) == 1:
+        return [(port, inner[0]) for port in outer]
+    return list(zip(outer, inner or outer))
 
 
 def port_map(pairs: list[tuple[int, int]], place: str) -> dict[int, int]:
     """Return the inner port of each outside port."""
-    found: dict[int, int] = {}
+    inner_ports: dict[int, int] = {}
     for outer, inner in pairs:
         expect(
-            found.setdefault(outer, inner) == inner,
+            inner_ports.setdefault(outer, inner) == inner,
             place,
-            f"the port {outer} leads to both {found[outer]} and {inner}; remove one of them",
+            f"the port {outer} leads to both {inner_ports[outer]} and {inner}",
+            "remove one of them",
         )
-    return found
+    return inner_ports

@@ -53,7 +53,7 @@ class Surroundings(NamedTuple):
 
     def outside_versions(self, subnets: Iterable[Subnet], place: str) -> list[int]:
         """Return the IP versions in which hosts outside can reach all of these subnets."""
-        expect(self.has_uplink, place, "needs an address outside, but the network has no uplink; add one")
+        expect(self.has_uplink, place, "needs an address outside, but the network has no uplink", "add one")
         versions = [*readable(self.uplink).cidrs]
         for subnet in subnets:
             expect(
@@ -83,11 +83,11 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
     groups = entry.read("groups", surroundings.named_groups)
     entry.warn_without_value("groups", "the workload is not filtered", "name its security groups, or write []")
     floating = entry.read("floating_ip", partial(_floating, subnet, surroundings)) or _Floating([], [])
-    forwarded = entry.read("forward", _forwarded_ports) or {}
+    forwarded = entry.read("forward", _forwarded_ports)
     pinned = entry.read("address", partial(_pinned_in_subnet, subnet))
     mac = entry.read("mac", values.mac)
     port = entry.read("port", values.name)
-    chassis = entry.read("chassis", lambda given, place: ",".join(text(one, place) for one in listed(given)))
+    chassis = entry.read("chassis", _requested_chassis)
     permitted = entry.read("port_security", _permitted) if entry.has("port_security") else []
     on_demand = entry.read("on_demand", flag)
     was = entry.read("was", values.name)
@@ -107,27 +107,41 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
         on_demand=on_demand or False,
         was=was,
     )
-    place = entry.place_of("forward")
-    forwards = [
-        Balancer(
-            f"{name}-{protocol}",
-            place,
-            protocol,
-            ports,
-            [workload],
-            surroundings.outside_versions([subnet], place),
-            is_forward=True,
+    if not forwarded:
+        return workload, []
+    return workload, _forwards(workload, forwarded, surroundings, entry.place_of("forward"))
+
+
+def _forwards(
+    workload: Workload, forwarded: Mapping[str, dict[int, int]], surroundings: Surroundings, place: str
+) -> list[Balancer]:
+    """Return a load balancer at the router's addresses for each protocol with forwarded ports."""
+    forwards = []
+    for protocol, ports in forwarded.items():
+        forwards.append(
+            Balancer(
+                name=f"{workload.name}-{protocol}",
+                key=place,
+                protocol=protocol,
+                ports=ports,
+                backends=[workload],
+                versions=surroundings.outside_versions([workload.subnet], place),
+                is_forward=True,
+            )
         )
-        for protocol, ports in forwarded.items()
-    ]
-    return workload, forwards
+    return forwards
+
+
+def _requested_chassis(given: Any, place: str) -> str:
+    return ",".join(text(name, place) for name in listed(given))
 
 
 def _single_subnet(surroundings: Surroundings, given: Any, place: str) -> Subnet:
     expect(
         not isinstance(given, list),
         place,
-        "must be one subnet, not a list; for a machine with several interfaces, add a workload for each of them",
+        "must be one subnet, not a list",
+        "for a machine with several interfaces, add a workload for each of them",
     )
     return surroundings.subnet(given, place)
 
@@ -177,7 +191,7 @@ def _permitted(given: Any, place: str) -> Optional[list[str]]:
         cidr = subnet_of(value) if isinstance(value, str) else None
         if cidr is None:
             raise InvalidPolicy(
-                f"{place}: {excerpt(value)} must be false, or further IP addresses or subnets of the workload"
+                f"{excerpt(value)} must be false, or further IP addresses or subnets of the workload", option=place
             )
         permitted.append(cidr.text if "/" in value else text_of(cidr.first))
     return permitted
@@ -233,18 +247,19 @@ def read_balancer(
     if is_checked is None:
         is_checked = protocol != "sctp"
     expect(
-        not is_checked or protocol != "sctp", f"{place}.health_check", "OVN has no health checks for SCTP; remove it"
+        not is_checked or protocol != "sctp", f"{place}.health_check", "OVN has no health checks for SCTP", "remove it"
     )
-    homes = [*{backend.subnet.name: backend.subnet for backend in backends.workloads}.values()]
+    backend_subnets = {backend.subnet.name: backend.subnet for backend in backends.workloads}.values()
     link: Optional[Link]
     if entry.has("subnet"):
         expect(
             address != "router",
             f"{place}.address",
-            "router is the address of the router in the uplink; remove it or subnet",
+            "router is the address of the router in the uplink",
+            "remove it or subnet",
         )
         link = subnet
-        versions = _inside_versions(readable(subnet), homes, place)
+        versions = _inside_versions(readable(subnet), backend_subnets, place)
     else:
         expect(
             surroundings.has_uplink,
@@ -252,22 +267,20 @@ def read_balancer(
             "needs subnet for an address inside of the network, or an uplink for one outside",
         )
         link = None if address == "router" else surroundings.uplink
-        versions = surroundings.outside_versions(homes, place)
-    pinned = (
-        []
-        if address in ("auto", "router")
-        else _pinned(address, versions, f"{place}.address", f"{link and link.key} and all backends")
-    )
+        versions = surroundings.outside_versions(backend_subnets, place)
+    pinned = []
+    if address not in ("auto", "router"):
+        pinned = _pinned(address, versions, f"{place}.address", f"{link and link.key} and all backends")
     return Balancer(
-        name,
-        place,
-        protocol,
-        ports,
-        backends.workloads,
-        [*map(version_of, pinned)] or versions,
-        link,
-        tuple(pinned),
-        is_checked,
+        name=name,
+        key=place,
+        protocol=protocol,
+        ports=ports,
+        backends=backends.workloads,
+        versions=[*map(version_of, pinned)] or versions,
+        link=link,
+        pinned=tuple(pinned),
+        health_check=is_checked,
         was=was,
     )
 
@@ -283,26 +296,27 @@ def _backends(
         raise AlreadyReported
     expect(entry.has("group") or entry.has("workloads"), place, "needs group or workloads")
     if groups:
-        names.update(
-            name for name, workload in workloads.items() if workload and not groups.isdisjoint(workload.groups)
-        )
+        for name, workload in workloads.items():
+            if workload and not groups.isdisjoint(workload.groups):
+                names.add(name)
     return _Backends([readable(workloads[name]) for name in sorted(names)], ports or [])
 
 
-def _inside_versions(own: Subnet, homes: Iterable[Subnet], place: str) -> list[int]:
+def _inside_versions(inside: Subnet, backend_subnets: Iterable[Subnet], place: str) -> list[int]:
     """Return the IP versions of a load balancer with addresses in a subnet."""
     expect(
-        not own.segment,
+        not inside.segment,
         f"{place}.subnet",
-        f"{own.key} is physical, so no router answers for an address there; use another subnet",
+        f"{inside.key} is physical, so no router answers for an address there",
+        "use another subnet",
     )
-    versions = [*own.cidrs]
-    for subnet in homes:
+    versions = [*inside.cidrs]
+    for subnet in backend_subnets:
         expect(
-            subnet is own or (subnet.at_router and own.at_router),
+            subnet is inside or (subnet.at_router and inside.at_router),
             f"{place}.to",
-            f"{own.key} does not reach the backends in {subnet.key}",
+            f"{inside.key} does not reach the backends in {subnet.key}",
         )
         versions = [version for version in versions if version in subnet.cidrs]
-        expect(bool(versions), f"{place}.to", f"{subnet.key} has no IP version in common with {own.key}")
+        expect(bool(versions), f"{place}.to", f"{subnet.key} has no IP version in common with {inside.key}")
     return versions

@@ -19,32 +19,33 @@ class AlreadyReported(Exception):
 
 
 class Mistakes:
-    """The mistakes so far. Each begins with its place."""
+    """The mistakes so far, each with its option, problem and remedy."""
 
     def __init__(self) -> None:
-        self.messages: list[str] = []
+        self.errors: list[InvalidPolicy] = []
 
-    def add(self, message: str) -> None:
+    def add(self, place: str, problem: str, remedy: Optional[str] = None) -> None:
         """Record a mistake."""
-        self.messages.append(message)
+        self.errors.append(InvalidPolicy(problem, option=place, remedy=remedy))
 
     def attempt(self, read: Callable[..., T], *arguments: Any) -> Optional[T]:
         """Return the result of a reader, or record its mistake and return `None`."""
         try:
             return read(*arguments)
         except InvalidPolicy as e:
-            self.add(str(e))
+            self.errors.append(e.with_traceback(None))  # there can be one for each of 100,000 workloads
         except AlreadyReported:
             pass
         return None
 
     def raise_if_any(self) -> None:
-        """Raise an InvalidPolicy with a line for each mistake."""
-        messages = [*dict.fromkeys(self.messages)]
+        """Raise the only mistake, or an InvalidPolicy with a line for each."""
+        messages = list(dict.fromkeys(map(str, self.errors)))
+        if not messages:
+            return
         if len(messages) == 1:
-            raise InvalidPolicy(messages[0])
-        if messages:
-            lines = [f"{len(messages):,} errors:", *messages[:SHOWN]]
-            if len(messages) > SHOWN:
-                lines.append(f"and {len(messages) - SHOWN:,} more")
-            raise InvalidPolicy("\n".join(lines))
+            raise self.errors[0]
+        lines = [f"{len(messages):,} errors:", *messages[:SHOWN]]
+        if len(messages) > SHOWN:
+            lines.append(f"and {len(messages) - SHOWN:,} more")
+        raise InvalidPolicy("\n".join(lines))

@@ -30,8 +30,8 @@ class Notices:
     def texts(self) -> list[str]:
         """Return a notice for each reason."""
         kinds = ", ".join(f"{count} {kind}" for kind, count in sorted(self._kinds.items()))
-        found = [f"not applied, since the filter does not support them: {kinds}"] if kinds else []
+        texts = [f"not applied, since the filter does not support them: {kinds}"] if kinds else []
         for reason, titles in self._titles.items():
             more = f" and {len(titles) - _SHOWN} more" if len(titles) > _SHOWN else ""
-            found.append(f"{reason}: {', '.join(titles[:_SHOWN])}{more}")
-        return [*map(printable, found)]
+            texts.append(f"{reason}: {', '.join(titles[:_SHOWN])}{more}")
+        return [*map(printable, texts)]

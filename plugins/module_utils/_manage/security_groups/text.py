@@ -12,7 +12,8 @@ from typing import Any
 
 Row = dict[str, Any]
 
-ALLOW, DROP = 1002, 1001
+ALLOW = 1002
+DROP = 1001
 # Without these packets, a port could not get an address and find its neighbors. They are never part of a connection.
 _NEEDED = {
     "from-lport": "(nd || nd_rs || (udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547))",
@@ -22,9 +23,7 @@ _PORT = {"from-lport": "inport", "to-lport": "outport"}
 
 
 def port_group_name(text: str) -> str:
-    """Return a text as match expressions allow it in names of port groups: with letters, digits, dots and underscores
-    only.
-    """
+    """Return a text with only the characters that a match allows in the name of a port group."""
     return re.sub("[^A-Za-z0-9_.]", "_", text)
 
 

@@ -10,7 +10,7 @@ OVN then drops the rest of these connections. Pure.
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from itertools import product
 from typing import Any, NamedTuple
 
@@ -34,54 +34,59 @@ class Traffic(NamedTuple):
     peers: tuple[Any, ...]
 
 
-def check_tracking(members: Mapping[str, Sequence[str]], rules: Iterable[Traffic], notices: Notices) -> None:
+def check_tracking(members: Mapping[str, Sequence[str]], rules: Sequence[Traffic], notices: Notices) -> None:
     """Refuse rules of one port that take packets from each other.
 
     If that depends on the members of a group, add a notice.
 
     :param members: the ports of each group.
     """
-    known = [*rules]
-    untracked = [rule for rule in known if not rule.tracked]
-    for one, other in product(untracked, [rule for rule in known if rule.tracked] if untracked else []):
-        shared = [port for port in members[one.group] if port in set(members[other.group])]
-        if not shared or not _same_packets(one, other):
-            continue
-        groups = f"{one.group} and {other.group}" if one.group != other.group else one.group
-        if _same_peers(one.peers, other.peers):
-            raise InvalidPolicy(
-                f"security group {groups}: port {shared[0]} has rules with stateful=false and others for the same "
-                "packets, so replies would be dropped; set stateful to the same value in all rules for these packets"
-            )
-        if any(isinstance(peer, dict) for peer in (*one.peers, *other.peers)):
-            notices.add("rules with stateful=false and others drop replies if they apply to the same addresses", groups)
+    untracked_rules = [rule for rule in rules if not rule.tracked]
+    tracked_rules = [rule for rule in rules if rule.tracked]
+    for untracked, tracked in product(untracked_rules, tracked_rules):
+        tracked_ports = set(members[tracked.group])
+        shared_ports = [port for port in members[untracked.group] if port in tracked_ports]
+        if shared_ports and _same_packets(untracked, tracked):
+            _check_peers(untracked, tracked, shared_ports[0], notices)
 
 
-def _same_packets(one: Traffic, other: Traffic) -> bool:
+def _check_peers(untracked: Traffic, tracked: Traffic, port: str, notices: Notices) -> None:
+    """Refuse two rules of a port for the same packets if they have an address in common."""
+    groups = tracked.group if untracked.group == tracked.group else f"{untracked.group} and {tracked.group}"
+    if _same_peers(untracked.peers, tracked.peers):
+        raise InvalidPolicy(
+            f"port {port} has rules with stateful=false and others for the same packets, so replies would be dropped",
+            option=f"security group {groups}",
+            remedy="set stateful to the same value in all rules for these packets",
+        )
+    if any(isinstance(peer, dict) for peer in (*untracked.peers, *tracked.peers)):
+        notices.add("rules with stateful=false and others drop replies if they apply to the same addresses", groups)
+
+
+def _same_packets(untracked: Traffic, tracked: Traffic) -> bool:
     """Whether the untracked rule takes requests or replies of the tracked one, for some addresses."""
-    if not set(one.versions) & set(other.versions) or (
-        "any" not in (one.protocol, other.protocol) and one.protocol != other.protocol
-    ):
+    if set(untracked.versions).isdisjoint(tracked.versions):
         return False
-    if one.incoming != other.incoming:
-        return not one.ports  # the destination port of a reply is that of the client
-    return (
-        not one.ports
-        or not other.ports
-        or any(first <= end and start <= last for (first, last), (start, end) in product(one.ports, other.ports))
-    )
-
-
-def _same_peers(one: tuple[Any, ...], other: tuple[Any, ...]) -> bool:
-    """Whether two rules certainly have an address in common."""
-    if not one or not other:
+    if "any" not in (untracked.protocol, tracked.protocol) and untracked.protocol != tracked.protocol:
+        return False
+    if untracked.incoming != tracked.incoming:
+        return not untracked.ports  # the destination port of a reply is that of the client
+    if not untracked.ports or not tracked.ports:
         return True
-    for first, second in product(one, other):
-        if isinstance(first, dict) or isinstance(second, dict):
-            if first == second:
-                return True
-        else:
-            networks = [ipaddress.ip_network(str(peer), strict=False) for peer in (first, second)]
-            if networks[0].version == networks[1].version and networks[0].overlaps(networks[1]):
-                return True
-    return False
+    pairs = product(untracked.ports, tracked.ports)
+    return any(first <= other_last and other_first <= last for (first, last), (other_first, other_last) in pairs)
+
+
+def _same_peers(peers: tuple[Any, ...], other_peers: tuple[Any, ...]) -> bool:
+    """Whether two rules certainly have an address in common."""
+    if not peers or not other_peers:
+        return True
+    return any(_overlap(peer, other) for peer, other in product(peers, other_peers))
+
+
+def _overlap(peer: Any, other: Any) -> bool:
+    if isinstance(peer, dict) or isinstance(other, dict):
+        return bool(peer == other)
+    network = ipaddress.ip_network(str(peer), strict=False)
+    other_network = ipaddress.ip_network(str(other), strict=False)
+    return network.version == other_network.version and network.overlaps(other_network)

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence, Set
 
 from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client
@@ -18,27 +18,35 @@ from .document import Node
 _LARGE = 500
 
 
-def address_warnings(client: Client, roots: Iterable[Node], operations: Iterable[Operation]) -> AddressWarnings:
+def address_warnings(client: Client, roots: Sequence[Node], operations: Iterable[Operation]) -> AddressWarnings:
     """Return the warnings for a planned document."""
-    known: dict[str, Table] = {}
-    level = [[root] for root in roots]
-    bare = set()  # the switches of which the document has no addresses, but only ACLs, for instance
-    while level:
-        nodes = level.pop()  # of one table
-        table = nodes[0].kind.entity.table
-        if table in COLUMNS:
-            known.setdefault(table, {}).update({node.row.uuid: node.row.values for node in nodes if node.row})
-        if table not in COLUMNS or nodes[0].parent:
+    known: dict[str, Table] = {}  # the existing rows of the document
+    bare_switches = set()
+    for root in reversed(roots):
+        if root.kind.entity.table not in COLUMNS:
             continue
-        (root,) = nodes
-        level += [below for below in root.branches.values() if below]
-        if (
-            table == SWITCH
-            and root.row
-            and "other_config" not in root.desired.columns
-            and all(branch.column != "ports" for branch in root.branches)
-        ):
-            bare.add(root.row.uuid)
+        _add_existing(known, [root])
+        for below in reversed(root.branches.values()):
+            if below and below[0].kind.entity.table in COLUMNS:
+                _add_existing(known, below)
+        if root.row and _is_switch_without_addresses(root):
+            bare_switches.add(root.row.uuid)
     known = {table: rows for table, rows in known.items() if rows}
-    listed = {table: rows.keys() - bare if table == SWITCH else rows.keys() for table, rows in known.items()}
-    return contradictions(client, operations, listed, known if sum(map(len, known.values())) > _LARGE else None)
+    listed: dict[str, Set[str]] = {table: rows.keys() for table, rows in known.items()}
+    if SWITCH in listed:
+        listed[SWITCH] -= bare_switches
+    is_large = sum(map(len, known.values())) > _LARGE
+    return contradictions(client, operations, listed, known if is_large else None)
+
+
+def _add_existing(known: dict[str, Table], nodes: list[Node]) -> None:
+    """Add the existing rows of some nodes of one table."""
+    rows = known.setdefault(nodes[0].kind.entity.table, {})
+    rows.update({node.row.uuid: node.row.values for node in nodes if node.row})
+
+
+def _is_switch_without_addresses(node: Node) -> bool:
+    """Whether the document has neither the subnet nor the ports of a switch, but only its ACLs, for instance."""
+    if node.kind.entity.table != SWITCH or "other_config" in node.desired.columns:
+        return False
+    return all(branch.column != "ports" for branch in node.branches)

@@ -5,59 +5,78 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from functools import cache
-from typing import Any
+from typing import Any, Optional
 
+from ..._base.errors import SchemaMismatch
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.match.task import Matches
+from ..._ovn.match.task import Matches, matches_in
 from ..._ovn.tables.needs import NEEDS
 from ..rows.advice import spaces, summary
 from ..rows.typed import FromNumber
-from .document import Node
+from .document import Node, walk
 from .kinds import Kind
-from .unsupported import doubt_fields
+from .noncanonical import SuspectValue
+
+_MEMBERS = {"Address_Set": "addresses", "Port_Group": "ports"}  # the column with the members, by table
+_STRING = re.compile('"[^"]*"')
 
 
 def document_advice(roots: Iterable[Node], schema: Schema) -> list[str]:
     """Return the warnings for all rows of a document that has been applied."""
-    own = [node for root in roots for node in root.walk() if not node.settled and node.child is None]
-    invisible = [text for node in own if node.row is None for text in spaces(node.desired, f"{node.path}.name")]
-    return [
-        *_numbers(own),
-        *invisible,
-        *summary(((node.path, node.desired, _afterwards(node)) for node in own), schema),
-    ]
+    unsettled = [node for node in walk(roots) if not node.settled and node.child is None]
+    new = [node for node in unsettled if node.row is None]
+    warnings = list(_names_read_as_numbers(new))
+    for node in new:
+        warnings += spaces(node.desired, f"{node.path}.name")
+    warnings += summary(((node.path, node.desired, _afterwards(node)) for node in unsettled), schema)
+    return warnings
 
 
-def match_warnings(client: Client, rows: list[Node], matches: Matches) -> list[str]:
+def match_warnings(client: Client, roots: list[Node], matches: Matches) -> list[str]:
     """Check the match expressions against the server's release, and return warnings about the rows that they name."""
-    doubt_fields(rows, matches.unsupported(client.schema))
-    own = {(row.kind.entity.table, name) for root in rows for row in root.walk() for name in row.names}
-    lists = {"Address_Set": "addresses", "Port_Group": "ports"}
-    named = [(row, lists[row.kind.entity.table]) for row in rows if row.kind.entity.table in lists]
-    members = {
-        (row.kind.entity.table, row.label): row.desired.columns[option]
-        for row, option in named
-        if option in row.desired.columns
-    }
-    return matches.warnings(client, own, members)
+    for error in matches.unsupported(client.schema):
+        _suspect_matches_with_field(roots, error)
+    names = set()
+    for node in walk(roots):
+        for name in node.names:
+            names.add((node.kind.entity.table, name))
+    members = {}
+    for root in roots:
+        table = root.kind.entity.table
+        if table in _MEMBERS and _MEMBERS[table] in root.desired.columns:
+            members[table, root.label] = root.desired.columns[_MEMBERS[table]]
+    return matches.warnings(client, names, members)
 
 
-def _numbers(nodes: list[Node]) -> Iterator[str]:
+def _suspect_matches_with_field(roots: list[Node], error: SchemaMismatch) -> None:
+    """Make each match with a field that the server lacks a suspect, so that only an existing row can have it."""
+    field = re.compile(rf"(?<![\w.]){re.escape(error.object or '')}(?![\w.])")
+    for node in walk(roots):
+        for option, column in node.kind.options.items():
+            for key, text in matches_in(column, node.desired.columns.get(column.name) or {}):
+                if text and field.search(_STRING.sub("", text)):
+                    suspect = SuspectValue(option, error.explanation, column.name, text, key or None, written_key=key)
+                    node.suspects = [*node.suspects, suspect]
+
+
+def _names_read_as_numbers(new: list[Node]) -> Iterator[str]:
     """Warn about new names that YAML may have turned into a number: it reads 12:30:45 without quotes as 45045."""
-    found = [
-        (node.path, int(name))
-        for node in nodes
-        if node.row is None and isinstance(name := node.desired.columns.get("name"), FromNumber)
-    ]
-    long = [(path, number) for path, number in found if number >= 3600]
-    if long:
-        path, number = long[0]
-        text = f"{number // 3600}:{number // 60 % 60:02}:{number % 60:02}"
-        more = f" (and {len(long) - 1} more names are numbers)" if long[1:] else ""
-        yield f"{path}.name: {number} is a number{more}; if this name is {text} in the task, write it in quotes"
+    numbered = []
+    for node in new:
+        name = node.desired.columns.get("name")
+        if isinstance(name, FromNumber) and int(name) >= 3600:
+            numbered.append(node)
+    if not numbered:
+        return
+    first = numbered[0]
+    number = int(first.desired.columns["name"])
+    text = f"{number // 3600}:{number // 60 % 60:02}:{number % 60:02}"
+    more = f" (and {len(numbered) - 1} more names are numbers)" if len(numbered) > 1 else ""
+    yield f"{first.path}.name: {number} is a number{more}; if this name is {text} in the task, write it in quotes"
 
 
 @cache
@@ -69,21 +88,22 @@ def _new(kind: Kind) -> dict[str, Any]:
 
 def _afterwards(node: Node) -> dict[str, Any]:
     """Return the options of a row after the task. Those of an existing row that were not read are missing."""
-    desired, row = node.desired, node.row
     if node.kind.entity.table not in NEEDS:
         return {}
-    if (
-        row
-        and not row.children
-        and not desired.children
-        and not desired.cleared
-        and desired.columns.items() <= row.values.items()
-    ):
+    desired = node.desired
+    row = node.row
+    sets_only_columns = not desired.children and not desired.cleared
+    if row and not row.children and sets_only_columns and desired.columns.items() <= row.values.items():
         return row.values
     before = {**row.values, **row.children} if row else _new(node.kind)
     after = {**before, **desired.columns, **desired.children}
     for name, value in desired.columns.items():
         if isinstance(value, dict):
-            kept = {} if name in desired.cleared else before.get(name) or {}
-            after[name] = {key: text for key, text in {**kept, **value}.items() if text is not None}
+            after[name] = _merged(None if name in desired.cleared else before.get(name), value)
     return after
+
+
+def _merged(old: Optional[dict[str, Any]], desired: dict[str, Any]) -> dict[str, Any]:
+    """Return a map after its desired keys are written. `None` removes a key."""
+    keys = {**(old or {}), **desired}
+    return {key: text for key, text in keys.items() if text is not None}

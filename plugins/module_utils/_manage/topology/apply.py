@@ -9,9 +9,10 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
+from itertools import chain
 from typing import Any, Callable, NamedTuple, Optional
 
-from ..._base.errors import Conflict, GuardFailed, InvalidValue, OvsdbError
+from ..._base.errors import Conflict, GuardFailed, InvalidValue
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import Done, commit
 from ..._ovn.match.acl_safety import check_acls
@@ -41,7 +42,10 @@ class TopologyOutcome:
     @property
     def changes(self) -> list[RowChange]:
         """The changes of all rows."""
-        return [change for plan in self.plans for change in plan.changes]
+        changes: list[RowChange] = []
+        for plan in self.plans:
+            changes += plan.changes
+        return changes
 
     def diff(self) -> tuple[Tree, Tree]:
         """Return the changes as a diff: before and after."""
@@ -92,80 +96,119 @@ def apply_source(
     :param refuse: problems that the ACLs of the document's switches and port groups must not have afterwards.
     :raises InvalidValue: lists all errors in the document.
     """
-    change = record or Record()
-
-    def request(plan: TreePlan, whole: bool = True) -> list[dict[str, Any]]:
-        recorded = [] if check or not (whole or plan.changes) else change.operations(plan)
-        if check or not (plan.operations or recorded):
-            return []
-        counted = increment(client, wait) if plan.changes else []
-        return [*plan.guards, *plan.operations, *plan.acl_guards, *recorded, logged(change.text, change.user), *counted]
-
-    def whole(owned: Optional[int] = None) -> TreePlan:
-        plan = _plan_reliably(client, source, expected, owned)
-        texts, plan.current.reported_next_hops = address_warnings(client, plan.document, plan.operations)
-        plan.current.warnings += texts
-        if refuse:
-            acl_holders = [
-                node.row.uuid
-                for node in plan.document
-                if node.row and any(branch.column == "acls" for branch in node.branches)
-            ]
-            plan.acl_guards = check_acls(client, plan.operations, acl_holders, refuse)
-        change.review(client, plan, check)
-        return plan
-
-    parts, owned = [], None
-    with change.writing(client):
-        if batch and not check:
-            # every check applies to the whole document and the rows before the task, as without batches
-            first = whole()
-            owned = first.owned
-            for some in batches(first.document, batch, client.schema):
-                # a batch that is only valid with later rows or removals is left to the last transaction
-                with suppress(InvalidValue, Conflict):
-                    attempt = partial(
-                        _plan_reliably, client, partial(DocumentSource, some, replace(first.ownership, prune=False))
-                    )
-                    parts.append(commit(client, attempt, partial(request, whole=False), "topology"))
-        parts.append(commit(client, partial(whole, owned), request, "topology"))
-    # A transaction that only stores claims changes nothing that a daemon could apply.
-    newest = next(
-        (part for part in reversed(parts) if part.changed and (part.lost or part.last).changes), Done(parts[-1].last)
-    )
-    change.finish(newest.changed)
-    plans = [part.lost or part.last for part in parts]
-    effects = dict.fromkeys(text for plan in plans for text in plan.effects)
-    try:
-        warnings = wait_for_effect(
-            client,
-            newest,
-            wait,
-            southbound,
-            _written(parts),
-            [*effects, *parts[-1].last.current.warnings, *change.warnings],
-            parts[-1].last.current.reported_next_hops,
-        )
-    except OvsdbError as e:
-        e.written = newest.changed
-        raise
+    record = record or Record()
+    writer = _Writer(client, source, record, check, expected, wait, refuse)
+    with record.writing(client):
+        transactions = writer.write_in_batches(batch) if batch and not check else [writer.write_whole()]
+    newest = _newest_change(transactions)
+    record.finish(newest.changed)
+    plans = [done.lost or done.last for done in transactions]
+    effects = dict.fromkeys(chain.from_iterable(plan.effects for plan in plans))
+    current = transactions[-1].last.current
+    warnings = [*effects, *current.warnings, *record.warnings]
+    written = _written_rows(transactions)
+    warnings = wait_for_effect(client, newest, wait, southbound, written, warnings, current.reported_next_hops)
     return TopologyOutcome(plans, warnings)
 
 
-def _written(parts: list[Done[TreePlan]]) -> dict[str, set[str]]:
+@dataclass
+class _Writer:
+    """Plans and commits the transactions of one task. The fields are the parameters of `apply_source`."""
+
+    client: Client
+    source: Callable[[], DocumentSource]
+    record: Record
+    check: bool
+    expected: Optional[ExpectedRows]
+    wait: str
+    refuse: Collection[str]
+
+    def write_whole(self, owned: Optional[int] = None) -> Done[TreePlan]:
+        """Write the whole document in one transaction.
+
+        :param owned: the number of the owner's rows before the task, if batches have changed it.
+        """
+        return commit(self.client, partial(self._plan_whole, owned), self._request, "topology")
+
+    def write_in_batches(self, size: int) -> list[Done[TreePlan]]:
+        """Write the document in batches, and then as a whole, which prunes."""
+        # every check applies to the whole document and the rows before the task, as without batches
+        whole = self._plan_whole(None)
+        without_prune = replace(whole.ownership, prune=False)
+        transactions = []
+        for roots in batches(whole.document, size, self.client.schema):
+            attempt = partial(_plan_reliably, self.client, partial(DocumentSource, roots, without_prune))
+            # a batch that is only valid with later rows or removals is left to the last transaction
+            with suppress(InvalidValue, Conflict):
+                transactions.append(commit(self.client, attempt, partial(self._request, is_batch=True), "topology"))
+        transactions.append(self.write_whole(whole.owned))
+        return transactions
+
+    def _plan_whole(self, owned: Optional[int]) -> TreePlan:
+        plan = _plan_reliably(self.client, self.source, self.expected, owned)
+        warnings, plan.current.reported_next_hops = address_warnings(self.client, plan.document, plan.operations)
+        plan.current.warnings += warnings
+        if self.refuse:
+            plan.acl_guards = check_acls(self.client, plan.operations, _acl_holders(plan), self.refuse)
+        self.record.review(self.client, plan, self.check)
+        return plan
+
+    def _request(self, plan: TreePlan, is_batch: bool = False) -> list[Operation]:
+        """Return the operations of the transaction for a plan; none if there is nothing to write."""
+        if self.check:
+            return []
+        journal_operations = []
+        if plan.changes or not is_batch:
+            journal_operations = self.record.operations(plan)
+        if not plan.operations and not journal_operations:
+            return []
+        request = [*plan.guards, *plan.operations, *plan.acl_guards, *journal_operations]
+        request.append(logged(self.record.text, self.record.user))
+        if plan.changes:
+            request += increment(self.client, self.wait)
+        return request
+
+
+def _acl_holders(plan: TreePlan) -> list[str]:
+    """Return the uuids of the existing switches and port groups whose ACLs the document lists."""
+    uuids = []
+    for node in plan.document:
+        if node.row and any(branch.column == "acls" for branch in node.branches):
+            uuids.append(node.row.uuid)
+    return uuids
+
+
+def _newest_change(transactions: list[Done[TreePlan]]) -> Done[TreePlan]:
+    """Return the last transaction that has changed rows, or else the last plan as one without a change.
+
+    A transaction that only stores claims changes nothing that a daemon could apply.
+    """
+    for done in reversed(transactions):
+        if done.changed and (done.lost or done.last).changes:
+            return done
+    return Done(transactions[-1].last)
+
+
+def _written_rows(transactions: list[Done[TreePlan]]) -> dict[str, set[str]]:
     """Return the uuids of the rows that the transactions created or changed, by table.
 
     A router counts only if its ports or options have changed.
     """
-    found: dict[str, set[str]] = {}
-    for part in parts:
-        for operation, result in zip(part.last.operations, (part.results or [])[len(part.last.guards) :]):
-            table, mutated = operation["table"], {mutation[0] for mutation in operation.get("mutations", ())}
+    uuids: dict[str, set[str]] = {}
+    for done in transactions:
+        results = (done.results or [])[len(done.last.guards) :]
+        for operation, result in zip(done.last.operations, results):
+            table = operation["table"]
             if operation["op"] == "insert":
-                found.setdefault(table, set()).add(result["uuid"][1])
-            elif operation["where"] and (table != "Logical_Router" or mutated & {"ports", "options"}):
-                found.setdefault(table, set()).add(operation["where"][0][2][1])
-    return found
+                uuids.setdefault(table, set()).add(result["uuid"][1])
+            elif operation["where"] and (table != "Logical_Router" or _mutates_ports_or_options(operation)):
+                _column, _function, reference = operation["where"][0]
+                uuids.setdefault(table, set()).add(reference[1])
+    return uuids
+
+
+def _mutates_ports_or_options(operation: Operation) -> bool:
+    return any(column in ("ports", "options") for column, _mutator, _value in operation.get("mutations", ()))
 
 
 def _plan_reliably(
@@ -174,19 +217,25 @@ def _plan_reliably(
     expected: Optional[ExpectedRows] = None,
     owned: Optional[int] = None,
 ) -> TreePlan:
-    """Plan, and repeat this after an error, which may only be due to a concurrent change while the rows were read."""
-    wrong = ""
+    """Plan until that succeeds, or fails twice in a row in the same way.
+
+    An error may only be due to a concurrent change while the rows were read.
+    """
+    previous_error = None
     while True:
         try:
-            nodes, ownership, guards, journal = source()
-            plan = plan_topology(client, nodes, replace(ownership, owned=owned), expected)
+            document = source()
+            plan = plan_topology(client, document.nodes, replace(document.ownership, owned=owned), expected)
             check_outside_addresses(client, plan)
         except (InvalidValue, Conflict) as e:
-            if e.message == wrong:
+            error = (e.option, e.problem, e.remedy)
+            if error == previous_error:
                 raise
-            wrong = e.message
-        else:
-            if journal and ownership.owner and journal.latest(ownership.owner) != plan.journal.latest(ownership.owner):
-                raise GuardFailed(f"another run has changed the rows of {ownership.owner}", object=ownership.owner)
-            plan.guards += guards if plan.operations else []
-            return plan
+            previous_error = error
+            continue
+        owner = document.ownership.owner
+        if document.journal and owner and document.journal.latest(owner) != plan.journal.latest(owner):
+            raise GuardFailed(f"another run has changed the rows of {owner}", object=owner)
+        if plan.operations:
+            plan.guards += document.guards
+        return plan

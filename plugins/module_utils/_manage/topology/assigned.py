@@ -9,18 +9,32 @@ since then stays.
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import replace
-from typing import Any
+from itertools import chain
+from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of, macs_of
 from ..._base.errors import few
 from ..._base.ovsdb.client import MANY, Client, Select
-from .document import Kinds, Node
+from ..rows.current import StoredRow
+from .document import Kinds, Node, nodes_of
 from .kinds import DYNAMIC_ADDRESSES
 
 _TABLE = "Logical_Switch_Port"
 _REQUESTS = {DYNAMIC_ADDRESSES: "addresses", "tag": "tag_request"}  # the column with which a port asks for each value
+
+
+class _Write(NamedTuple):
+    """An assigned value that the document would write into a port."""
+
+    port: Node
+    column: str
+
+    @property
+    def switch(self) -> Optional[StoredRow]:
+        """The switch of the port, if it exists."""
+        return self.port.parent.row if self.port.parent else None
 
 
 def keep_assigned(client: Client, kinds: Kinds, removed: Container[str], restoring: bool) -> list[str]:
@@ -28,74 +42,94 @@ def keep_assigned(client: Client, kinds: Kinds, removed: Container[str], restori
 
     :param restoring: the document is a backup, whose values also replace those of existing ports.
     """
-    writes: list[tuple[Node, str]] = []
-    for node in (node for kind, nodes in kinds.items() if kind.entity.table == _TABLE for node in nodes):
-        columns = node.desired.columns
+    writes: list[_Write] = []
+    for port in nodes_of(kinds, _TABLE):
+        columns = port.desired.columns
         if DYNAMIC_ADDRESSES not in columns and "tag" not in columns:
             continue
-        values = node.row.values if node.row else {}
-        for name in _given(columns):
-            is_same_request = columns.get(_REQUESTS[name], values.get(_REQUESTS[name])) == values.get(_REQUESTS[name])
-            if node.row and is_same_request and not restoring:
-                _drop(node, name)
-            elif values.get(name) != columns[name]:
-                writes.append((node, name))
-    taken = _taken(client, writes, removed) if writes else {}
-    lost = []
-    for node, name in writes:
-        holder = next((taken[value] for value in _values(node, name) if value in taken), None)
-        if holder is not None:
-            lost.append(f"{node.label} ({node.desired.columns[name]}, which {holder} has)")
-            _drop(node, name)
-    return [f"OVN assigns other dynamic addresses or VLANs than the document has to {few(lost)}"] if lost else []
+        values = port.row.values if port.row else {}
+        for column in _assigned_columns(columns):
+            old_request = values.get(_REQUESTS[column])
+            is_same_request = columns.get(_REQUESTS[column], old_request) == old_request
+            if port.row and is_same_request and not restoring:
+                _drop(port, column)
+            elif values.get(column) != columns[column]:
+                writes.append(_Write(port, column))
+    return _drop_taken(writes, _taken(client, writes, removed)) if writes else []
 
 
-def _given(columns: dict[str, Any]) -> Iterator[str]:
+def _assigned_columns(columns: dict[str, Any]) -> Iterator[str]:
     if DYNAMIC_ADDRESSES in columns:
         yield DYNAMIC_ADDRESSES
     if columns.get("tag") and columns.get("tag_request") == 0:
         yield "tag"
 
 
-def _drop(node: Node, name: str) -> None:
-    node.desired = replace(
-        node.desired, columns={column: value for column, value in node.desired.columns.items() if column != name}
-    )
+def _drop(port: Node, column: str) -> None:
+    columns = {name: value for name, value in port.desired.columns.items() if name != column}
+    port.desired = replace(port.desired, columns=columns)
 
 
-def _values(node: Node, name: str) -> list[tuple[Any, ...]]:
+def _drop_taken(writes: list[_Write], taken: Mapping[tuple[Any, ...], str]) -> list[str]:
+    """Drop the values that another port has, and return a warning about them."""
+    lost = []
+    for write in writes:
+        holders = [taken[value] for value in _exclusive_values(write) if value in taken]
+        if holders:
+            lost.append(f"{write.port.label} ({write.port.desired.columns[write.column]}, which {holders[0]} has)")
+            _drop(write.port, write.column)
+    return [f"OVN assigns other dynamic addresses or VLANs than the document has to {few(lost)}"] if lost else []
+
+
+def _exclusive_values(write: _Write) -> list[tuple[Any, ...]]:
     """Return what no other port may have: a VLAN of a parent, or the addresses in a switch."""
-    columns, switch = node.desired.columns, node.parent[0].row if node.parent else None
-    if name == "tag":
+    columns = write.port.desired.columns
+    if write.column == "tag":
         return [(columns.get("parent_name"), columns["tag"])]
-    return (
-        [(switch.uuid, address) for address in (*macs_of([columns[name]]), *ips_of([columns[name]]))] if switch else []
-    )
+    if write.switch is None:
+        return []
+    return [(write.switch.uuid, address) for address in _addresses([columns[write.column]])]
 
 
-def _taken(client: Client, writes: list[tuple[Node, str]], removed: Container[str]) -> dict[tuple[Any, ...], str]:
+def _addresses(entries: list[str]) -> list[str]:
+    return [*macs_of(entries), *ips_of(entries)]
+
+
+def _taken(client: Client, writes: list[_Write], removed: Container[str]) -> dict[tuple[Any, ...], str]:
     """Return the names of the remaining ports, by the values that they have."""
-    switches = {
-        node.parent[0].row.uuid: node.parent[0].row for node, _name in writes if node.parent and node.parent[0].row
-    }
-    switch_of = {port: uuid for uuid, row in switches.items() for port in row.values["ports"] if port not in removed}
-    parents = {node.desired.columns.get("parent_name") for node, name in writes if name == "tag"} - {None, ""}
-    conditions = [(("_uuid", "==", ["uuid", uuid]),) for uuid in switch_of] + [
-        (("parent_name", "==", parent),) for parent in parents
-    ]
-    columns = ("_uuid", "name", "addresses", DYNAMIC_ADDRESSES, "parent_name", "tag")
-    results = client.select(
-        *(Select(_TABLE, where, columns) for where in ([()] if len(parents) > MANY else conditions))
-    )
-    rewritten = {(node.row.uuid, name) for node, name in writes if node.row}
+    switch_of_port = _switch_of_neighbors(writes, removed)
+    rewritten = {(write.port.row.uuid, write.column) for write in writes if write.port.row}
     taken: dict[tuple[Any, ...], str] = {}
-    for uuid, port in client.schema.rows(
-        _TABLE, [wire for wires in results for wire in wires if wire["_uuid"][1] not in removed]
-    ):
-        entries = [] if (uuid, DYNAMIC_ADDRESSES) in rewritten else [*port["addresses"], port[DYNAMIC_ADDRESSES]]
-        taken.update(
-            {(switch_of.get(uuid), address): port["name"] for address in (*macs_of(entries), *ips_of(entries))}
-        )
+    for uuid, port in _read_rivals(client, writes, switch_of_port, removed):
+        if (uuid, DYNAMIC_ADDRESSES) not in rewritten:
+            for address in _addresses([*port["addresses"], port[DYNAMIC_ADDRESSES]]):
+                taken[switch_of_port.get(uuid), address] = port["name"]
         if (uuid, "tag") not in rewritten:
             taken[port["parent_name"], port["tag"]] = port["name"]
     return taken
+
+
+def _switch_of_neighbors(writes: list[_Write], removed: Container[str]) -> dict[str, str]:
+    """Return the uuid of the switch for each remaining port in the switches of the written ports."""
+    switches = {write.switch.uuid: write.switch for write in writes if write.switch}
+    switch_of_port = {}
+    for switch in switches.values():
+        for port in switch.values["ports"]:
+            if port not in removed:
+                switch_of_port[port] = switch.uuid
+    return switch_of_port
+
+
+def _read_rivals(
+    client: Client, writes: list[_Write], neighbors: Iterable[str], removed: Container[str]
+) -> Iterable[tuple[str, dict[str, Any]]]:
+    """Read the remaining ports with the same switch or the same parent as a written port."""
+    parents = {write.port.desired.columns.get("parent_name") for write in writes if write.column == "tag"} - {None, ""}
+    columns = ("_uuid", "name", "addresses", DYNAMIC_ADDRESSES, "parent_name", "tag")
+    if len(parents) > MANY:
+        selects = [Select(_TABLE, (), columns)]
+    else:
+        selects = [Select(_TABLE, (("_uuid", "==", ["uuid", uuid]),), columns) for uuid in neighbors]
+        selects += [Select(_TABLE, (("parent_name", "==", parent),), columns) for parent in parents]
+    wires = chain.from_iterable(client.select(*selects))
+    return client.schema.rows(_TABLE, [wire for wire in wires if wire["_uuid"][1] not in removed])

@@ -52,7 +52,8 @@ class Backups:
 
     def write(self, change: str, site: SiteId, document: dict[str, Any]) -> Path:
         """Store a backup, and return its file. It is on the disk, whole, before the change is written."""
-        new, path = self.directory / f"{change}.new", self.directory / f"{change}.{_hash_of(site)}.json"
+        new = self.directory / f"{change}.new"
+        path = self.directory / f"{change}.{_hash_of(site)}.json"
         with self._explained():
             for directory in (*reversed(self.directory.parents), self.directory):
                 directory.mkdir(mode=0o700, exist_ok=True)
@@ -73,11 +74,10 @@ class Backups:
         if not self._keep:
             return
         ending = "".join(newest.suffixes[-2:])
-        others = sorted(
-            path
-            for path in self.directory.glob(f"*{ending}")
-            if CHANGE_ID.fullmatch(path.name.removesuffix(ending)) and path != newest
-        )
+        others = []
+        for path in sorted(self.directory.glob(f"*{ending}")):
+            if CHANGE_ID.fullmatch(path.name.removesuffix(ending)) and path != newest:
+                others.append(path)
         surplus = max(0, len(others) + 1 - self._keep)
         for path in others[:surplus]:
             discard(path)
@@ -87,10 +87,11 @@ class Backups:
         trusted = trusted_users()
         for directory in (self.directory, *self.directory.parents):
             with suppress(FileNotFoundError):
-                found = directory.lstat()
-                is_sticky = found.st_mode & stat.S_ISVTX and directory != self.directory
-                has_group = found.st_mode & stat.S_IWGRP and found.st_gid != os.getegid()
-                if found.st_uid not in trusted or ((found.st_mode & stat.S_IWOTH or has_group) and not is_sticky):
+                status = directory.lstat()
+                is_sticky = status.st_mode & stat.S_ISVTX and directory != self.directory
+                other_group_can_write = status.st_mode & stat.S_IWGRP and status.st_gid != os.getegid()
+                others_can_write = status.st_mode & stat.S_IWOTH or other_group_can_write
+                if status.st_uid not in trusted or (others_can_write and not is_sticky):
                     raise BackupFailed(
                         f"other users can write to {directory}",
                         option="backup_dir",

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from itertools import chain
 
 from ..._base.ovsdb.schema import Schema
-from .document import Node
+from .document import Node, walk
 from .references import referred
 
 
@@ -18,22 +19,27 @@ def batches(nodes: list[Node], size: int, schema: Schema) -> Iterator[list[Node]
 
     A root row, the rows below it and all rows that they refer to stay together.
     """
-    left = Counter((node.kind.entity.table, name) for root in nodes for node in root.walk() for name in node.names)
-    some: list[Node] = []
-    missing: set[tuple[str, str]] = set()
-    count = 0
+    later_rows = Counter(chain.from_iterable(map(_names_in_table, walk(nodes))))
+    awaited: set[tuple[str, str]] = set()  # the later rows that the batch refers to
+    batch: list[Node] = []
+    row_count = 0
     for root in nodes:
-        some.append(root)
+        batch.append(root)
         for node in root.walk():
-            count += 1
-            own = [(node.kind.entity.table, name) for name in node.names]
-            left.subtract(own)
-            missing.difference_update(own)
-            missing.update(
-                (ref.table, name) for ref, name, _path in referred(node, schema) if left[ref.table, name] > 0
-            )
-        if count >= size and not missing:
-            yield some
-            some, count = [], 0
-    if some:
-        yield some
+            row_count += 1
+            names = _names_in_table(node)
+            later_rows.subtract(names)
+            awaited.difference_update(names)
+            for ref, name, _path in referred(node, schema):
+                if later_rows[ref.table, name] > 0:
+                    awaited.add((ref.table, name))
+        if row_count >= size and not awaited:
+            yield batch
+            batch = []
+            row_count = 0
+    if batch:
+        yield batch
+
+
+def _names_in_table(node: Node) -> list[tuple[str, str]]:
+    return [(node.kind.entity.table, name) for name in node.names]

@@ -16,12 +16,13 @@ from ..._ovn.tables.columns import OWNER_KEY
 from ..rows.parents import uuids_in
 from .acl_scope import AclScope, is_guard_of_an_uplink, scope_of
 from .diff import RowChange
-from .document import Kinds, Node, Problems
+from .document import Kinds, Node, Problems, nodes_of
 from .owners import describe
 from .ownership import changed_nodes
 from .plan import TreePlan
 
-_PORTS, _GROUPS = "Logical_Switch_Port", "Port_Group"
+_PORTS = "Logical_Switch_Port"
+_GROUPS = "Port_Group"
 
 
 class BorderCrossing(NamedTuple):
@@ -42,18 +43,11 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
     ownership = plan.ownership
     if not plan.changes:
         return []
-    edited = [
-        node for node in changed_nodes(plan) if not node.own and _mark_of(node) != owner and not _is_repair(node, plan)
-    ]
+    edited = _edited_rows_of_others(owner, plan)
     if ownership.only:
         for node in edited:
-            problems.add(
-                node.path,
-                (
-                    f"does not belong to {owner}, so only_own does not change {_named(node)}; "
-                    "remove its new values from the document"
-                ),
-            )
+            problem = f"does not belong to {owner}, so only_own does not change {_named(node)}"
+            problems.add(node.path, problem, "remove its new values from the document")
     if ownership.restored:  # it takes back what an earlier change has written there
         return []
     crossings = [
@@ -63,7 +57,7 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
     ]
     if ownership.only:
         for path, effect in crossings:
-            problems.add(path, f"only_own refuses that {owner} {effect}; remove it from the document")
+            problems.add(path, f"only_own refuses that {owner} {effect}", "remove it from the document")
         return []
     for node in edited:
         is_global = node.kind.entity.permanent and ownership.derived  # a network has no reason to write it
@@ -71,12 +65,14 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
             crossings.append(BorderCrossing(node.path, f"changes {_named(node)}"))
     if not crossings:
         return []
-    return [
-        (
-            f"{few(f'{path}: {owner} {effect}' for path, effect in crossings)}; "
-            "set only_own to refuse changes to the rows of others"
-        )
-    ]
+    effects = few(f"{path}: {owner} {effect}" for path, effect in crossings)
+    return [f"{effects}; set only_own to refuse changes to the rows of others"]
+
+
+def _edited_rows_of_others(owner: str, plan: TreePlan) -> list[Node]:
+    """Return the existing rows that the plan changes, and that have no owner or another one."""
+    not_own = [node for node in changed_nodes(plan) if not node.own and _mark_of(node) != owner]
+    return [node for node in not_own if not _is_repair(node, plan)]
 
 
 def _mark_of(node: Node) -> Optional[str]:
@@ -108,39 +104,34 @@ def _named(node: Node) -> str:
 
 
 def _own_nodes(kinds: Kinds, table: str) -> dict[str, Node]:
-    return {
-        node.label: node for kind, nodes in kinds.items() if kind.entity.table == table for node in nodes if node.own
-    }
+    return {node.label: node for node in nodes_of(kinds, table) if node.own}
 
 
 def _additions(owner: str, kinds: Kinds, plan: TreePlan) -> Iterator[BorderCrossing]:
     """Return the rules, ports and references that a plan adds to the rows of other owners."""
-    parents = [node for nodes in kinds.values() for node in nodes if not node.own and _is_of_another_owner(node, owner)]
+    parents: list[Node] = []
+    for nodes in kinds.values():
+        parents += [node for node in nodes if not node.own and _is_of_another_owner(node, owner)]
     if not parents:
         return
     changes = {change.uuid: change for change in plan.changes if change.uuid}
-    own_ports, own_groups = _own_nodes(kinds, _PORTS), _own_nodes(kinds, _GROUPS)
+    own_ports = _own_nodes(kinds, _PORTS)
+    own_groups = _own_nodes(kinds, _GROUPS)
     for parent in parents:
         for added in _written_below(parent, changes):
             if not _stays_at_own_ports(added, parent, own_ports, own_groups):
-                yield BorderCrossing(
-                    added.path, f"adds the {added.kind.entity.table} {added.label} to {_named(parent)}"
-                )
-        change = changes.get(parent.row.uuid) if parent.row else None
-        for column in _longer_lists(parent, change) if change else ():
-            yield BorderCrossing(parent.path, f"adds to {column} of {_named(parent)}")
+                effect = f"adds the {added.kind.entity.table} {added.label} to {_named(parent)}"
+                yield BorderCrossing(added.path, effect)
+        if parent.row and parent.row.uuid in changes:
+            for column in _longer_lists(parent, changes[parent.row.uuid]):
+                yield BorderCrossing(parent.path, f"adds to {column} of {_named(parent)}")
 
 
 def _stays_at_own_ports(added: Node, parent: Node, own_ports: Container[str], own_groups: Mapping[str, Node]) -> bool:
-    """Whether a row is what owners who share a switch put into it: a port, or an ACL for their own ports.
-
-    The subnet of a network is not for sharing.
-    """
-    if (
-        parent.kind.entity.table != "Logical_Switch"
-        or parent.row is None
-        or marks.SUBNET in parent.row.values["external_ids"]
-    ):
+    """Whether a row is what owners who share a switch put into it: a port, or an ACL for their own ports."""
+    if parent.kind.entity.table != "Logical_Switch" or parent.row is None:
+        return False
+    if marks.SUBNET in parent.row.values["external_ids"]:  # the subnet of a network is not for sharing
         return False
     if added.kind.entity.table != "ACL":
         return added.kind.entity.table == _PORTS
@@ -149,26 +140,26 @@ def _stays_at_own_ports(added: Node, parent: Node, own_ports: Container[str], ow
         return False
     if scope.group is None:
         return scope.port in own_ports
-    return scope.group in own_groups and all(
-        port in own_ports for port in own_groups[scope.group].desired.columns.get("ports", ())
-    )
+    if scope.group not in own_groups:
+        return False
+    return all(port in own_ports for port in _ports_of(own_groups[scope.group]))
+
+
+def _ports_of(group: Node) -> list[str]:
+    return list(group.desired.columns.get("ports", ()))
 
 
 def _scope(acl: Node) -> Optional[AclScope]:
     return scope_of(str(acl.desired.identity.get("direction")), str(acl.desired.identity.get("match")))
 
 
-def _longer_lists(node: Node, change: RowChange) -> list[str]:
-    """Return the columns of a row that get references because other rows list it, as a load balancer lists its
-    switches.
-    """
-    before, after = change.before or {}, change.after or {}
+def _longer_lists(node: Node, change: RowChange) -> Iterator[str]:
+    """Return the columns that get references because other rows list this one, as a load balancer lists switches."""
+    before = change.before or {}
     written = node.written.columns if node.written else {}
-    return [
-        column
-        for column in after
-        if column not in written and isinstance(after[column], list) and len(after[column]) > len(before[column])
-    ]
+    for column, value in (change.after or {}).items():
+        if column not in written and isinstance(value, list) and len(value) > len(before[column]):
+            yield column
 
 
 def _written_below(node: Node, changed: Container[str]) -> Iterator[Node]:
@@ -180,23 +171,32 @@ def _written_below(node: Node, changed: Container[str]) -> Iterator[Node]:
 
 def _groups_of_foreign_ports(client: Client, owner: str, kinds: Kinds, plan: TreePlan) -> Iterator[BorderCrossing]:
     """Return the owner's port groups that bring new rules to ports of other owners."""
-    changed = {change.uuid for change in plan.changes}
     groups = _own_nodes(kinds, _GROUPS)
-    own_ports = _own_nodes(kinds, _PORTS) if groups else {}
+    if not groups:
+        return
+    changed = {change.uuid for change in plan.changes}
+    own_ports = _own_nodes(kinds, _PORTS)
     for group in groups.values():
-        old = group.row.values if group.row else {}
-        has_new_rules = any(_written_below(group, changed))
-        if not (has_new_rules or old.get("acls") or any(group.branches.values())):
-            continue
-        names = [name for name in group.desired.columns.get("ports", ()) if name not in own_ports]
-        uuids = {plan.current.uuids.get((_PORTS, name), "") for name in names}
-        if not has_new_rules:
-            uuids -= set(uuids_in(old.get("ports")))
-        for port in describe(client, _PORTS, [uuid for uuid in uuids if is_uuid(uuid)]).values():
+        uuids = _other_ports_with_new_rules(group, plan, changed, own_ports)
+        for port in describe(client, _PORTS, uuids).values():
             if port.owner not in (None, owner):
-                yield BorderCrossing(
-                    group.path, f'applies the rules of the Port_Group "{group.label}" to the port {port.with_owner}'
-                )
+                effect = f'applies the rules of the Port_Group "{group.label}" to the port {port.with_owner}'
+                yield BorderCrossing(group.path, effect)
+
+
+def _other_ports_with_new_rules(
+    group: Node, plan: TreePlan, changed: Container[str], own_ports: Container[str]
+) -> list[str]:
+    """Return the uuids of the existing ports that get rules from a group, except those of the owner."""
+    old_values = group.row.values if group.row else {}
+    has_new_rules = any(_written_below(group, changed))
+    has_rules = has_new_rules or old_values.get("acls") or any(group.branches.values())
+    if not has_rules:
+        return []
+    uuids = {plan.current.uuids.get((_PORTS, name), "") for name in _ports_of(group) if name not in own_ports}
+    if not has_new_rules:  # only new members get anything new
+        uuids -= set(uuids_in(old_values.get("ports")))
+    return [uuid for uuid in uuids if is_uuid(uuid)]
 
 
 def _groups_in_foreign_switches(owner: str, kinds: Kinds, plan: TreePlan) -> Iterator[BorderCrossing]:
@@ -204,21 +204,23 @@ def _groups_in_foreign_switches(owner: str, kinds: Kinds, plan: TreePlan) -> Ite
 
     OVN applies the ACLs of a group to the whole switches of its ports.
     """
-    switches = [
-        node
-        for kind, nodes in kinds.items()
-        if kind.entity.table == "Logical_Switch"
-        for node in nodes
-        if _is_of_another_owner(node, owner)
-    ]
-    switch_of = {
-        port.label: switch for switch in switches for port in switch.walk() if port.kind.entity.table == _PORTS
-    }
+    switch_of = _ports_in_foreign_switches(owner, kinds)
+    if not switch_of:
+        return
     changed = {change.uuid for change in plan.changes}
-    for group in _own_nodes(kinds, _GROUPS).values() if switch_of else ():
-        switch = next((switch_of[port] for port in group.desired.columns.get("ports", ()) if port in switch_of), None)
-        if switch is None:
+    for group in _own_nodes(kinds, _GROUPS).values():
+        switches = [switch_of[port] for port in _ports_of(group) if port in switch_of]
+        if not switches:
             continue
         for acl in _written_below(group, changed):
             if _scope(acl) is None and not is_guard_of_an_uplink(str(acl.desired.identity.get("match"))):
-                yield BorderCrossing(acl.path, f"applies the ACL {acl.label} to all ports of {_named(switch)}")
+                yield BorderCrossing(acl.path, f"applies the ACL {acl.label} to all ports of {_named(switches[0])}")
+
+
+def _ports_in_foreign_switches(owner: str, kinds: Kinds) -> dict[str, Node]:
+    """Return the switch for the name of each port that the document has in a switch of others."""
+    switch_of = {}
+    for switch in nodes_of(kinds, "Logical_Switch"):
+        if _is_of_another_owner(switch, owner):
+            switch_of.update({port.label: switch for port in switch.walk() if port.kind.entity.table == _PORTS})
+    return switch_of

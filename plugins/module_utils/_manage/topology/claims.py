@@ -46,18 +46,22 @@ def listed(claims: Claims) -> list[list[str]]:
 
 def claims_from(stored: Any) -> Claims:
     """Return the claims that `listed` has stored; raise ValueError for anything else."""
-    if not isinstance(stored, list) or not all(
-        isinstance(one, list) and list(map(type, one)) == [str] * 4 for one in stored
-    ):
+    if not isinstance(stored, list) or not all(map(_is_stored_claim, stored)):
         raise ValueError("must be a list of claims")
-    return frozenset(Claim(*one) for one in stored)
+    return frozenset(Claim(*fields) for fields in stored)
+
+
+def _is_stored_claim(fields: Any) -> bool:
+    return isinstance(fields, list) and list(map(type, fields)) == [str] * len(Claim._fields)
 
 
 def _is_of_playbooks(table: str, column: str, key: str) -> bool:
     """Whether the role ovn_bgp writes a key, for BGP or EVPN."""
-    return _PLAYBOOK_MAPS.get(table) == column and (
-        key in _BGP if table == "Logical_Router" else key.startswith("dynamic-routing-")
-    )
+    if _PLAYBOOK_MAPS.get(table) != column:
+        return False
+    if table == "Logical_Router":
+        return key in _BGP
+    return key.startswith("dynamic-routing-")
 
 
 def is_key_of_others(claims: Claims, table: str, row: str, column: str, key: str, keys: Mapping[str, Any]) -> bool:
@@ -85,19 +89,16 @@ def claims_of(kinds: Kinds, others: Container[tuple[str, str]]) -> Claims:
 
     :param others: table and name of the rows that the document refers to, and that may not be the owner's.
     """
-    found: set[Claim] = set()
+    claims: set[Claim] = set()
     for kind, nodes in kinds.items():
-        table = kind.entity.table
-        concerned = {
-            "external_ids",
-            _PLAYBOOK_MAPS.get(table),
-            *(column.name for _option, column in kind.references if others),
-        }
+        concerned = {"external_ids", _PLAYBOOK_MAPS.get(kind.entity.table)}
+        if others:
+            concerned.update(column.name for _option, column in kind.references)
         for node in nodes:
             written = node.written
             if written and (written.attachments or not concerned.isdisjoint(written.columns)):
-                found.update(_keys(node, written), _references(node, written, others))
-    return frozenset(found)
+                claims.update(_keys(node, written), _references(node, written, others))
+    return frozenset(claims)
 
 
 def _keys(node: Node, written: Desired) -> Iterator[Claim]:
@@ -114,19 +115,16 @@ def _keys(node: Node, written: Desired) -> Iterator[Claim]:
 def _references(node: Node, written: Desired, others: Container[tuple[str, str]]) -> Iterator[Claim]:
     table = written.entity.table
     for _option, column in node.kind.references:
-        names = [
-            name
-            for name in uuids_in(written.columns.get(column.name))
-            if column.ref and (column.ref.table, name) in others
-        ]
-        if (table, column.name) in ATTACHED:
-            yield from (Claim(table, node.label, column.name, name) for name in names)
-        elif names:
-            yield column_claim(node, column.name)
+        for name in uuids_in(written.columns.get(column.name)):
+            if column.ref is None or (column.ref.table, name) not in others:
+                continue
+            if (table, column.name) in ATTACHED:
+                yield Claim(table, node.label, column.name, name)
+            else:
+                yield column_claim(node, column.name)
+                break
     for option, holders in written.attachments.items():
         attachment = node.kind.attachments[option]
-        yield from (
-            Claim(attachment.table, name, attachment.column, node.names[-1])
-            for name in holders
-            if (attachment.table, name) in others
-        )
+        for holder in holders:
+            if (attachment.table, holder) in others:
+                yield Claim(attachment.table, holder, attachment.column, node.names[-1])

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any, Optional
 
 from ..._base.ovsdb.client import Client
-from ..._ovn.tables.declare import Entity
+from ..._ovn.tables.declare import Entity, Ref
 from ..rows.current import Current, StoredRow
 from ..rows.names import names_of
 from ..rows.read import referred
@@ -47,57 +47,60 @@ class RowChange:
     @property
     def action(self) -> str:
         """The word for the change."""
-        return "created" if self.before is None else "removed" if self.after is None else "changed"
+        if self.before is None:
+            return "created"
+        if self.after is None:
+            return "removed"
+        return "changed"
 
 
 def label(entity: Entity, row: StoredRow) -> str:
     """Return the name of a removed row."""
     shown = options(entity, row.values, {})
-    return (
-        identity_label(entity, {option: value for option, value in shown.items() if not entity.column(option).ref})
-        or row.uuid
-    )
+    without_references = {option: value for option, value in shown.items() if not entity.column(option).ref}
+    return identity_label(entity, without_references) or row.uuid
 
 
 def count(changes: list[RowChange]) -> Counts:
     """Count the created, changed and removed rows of each table."""
     counts: Counts = {"created": {}, "changed": {}, "removed": {}}
-    for (action, table), some in _by_kind(changes):
-        counts[action][table] = len(some)
+    for (action, table), of_kind in _by_kind(changes):
+        counts[action][table] = len(of_kind)
     return counts
 
 
 def digest(owner: Optional[str], changes: list[RowChange]) -> str:
     """Return a text that is the same for the same changes, in any order."""
     encode = json.JSONEncoder(sort_keys=True, check_circular=False).encode
-    parts = sorted(
-        hashlib.sha256(encode((change.where, *_differences(change))).encode()).digest() for change in changes
-    )
-    return hashlib.sha256(b"".join([encode(owner).encode(), *parts])).hexdigest()[:32]
+    hashes = []
+    for change in changes:
+        text = encode((change.where, *_differences(change)))
+        hashes.append(hashlib.sha256(text.encode()).digest())
+    return hashlib.sha256(b"".join([encode(owner).encode(), *sorted(hashes)])).hexdigest()[:32]
 
 
 def _differences(change: RowChange) -> tuple[Optional[Values], Optional[Values]]:
-    """Return the values before and after, without the keys of maps that stay, which others may write in the
-    meantime.
-    """
-    old, new = change.before, change.after
-    if old is None or new is None:
-        return old, new
+    """Return the values before and after, without the keys of maps that stay. Others may write these meanwhile."""
+    if change.before is None or change.after is None:
+        return change.before, change.after
+    return _without_equal_keys(change.before, change.after), _without_equal_keys(change.after, change.before)
 
-    def only_in(one: Values, other: Values) -> Values:
-        return {
-            name: dict(value.items() - other[name].items()) if isinstance(value, dict) else value
-            for name, value in one.items()
-        }
 
-    return only_in(old, new), only_in(new, old)
+def _without_equal_keys(values: Values, other: Values) -> Values:
+    different = {**values}
+    for name, value in values.items():
+        if isinstance(value, dict):
+            different[name] = dict(value.items() - other[name].items())
+    return different
 
 
 def read_names(client: Client, changes: list[RowChange], current: Current) -> None:
     """Read the names of the rows that the diff refers to, while these rows still exist."""
-    referred_to = [target for change in _examples(changes) for target in referred(change.entity, change.before or {})]
-    known = current.all_names() if referred_to else {}
-    current.names.update(names_of(client, [(ref, uuid) for ref, uuid in referred_to if uuid not in known]))
+    targets: list[tuple[Ref, str]] = []
+    for change in _examples(changes):
+        targets += referred(change.entity, change.before or {})
+    known = current.all_names() if targets else {}
+    current.names.update(names_of(client, [(ref, uuid) for ref, uuid in targets if uuid not in known]))
 
 
 def _examples(changes: list[RowChange]) -> list[RowChange]:
@@ -105,8 +108,8 @@ def _examples(changes: list[RowChange]) -> list[RowChange]:
     if len(changes) <= SHOWN:
         return changes
     shown = []
-    for (_action, table), some in _by_kind(changes):
-        shown += some if table in RULES else some[:FIRST]
+    for (_action, table), of_kind in _by_kind(changes):
+        shown += of_kind if table in RULES else of_kind[:FIRST]
     return shown
 
 
@@ -118,23 +121,22 @@ def _by_kind(changes: list[RowChange]) -> list[tuple[tuple[str, str], list[RowCh
 
 
 def diff(changes: list[RowChange], names: Mapping[str, str]) -> tuple[Tree, Tree]:
-    """Return the changes as trees before and after; for many changes, the number of rows by table, all rules, and
-    examples of other rows.
+    """Return the changes as trees before and after.
+
+    For many changes, they have the number of rows by table, all rules, and examples of other rows.
 
     :param names: the names of rows by uuid.
     """
     before: Tree = {}
     after: Tree = {}
     if len(changes) > SHOWN:
-        after = {f"{table}: {len(some)} rows {action}": {} for (action, table), some in _by_kind(changes)}
+        after = {f"{table}: {len(of_kind)} rows {action}": {} for (action, table), of_kind in _by_kind(changes)}
     seen: Counter[tuple[str, ...]] = Counter()
     for change in _examples(changes):
-        seen[change.where] += 1
-        where = (
-            change.where
-            if seen[change.where] == 1
-            else (*change.where[:-1], f"{change.where[-1]} #{seen[change.where]}")
-        )
+        where = change.where
+        seen[where] += 1
+        if seen[where] > 1:
+            where = (*where[:-1], f"{where[-1]} #{seen[where]}")
         old, new = _shown(change, names)
         if old is not None:
             _put(before, where, old)
@@ -145,9 +147,8 @@ def diff(changes: list[RowChange], names: Mapping[str, str]) -> tuple[Tree, Tree
 
 def _shown(change: RowChange, names: Mapping[str, str]) -> tuple[Optional[Tree], Optional[Tree]]:
     """Return the differing options before and after; for a created or removed row, those with a value."""
-    old, new = (
-        None if values is None else _options(change.entity, values, names) for values in (change.before, change.after)
-    )
+    old = None if change.before is None else _options(change.entity, change.before, names)
+    new = None if change.after is None else _options(change.entity, change.after, names)
     if old is None or new is None:
         return old and _with_values(change, old), new and _with_values(change, new)
     different = [option for option in old if old[option] != new[option]]
@@ -156,21 +157,19 @@ def _shown(change: RowChange, names: Mapping[str, str]) -> tuple[Optional[Tree],
 
 def _options(entity: Entity, values: Values, names: Mapping[str, str]) -> Tree:
     """Return the options for some columns, with the parent of a row that moves."""
-    return {
-        **{parent.option: values[parent.option] for parent in entity.parents if parent.option in values},
-        **options(entity, values, names),
-    }
+    parents = {parent.option: values[parent.option] for parent in entity.parents if parent.option in values}
+    return {**parents, **options(entity, values, names)}
 
 
 def _with_values(change: RowChange, shown: Tree) -> Tree:
     """Omit empty and default values, and the options that already form the row's name."""
     entity = change.entity
     named = entity.identity if change.where[-1] == identity_label(entity, shown) else ()
-    return {
-        option: value
-        for option, value in shown.items()
-        if option not in named and value not in (None, "", [], {}, entity.column(option).empty)
-    }
+    with_values = {}
+    for option, value in shown.items():
+        if option not in named and value not in (None, "", [], {}, entity.column(option).empty):
+            with_values[option] = value
+    return with_values
 
 
 def _put(tree: Tree, where: tuple[str, ...], values: Tree) -> None:

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, Callable, Optional
+from dataclasses import replace
+from itertools import chain
+from typing import Any, Callable, NamedTuple, Optional
 
-from ..._base.errors import InvalidValue
+from ..._base.errors import InvalidValue, OvsdbError, printable
 from ..._base.ovsdb.schema import is_uuid
 from ..._ovn.match.task import Matches, matches_in
 from ..._ovn.tables.columns import OWNER_KEY
@@ -21,11 +23,11 @@ from ..rows.result import identity_label
 from ..rows.typed import kind_of, typed
 from .kinds import ROOTS, Branch, Kind, plural
 from .noncanonical import SuspectValue, check_match, validate
+from .wording import Wording
 
 UUID = "uuid"  # identifies a row whose name is missing or not unique
 BACKUP = "backup"  # the key of a backup that is not a table, and says whose it is
 _NAMES = Column("names", "list")
-TWICE = "{} is listed twice, first as {}"
 SHOWN = 50  # maximum number of errors in a message
 _LISTED = 1000  # maximum number of errors in the details
 _LONGEST = 1000  # maximum number of characters of an error
@@ -36,9 +38,11 @@ _NOTHING: dict[Any, Any] = {}  # shared by all rows without branches, inline row
 class Node:
     """A row of the document.
 
-    :param path: its path, such as `logical_switches[3].ports[17]`.
+    :param path: what messages call it, such as `logical_switches[3].ports[17]`. It comes from `Wording.row_path`, and
+        need not be unique.
     :param branches: the rows below it, for the branches that the document contains.
-    :param parent: the row above it, and the branch of that row.
+    :param parent: the row above it.
+    :param branch: the branch of the parent that holds it.
     :param row: the existing row in the database, once found.
     :param settled: the existing row needs neither a change nor a warning.
     :param suspects: invalid values, which only an existing row can have.
@@ -51,6 +55,7 @@ class Node:
 
     __slots__ = (
         "_branches",
+        "branch",
         "branches",
         "desired",
         "duplicate_of",
@@ -79,18 +84,21 @@ class Node:
         self.written: Optional[Desired] = desired
         self.path = path
         self.branches = self._branches = branches
-        self.parent: Optional[tuple[Node, Branch]] = None
+        self.parent: Optional[Node] = None
+        self.branch: Optional[Branch] = None
         self.row: Optional[StoredRow] = None
         self.settled = self.own = self.exact = False
         self.duplicate_of: Optional[Node] = None
         for branch, nodes in branches.items():
-            place = self, branch
             for node in nodes:
-                node.parent = place
+                node.parent = self
+                node.branch = branch
 
     def reset(self) -> None:
         """Forget what an earlier plan has found or added, also in the rows below."""
-        self.desired, self.branches, self.row = self.written or self.desired, self._branches, None
+        self.desired = self.written or self.desired
+        self.branches = self._branches
+        self.row = None
         self.settled = self.own = self.exact = False
         for nodes in self.branches.values():
             for node in nodes:
@@ -99,7 +107,8 @@ class Node:
     @property
     def names(self) -> list[str]:
         """The names that references can use: its name, if it has one, and its uuid, if the document contains it."""
-        ref, desired = NAMED.get(self.kind.entity.table), self.desired
+        ref = NAMED.get(self.kind.entity.table)
+        desired = self.desired
         if ref is None:
             name = desired.columns.get("name")
         elif ":" in ref.key:
@@ -114,7 +123,7 @@ class Node:
     @property
     def child(self) -> Optional[Child]:
         """The declaration of an inline row; `None` for other rows."""
-        return self.parent[1].child if self.parent else None
+        return self.branch.child if self.branch else None
 
     @property
     def label(self) -> str:
@@ -127,9 +136,17 @@ class Node:
 
         A row that can only exist once has no label.
         """
-        above = (*self.parent[0].where, self.parent[1].option) if self.parent else (plural(self.kind.entity.table),)
-        alone = self.child.single if self.child else self.kind.entity.singleton
-        return above if alone else (*above, self.label)
+        if self.parent and self.branch:
+            above = (*self.parent.where, self.branch.option)
+        else:
+            above = (plural(self.kind.entity.table),)
+        child = self.child
+        exists_once = child.single if child else self.kind.entity.singleton
+        return above if exists_once else (*above, self.label)
+
+    def set_column(self, column: str, value: Any) -> None:
+        """Change a desired column for this plan. `written` stays as it is."""
+        self.desired = replace(self.desired, columns={**self.desired.columns, column: value})
 
     def walk(self) -> Iterator[Node]:
         """Return the row and all rows below it."""
@@ -145,68 +162,118 @@ class Node:
 Kinds = dict[Kind, "list[Node]"]
 
 
+class Problem(NamedTuple):
+    """Something that is wrong in a document. Its message is `PATH: PROBLEM; REMEDY`.
+
+    :param path: the row or option, as `Node.path` has it; empty if the problem names its row itself.
+    """
+
+    path: str
+    problem: str
+    remedy: str = ""
+
+    @classmethod
+    def from_error(cls, path: str, error: OvsdbError) -> Problem:
+        """Return the problem for an error about the row at `path`. Its option is one of this row."""
+        problem = ": ".join(filter(None, [*error.contexts, error.option, error.problem]))
+        remedy = "; ".join(filter(None, [error.remedy, *error.notes]))
+        return cls(path, printable(problem), printable(remedy))
+
+    @property
+    def message(self) -> str:
+        """The sentence for people."""
+        message = f"{self.path}: {self.problem}" if self.path else self.problem
+        return f"{message}; {self.remedy}" if self.remedy else message
+
+    @property
+    def warning_about_existing_row(self) -> str:
+        """The sentence for a row that the document does not change."""
+        return f"{self.message}; the existing row already has this problem"
+
+
+def listed_twice(node: Node, first: Node) -> Problem:
+    """Return the problem of a row with the same identity as an earlier one in its list."""
+    return Problem(node.path, f"{node.label} is listed twice, first as {first.path}")
+
+
 class Problems:
     """The errors in a document.
 
     :param matches: collects and checks the match expressions; without it, they are not checked.
+    :param wording: that of the module; by default, that of `topology`.
     """
 
-    def __init__(self, matches: Optional[Matches] = None) -> None:
+    def __init__(self, matches: Optional[Matches] = None, wording: Optional[Wording] = None) -> None:
         self.matches = matches
-        self.found: list[str] = []  # the first errors
+        self.wording = wording or Wording()
+        self.found: list[Problem] = []  # the first errors
         self.count = 0
         self.rows = 0  # of the document
-        self.existing: list[str] = []  # warnings about rows that the database already contains in this form
+        self.existing: list[Problem] = []  # those of rows that the database already contains in this form
         self.valueless: dict[str, str] = {}  # the path of a list of rows that has no value, by table
         self.is_unchanged: Callable[[Node], bool] = lambda _node: False
 
-    def add(self, path: str, message: str) -> None:
-        """Add an error for the option or row at `path`."""
+    def append(self, problem: Problem) -> None:
+        """Add an error."""
         self.count += 1
         if self.count <= _LISTED:
-            text = f"{path}: {message}" if path else message
-            self.found.append(
-                text if len(text) <= _LONGEST else f"{text[: _LONGEST // 2]} ... {text[-_LONGEST // 2 :]}"
-            )
+            self.found.append(problem)
 
-    def add_unknown(self, path: str, name: str, known: Iterable[str], what: str) -> None:
+    def add(self, path: str, problem: str, remedy: str = "") -> None:
+        """Add an error for the option or row at `path`."""
+        self.append(Problem(path, problem, remedy))
+
+    def add_error(self, path: str, error: OvsdbError) -> None:
+        """Add an error that was raised for the row at `path`."""
+        self.append(Problem.from_error(path, error))
+
+    def add_wrong_value(self, path: str, error: OvsdbError) -> None:
+        """Add an error that was raised for the option at `path`, without naming this option again."""
+        self.add(path, printable(error.problem), printable(error.remedy or ""))
+
+    def add_unknown(self, path: str, name: str, known: Iterable[str], problem: str) -> None:
         """Add an error for a name that is not one of the known ones.
 
         Only the errors that are shown suggest another one.
         """
-        near = difflib.get_close_matches(name, list(known), 1) if self.count < _LISTED else []
-        self.add(
-            path,
-            f"{what}; did you mean {near[0]}?" if near else f"{what}; it must be one of {', '.join(sorted(known))}",
-        )
+        similar = difflib.get_close_matches(name, list(known), 1) if self.count < _LISTED else []
+        if similar:
+            self.add(path, problem, f"did you mean {similar[0]}?")
+        else:
+            self.add(path, problem, f"it must be one of {', '.join(sorted(known))}")
 
     def count_rows(self, number: int) -> None:
         """Count the rows of the document, and stop if there are too many."""
         self.rows += number
         if self.rows > MOST_ROWS:
             raise InvalidValue(
-                f"the document has more than {MOST_ROWS:,} rows; divide it into several documents, "
-                "each with its own owner"
+                f"the document has more than {MOST_ROWS:,} rows",
+                remedy="divide it into several documents, each with its own owner",
             )
 
-    def refuse(self, node: Node, message: str, *others: Node) -> None:
-        """Add an error for a row, or a warning if the document does not change it.
-
-        :param others: the rows with which it conflicts.
-        """
-        if all(map(self.is_unchanged, (node, *others))):
-            self.existing.append(f"{node.path}: {message}; the existing row already has this problem")
+    def refuse(self, problem: Problem, *rows: Node) -> None:
+        """Add an error, or a warning if the document changes none of the rows that have the problem."""
+        if all(map(self.is_unchanged, rows)):
+            self.existing.append(problem)
         else:
-            self.add(node.path, message)
+            self.append(problem)
 
     def raise_if_any(self) -> None:
         """Raise an InvalidValue with all errors, if there are any."""
         if not self.found:
             return
-        more = self.count - SHOWN
-        lines = [*self.found[:SHOWN], *([f"and {more:,} more"] if more > 0 else [])]
-        count = "1 error" if self.count == 1 else f"{self.count:,} errors"
-        raise InvalidValue(f"{count} in the document: {'; '.join(lines)}", details="\n".join(self.found))
+        messages = [_shortened(problem.message) for problem in self.found]
+        shown = messages[:SHOWN]
+        if self.count > SHOWN:
+            shown.append(f"and {self.count - SHOWN:,} more")
+        raise InvalidValue(self.wording.errors(self.count, "; ".join(shown)), details="\n".join(messages))
+
+
+def _shortened(message: str) -> str:
+    if len(message) <= _LONGEST:
+        return message
+    half = _LONGEST // 2
+    return f"{message[:half]} ... {message[-half:]}"
 
 
 def names_owners(document: Any) -> bool:
@@ -222,18 +289,18 @@ def nodes(document: Any, problems: Problems) -> list[Node]:
     for name in document:
         if name not in ROOTS and name != BACKUP:
             problems.add_unknown(str(name), str(name), ROOTS, "not a table of the Northbound")
-    found: list[Node] = []
+    roots: list[Node] = []
     for name, kind in ROOTS.items():
-        given = document.get(name)
+        if name not in document:
+            continue
+        given = document[name]
         if given is None:
-            problems.valueless.update({kind.entity.table: name} if name in document else {})
+            problems.valueless[kind.entity.table] = name
         elif kind.entity.singleton:
-            found += _nodes(kind, [given], name, problems, numbered=False, by_uuid=False)
-        elif isinstance(given, list):
-            found += _nodes(kind, given, name, problems)
+            roots += _single_row(kind, given, name, problems)
         else:
-            problems.add(name, f"must be a list of rows, not {kind_of(given)}")
-    return found
+            roots += _list_of_rows(kind, given, name, problems, parent=None, by_uuid=True)
+    return roots
 
 
 def by_kind(roots: Iterable[Node]) -> Kinds:
@@ -245,51 +312,73 @@ def by_kind(roots: Iterable[Node]) -> Kinds:
     return kinds
 
 
-def _nodes(
-    kind: Kind, items: list[Any], path: str, problems: Problems, numbered: bool = True, by_uuid: bool = True
-) -> list[Node]:
-    """Return the rows of one list.
+def nodes_of(kinds: Kinds, table: str) -> list[Node]:
+    """Return the rows of one table. ACLs, for instance, are of several kinds: one for each table of their parents."""
+    rows: list[Node] = []
+    for kind, of_kind in kinds.items():
+        if kind.entity.table == table:
+            rows += of_kind
+    return rows
 
-    :param numbered: the document contains a list, not a single row.
-    :param by_uuid: `uuid` can identify the rows.
+
+def walk(roots: Iterable[Node]) -> Iterator[Node]:
+    """Return some rows and all rows below them."""
+    return chain.from_iterable(root.walk() for root in roots)
+
+
+def _single_row(kind: Kind, given: Any, path: str, problems: Problems) -> list[Node]:
+    """Return a row that can only exist once; none if it has an error."""
+    problems.count_rows(1)
+    node = _node(kind, given, path, problems, by_uuid=False)
+    return [node] if node else []
+
+
+def _list_of_rows(kind: Kind, items: Any, path: str, problems: Problems, parent: Any, by_uuid: bool) -> list[Node]:
+    """Return the rows of one list that have no error.
+
+    :param parent: the row that has the list, as the document has it.
+    :param by_uuid: `uuid` can identify the rows. It cannot for inline rows.
     """
-    found: list[Node] = []
+    if not isinstance(items, list):
+        problems.add(path, f"must be a list of rows, not {kind_of(items)}")
+        return []
     problems.count_rows(len(items))
-    seen: dict[tuple[Any, ...], Node] = {}
+    row_path = problems.wording.row_path
+    rows: list[Node] = []
+    by_identity: dict[tuple[Any, ...], Node] = {}
     for index, given in enumerate(items):
-        where = f"{path}[{index}]" if numbered else path
-        node = _node(kind, given, where, problems, by_uuid)
+        node = _node(kind, given, row_path(f"{path}[{index}]", given, parent), problems, by_uuid)
         if node is None:
             continue
+        rows.append(node)
         desired = node.desired
-        first = (
-            seen.setdefault((desired.uuid, *desired.identity.items()), node)
-            if desired.uuid or desired.identity
-            else node
-        )
-        if first is not node and by_uuid:
-            problems.add(where, TWICE.format(node.label, first.path))
-        elif first is not node:
+        if not desired.uuid and not desired.identity:
+            continue
+        first = by_identity.setdefault((desired.uuid, *desired.identity.items()), node)
+        if first is node:
+            continue
+        if by_uuid:
+            problems.append(listed_twice(node, first))
+        else:
             node.duplicate_of = first
-        found.append(node)
-    return found
+    return rows
 
 
 def _node(kind: Kind, given: Any, path: str, problems: Problems, by_uuid: bool) -> Optional[Node]:
+    """Return one row with the rows below it; `None` if one of them has an error."""
     if not isinstance(given, dict):
         problems.add(path, f"must be a dictionary, not {kind_of(given)}")
         return None
-    before = problems.count
+    earlier_errors = problems.count
     if _is_plain(kind, given):
         # rows that several others share get the columns of all descriptions
         columns = {**given} if kind.inline else given
-        node = Node(
-            kind, Desired(kind.entity, columns=columns, children=_NOTHING, attachments=_NOTHING), path, _NOTHING
-        )
+        desired = Desired(kind.entity, columns=columns, children=_NOTHING, attachments=_NOTHING)
+        node = Node(kind, desired, path, _NOTHING)
         _identify(node, given, given, problems)
     else:
-        node = _converted(kind, given, path, problems, by_uuid)
-    return node if problems.count == before else None
+        node = _RowConverter(kind, given, path, problems).convert(by_uuid)
+    return node if problems.count == earlier_errors else None
 
 
 def _is_plain(kind: Kind, given: dict[Any, Any]) -> bool:
@@ -305,68 +394,99 @@ def _is_plain(kind: Kind, given: dict[Any, Any]) -> bool:
     return True
 
 
-def _converted(kind: Kind, given: dict[Any, Any], path: str, problems: Problems, by_uuid: bool) -> Node:
-    """Convert and check the options of a row one by one, with the rows below it."""
-    entity = kind.entity
-    columns: dict[str, Any] = {}
-    values: dict[str, Any] = {}
-    cleared: set[str] = set()
-    attachments: dict[str, list[str]] = {}
-    branches: dict[Branch, list[Node]] = {}
-    suspects: list[SuspectValue] = []
-    for option, value in given.items():
-        if value is None and option in kind.branches:
-            problems.valueless[kind.branches[option].kind.entity.table] = f"{path}.{option}"
-        if value is None or (option == UUID and by_uuid):
-            continue
-        column = kind.options.get(option)
-        if column is None:
-            branch = kind.branches.get(option)
-            if option in kind.attachments:
-                try:
-                    attachments[option] = sorted(set(typed(_NAMES, value)))
-                except InvalidValue as e:
-                    problems.add(f"{path}.{option}", e.message)
-            elif branch is None:
-                problems.add_unknown(
-                    f"{path}.{option}",
-                    str(option),
-                    [*kind.options, *kind.branches, *kind.attachments],
-                    f"not a column of {entity.table}",
-                )
+class _RowConverter:
+    """Converts and checks the options of one row, with the rows below it."""
+
+    def __init__(self, kind: Kind, given: dict[Any, Any], path: str, problems: Problems) -> None:
+        self._kind = kind
+        self._given = given
+        self._path = path
+        self._problems = problems
+        self._values: dict[str, Any] = {}  # by option
+        self._columns: dict[str, Any] = {}  # the same values by column
+        self._cleared: set[str] = set()
+        self._attachments: dict[str, list[str]] = {}
+        self._branches: dict[Branch, list[Node]] = {}
+        self._suspects: list[SuspectValue] = []
+
+    def convert(self, by_uuid: bool) -> Node:
+        """Return the row."""
+        kind = self._kind
+        for option, value in self._given.items():
+            if option == UUID and by_uuid:
+                continue
+            if value is None:
+                self._note_valueless(option)
+            elif option in kind.options:
+                self._add_column(option, value)
+            elif option in kind.attachments:
+                self._add_attachment(option, value)
+            elif option in kind.branches:
+                self._add_branch(kind.branches[option], value)
             else:
-                branches[branch] = _below(branch, value, f"{path}.{option}", problems)
-            continue
+                known = [*kind.options, *kind.branches, *kind.attachments]
+                problem = f"not a column of {kind.entity.table}"
+                self._problems.add_unknown(f"{self._path}.{option}", str(option), known, problem)
+        return self._node(self._given.get(UUID) if by_uuid else None)
+
+    def _note_valueless(self, option: str) -> None:
+        branch = self._kind.branches.get(option)
+        if branch:
+            self._problems.valueless[branch.kind.entity.table] = f"{self._path}.{option}"
+
+    def _add_column(self, option: str, value: Any) -> None:
+        entity = self._kind.entity
+        column = self._kind.options[option]
+        if not _is_plain(self._kind, {option: value}):
+            try:
+                value = validate(entity, column, typed(column, value), self._suspects)
+            except InvalidValue as e:
+                self._problems.add_wrong_value(f"{self._path}.{option}", e)
+                return
+        self._values[option] = value
+        matches = self._problems.matches
+        if matches:
+            for key, text in matches_in(column, value):
+                direction = str(self._given.get("direction"))
+                check_match(matches, entity, column, text, self._path, direction, self._suspects, key)
+        put_option(column, value, self._columns, self._cleared)
+
+    def _add_attachment(self, option: str, value: Any) -> None:
         try:
-            value = values[option] = (
-                value if _is_plain(kind, {option: value}) else validate(entity, column, typed(column, value), suspects)
-            )
-            if problems.matches:
-                for key, text in matches_in(column, value):
-                    check_match(
-                        problems.matches, entity, column, text, path, str(given.get("direction")), suspects, key
-                    )
+            self._attachments[option] = sorted(set(typed(_NAMES, value)))
         except InvalidValue as e:
-            problems.add(f"{path}.{option}", e.message.partition(f"{option}: ")[2] or e.message)
-            continue
-        put_option(column, value, columns, cleared)
-    uuid = given.get(UUID) if by_uuid else None
-    if uuid is not None and not is_uuid(str(uuid)):
-        problems.add(f"{path}.{UUID}", f"{uuid!r} is not a valid uuid")
-    children = {branch.option: [node.desired for node in below] for branch, below in branches.items() if branch.child}
-    desired = Desired(
-        entity,
-        None if uuid is None else str(uuid).lower(),
-        {},
-        columns,
-        frozenset(cleared),
-        children=children,
-        attachments=attachments,
-    )
-    node = Node(kind, desired, path, branches, suspects)
-    if not uuid:
-        _identify(node, given, values, problems)
-    return node
+            self._problems.add_wrong_value(f"{self._path}.{option}", e)
+
+    def _add_branch(self, branch: Branch, value: Any) -> None:
+        path = f"{self._path}.{branch.option}"
+        if not branch.is_single:
+            rows = _list_of_rows(branch.kind, value, path, self._problems, self._given, by_uuid=branch.child is None)
+        elif value == {}:
+            rows = []
+        else:
+            rows = _single_row(branch.kind, value, path, self._problems)
+        self._branches[branch] = rows
+
+    def _node(self, uuid: Any) -> Node:
+        if uuid is not None and not is_uuid(str(uuid)):
+            self._problems.add(f"{self._path}.{UUID}", f"{uuid!r} is not a valid uuid")
+        children = {}
+        for branch, below in self._branches.items():
+            if branch.child:
+                children[branch.option] = [node.desired for node in below]
+        desired = Desired(
+            self._kind.entity,
+            uuid=None if uuid is None else str(uuid).lower(),
+            identity={},
+            columns=self._columns,
+            cleared=frozenset(self._cleared),
+            children=children,
+            attachments=self._attachments,
+        )
+        node = Node(self._kind, desired, self._path, self._branches, self._suspects)
+        if not uuid:
+            _identify(node, self._given, self._values, self._problems)
+        return node
 
 
 def _identify(node: Node, given: dict[Any, Any], values: dict[str, Any], problems: Problems) -> None:
@@ -380,12 +500,3 @@ def _identify(node: Node, given: dict[Any, Any], values: dict[str, Any], problem
             node.desired.identity[option] = column.empty
         elif (column.required or option == entity.identity[0]) and given.get(option) is None:
             problems.add(node.path, f"{option} is required to identify the {entity.table}")
-
-
-def _below(branch: Branch, value: Any, path: str, problems: Problems) -> list[Node]:
-    if branch.child and branch.child.single:
-        return _nodes(branch.kind, [value], path, problems, numbered=False, by_uuid=False) if value != {} else []
-    if not isinstance(value, list):
-        problems.add(path, f"must be a list of rows, not {kind_of(value)}")
-        return []
-    return _nodes(branch.kind, value, path, problems, by_uuid=branch.child is None)

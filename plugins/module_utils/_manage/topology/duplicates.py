@@ -10,16 +10,25 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.southbound_names import TABLES
 from ..rows.clashes import clashes
-from ..rows.desired import Desired
 from ..rows.operations import Operation
 from .document import Kinds, Node, Problems
 from .owners import name_of_row
 from .snapshot import MANY_NAMES
+
+_ByValues = dict[tuple[Any, ...], Node]  # the rows of a document by their values in the columns of an index
+
+
+class _Index(NamedTuple):
+    """Columns whose values must be unique together."""
+
+    table: str
+    columns: tuple[str, ...]
 
 
 def refuse_duplicates(client: Client, kinds: Kinds, removed: Container[str], problems: Problems) -> None:
@@ -28,47 +37,56 @@ def refuse_duplicates(client: Client, kinds: Kinds, removed: Container[str], pro
     :param removed: the uuids of rows that the same transaction removes.
     """
     _refuse_contradictions(kinds, problems)
-    new: dict[tuple[str, tuple[str, ...]], dict[tuple[Any, ...], Node]] = {}
+    for index, by_values in _refuse_duplicates_in_document(client.schema, kinds, problems).items():
+        _refuse_duplicates_of_existing_rows(client, index, by_values, removed, problems)
+
+
+def _refuse_duplicates_in_document(schema: Schema, kinds: Kinds, problems: Problems) -> dict[_Index, _ByValues]:
+    """Report rows with the unique values of an earlier one, and return the others for each index."""
+    indexed: dict[_Index, _ByValues] = {}
     for kind, rows in kinds.items():
-        # inline rows are compared together with the row that contains them
-        exist = all(node.row and not node.desired.uuid for node in rows)
-        for index in [] if kind.inline else map(tuple, client.schema.indexes(kind.entity.table)):
-            if exist and set(index) == set(kind.entity.identity):
+        if kind.inline:  # they are compared together with the row that contains them
+            continue
+        all_exist = all(node.row and not node.desired.uuid for node in rows)
+        for columns in map(tuple, schema.indexes(kind.entity.table)):
+            if all_exist and set(columns) == set(kind.entity.identity):
                 continue  # the values are those of different existing rows
-            known = new.setdefault((kind.entity.table, index), {})
+            by_values = indexed.setdefault(_Index(kind.entity.table, columns), {})
             for node in rows:
-                values = _values(node, index)
-                if values is not None and (first := known.setdefault(values, node)) is not node:
-                    problems.add(node.path, f"{first.path} has the same {_text(index, values)}, which must be unique")
-    for (table, columns), found in new.items():
-        wanted = {
-            values: node
-            for values, node in found.items()
-            if node.row is None or node.desired.uuid or set(columns) != set(node.desired.identity)
-        }
-        for values, uuid in _existing(client, table, columns, wanted):
-            node = wanted[values]
-            if uuid not in removed and (node.row is None or node.row.uuid != uuid) and not _changes(found, uuid):
-                name = name_of_row(client, table, uuid)
-                problems.add(
-                    node.path,
-                    (
-                        f"{table} {name} in the database has the same {_text(columns, values)}, which must be unique; "
-                        "remove that row first"
-                    ),
-                )
+                values = _values(node, columns)
+                if values is None:
+                    continue
+                first = by_values.setdefault(values, node)
+                if first is not node:
+                    problems.add(node.path, f"{first.path} has the same {_text(columns, values)}, which must be unique")
+    return indexed
+
+
+def _refuse_duplicates_of_existing_rows(
+    client: Client, index: _Index, by_values: _ByValues, removed: Container[str], problems: Problems
+) -> None:
+    wanted = {}
+    for values, node in by_values.items():
+        was_found_by_them = node.row and not node.desired.uuid and set(index.columns) == set(node.desired.identity)
+        if not was_found_by_them:
+            wanted[values] = node
+    for values, uuid in _existing(client, index, wanted):
+        node = wanted[values]
+        is_same_row = node.row is not None and node.row.uuid == uuid
+        if uuid in removed or is_same_row or _is_rewritten(by_values, uuid):
+            continue
+        existing_row = f"{index.table} {name_of_row(client, index.table, uuid)}"
+        problem = f"{existing_row} in the database has the same {_text(index.columns, values)}, which must be unique"
+        problems.add(node.path, problem, "remove that row first")
 
 
 def refuse_clashes(client: Client, kinds: Kinds, removed: Container[str], problems: Problems) -> list[Operation]:
-    """Report new rows whose name in the Southbound another row already has; return the guards against concurrent
-    changes.
-    """
-    concerned = [rows for kind, rows in kinds.items() if not kind.inline and kind.entity.table in TABLES]
-    found, guards = clashes(
-        client,
-        ((node.path, node.desired, node.row) for rows in concerned for node in rows if not node.settled),
-        removed,
-    )
+    """Report new rows whose name in the Southbound another row has; return the guards against concurrent changes."""
+    unsettled: list[Node] = []
+    for kind, rows in kinds.items():
+        if not kind.inline and kind.entity.table in TABLES:
+            unsettled += [node for node in rows if not node.settled]
+    found, guards = clashes(client, ((node.path, node.desired, node.row) for node in unsettled), removed)
     for path, message in found:
         problems.add(path, message)
     return guards
@@ -81,32 +99,30 @@ def _values(node: Node, columns: tuple[str, ...]) -> tuple[Any, ...] | None:
     return None if None in values else values
 
 
-def _existing(
-    client: Client, table: str, columns: tuple[str, ...], wanted: dict[tuple[Any, ...], Node]
-) -> Iterator[tuple[tuple[Any, ...], str]]:
-    """Return the rows in the database that have wanted values."""
-    schema = client.schema
-    wires = {
-        tuple(schema.column(table, column).to_wire(value) for column, value in zip(columns, values)): values
-        for values in wanted
-    }
-    if len(wires) > MANY_NAMES:
-        selects = [Select(table, (), ("_uuid", *columns))]
+def _existing(client: Client, index: _Index, wanted: _ByValues) -> Iterator[tuple[tuple[Any, ...], str]]:
+    """Return the rows in the database that have wanted values: these values, and the uuid."""
+    table, columns = index
+    values_by_wire = {}
+    for values in wanted:
+        wire = tuple(client.schema.column(table, column).to_wire(value) for column, value in zip(columns, values))
+        values_by_wire[wire] = values
+    selects = []
+    if len(values_by_wire) > MANY_NAMES:
+        selects.append(Select(table, (), ("_uuid", *columns)))
     else:
-        selects = [
-            Select(table, tuple((column, "==", value) for column, value in zip(columns, wire)), ("_uuid", *columns))
-            for wire in wires
-        ]
+        for wire in values_by_wire:
+            where = tuple((column, "==", value) for column, value in zip(columns, wire))
+            selects.append(Select(table, where, ("_uuid", *columns)))
     for rows in client.select(*selects):
         for row in rows:
-            values = wires.get(tuple(row[column] for column in columns))
-            if values is not None:
-                yield values, row["_uuid"][1]
+            wire = tuple(row[column] for column in columns)
+            if wire in values_by_wire:
+                yield values_by_wire[wire], row["_uuid"][1]
 
 
-def _changes(found: dict[tuple[Any, ...], Node], uuid: str) -> bool:
-    """Whether the document changes these values of a row."""
-    return any(node.row is not None and node.row.uuid == uuid for node in found.values())
+def _is_rewritten(by_values: _ByValues, uuid: str) -> bool:
+    """Whether the document sets the columns of the index in an existing row."""
+    return any(node.row is not None and node.row.uuid == uuid for node in by_values.values())
 
 
 def _text(columns: tuple[str, ...], values: tuple[Any, ...]) -> str:
@@ -115,29 +131,23 @@ def _text(columns: tuple[str, ...], values: tuple[Any, ...]) -> str:
 
 def _refuse_contradictions(kinds: Kinds, problems: Problems) -> None:
     """Report shared inline rows that the document describes in different ways."""
-    known: dict[tuple[Any, ...], tuple[Desired, str]] = {}
-    shared = [
-        (branch, rows)
-        for kind, rows in kinds.items()
-        for branch in kind.branches.values()
-        if branch.child and branch.child.shared
-    ]
-    for branch, rows in shared:
-        for inner in (inner for node in rows for inner in node.branches.get(branch, [])):
-            one, first = known.setdefault(
-                (inner.kind.entity.table, *inner.desired.identity.items()), (inner.desired, inner.path)
-            )
-            contradictions = [
-                name for name, value in inner.desired.columns.items() if one.columns.setdefault(name, value) != value
-            ]
-            for name in contradictions:
-                problems.add(
-                    inner.path,
-                    (
-                        f"{name} differs from {first}, which describes the same {inner.kind.entity.table}; "
-                        "set it once, or to the same value"
-                    ),
-                )
-            if not contradictions:
-                # each description gets the columns of all, whichever is written
-                inner.desired = replace(inner.desired, columns=one.columns)
+    first_descriptions: dict[tuple[Any, ...], Node] = {}
+    for node in _shared_inline_rows(kinds):
+        table = node.kind.entity.table
+        first = first_descriptions.setdefault((table, *node.desired.identity.items()), node)
+        merged = first.desired.columns
+        different = [name for name, value in node.desired.columns.items() if merged.setdefault(name, value) != value]
+        for name in different:
+            problem = f"{name} differs from {first.path}, which describes the same {table}"
+            problems.add(node.path, problem, "set it once, or to the same value")
+        if not different:
+            # each description gets the columns of all, whichever is written
+            node.desired = replace(node.desired, columns=merged)
+
+
+def _shared_inline_rows(kinds: Kinds) -> Iterator[Node]:
+    for kind, rows in kinds.items():
+        for branch in kind.branches.values():
+            if branch.child and branch.child.shared:
+                for node in rows:
+                    yield from node.branches.get(branch, [])

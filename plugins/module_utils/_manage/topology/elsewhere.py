@@ -28,31 +28,32 @@ def places(entries: Iterable[str]) -> frozenset[ColumnKey]:
 
     :raises InvalidValue: an entry names no column of a document.
     """
-    found: set[ColumnKey] = set()
+    named: set[ColumnKey] = set()
     for entry in entries:
-        form = _FORM.fullmatch(entry)
-        if not form:
-            raise InvalidValue(
-                f'"{entry}" is not valid',
-                option="managed_elsewhere",
-                remedy="write [TABLE.]COLUMN[:KEY], such as options:requested-chassis",
-            )
-        table, option, key = form.groups("")
-        kinds = [kind for name, kind in BY_TABLE.items() if table.lower() in ("", name.lower(), plural(name))]
-        if not kinds:
-            raise InvalidValue(
-                f'managed_elsewhere: "{entry}": {table} is not a table; it must be one of {", ".join(sorted(BY_TABLE))}'
-            )
-        some = {
-            ColumnKey(kind.entity.table, column, key) for kind in kinds if (column := _column(kind, option, bool(key)))
-        }
-        if not some:
-            what = "a map" if key else "a column"
-            raise InvalidValue(
-                f'managed_elsewhere: "{entry}": {option} is not {what} of {table or "any table"}; check the spelling'
-            )
-        found |= some
-    return frozenset(found)
+        named.update(_places_of(entry))
+    return frozenset(named)
+
+
+def _places_of(entry: str) -> list[ColumnKey]:
+    form = _FORM.fullmatch(entry)
+    if not form:
+        raise _invalid(f'"{entry}" is not valid', "write [TABLE.]COLUMN[:KEY], such as options:requested-chassis")
+    table, option, key = form.groups("")
+    kinds = [kind for name, kind in BY_TABLE.items() if table.lower() in ("", name.lower(), plural(name))]
+    if not kinds:
+        raise _invalid(f'"{entry}": {table} is not a table', f"it must be one of {', '.join(sorted(BY_TABLE))}")
+    named = []
+    for kind in kinds:
+        if column := _column(kind, option, is_map=bool(key)):
+            named.append(ColumnKey(kind.entity.table, column, key))
+    if not named:
+        what = "a map" if key else "a column"
+        raise _invalid(f'"{entry}": {option} is not {what} of {table or "any table"}', "check the spelling")
+    return named
+
+
+def _invalid(problem: str, remedy: str) -> InvalidValue:
+    return InvalidValue(problem, option="managed_elsewhere", remedy=remedy)
 
 
 def _column(kind: Kind, option: str, is_map: bool) -> str:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, NotFound
@@ -38,14 +38,13 @@ def export(client: Client, owner: Optional[str] = None, roots: Optional[Mapping[
     """
     for table in roots or {}:
         if table not in ROOTS:
-            raise InvalidValue(
-                f"{table} is not a table in documents; it must be one of {', '.join(ROOTS)}", option="roots"
-            )
+            remedy = f"it must be one of {', '.join(ROOTS)}"
+            raise InvalidValue(f"{table} is not a table in documents", option="roots", remedy=remedy)
     return Export(client, owner, roots).document()
 
 
 class Export:
-    """The making of one document.
+    """Reads the database, and makes one document of it.
 
     :param also: the uuids of rows of others that must be read.
     """
@@ -88,17 +87,15 @@ class Export:
         return document
 
     def _read(self, kind: Kind) -> None:
-        """Read the tables one by one from the roots downwards, since a single consistent view would be one huge
-        reply.
-        """
-        schema, table = self._client.schema, kind.entity.table
+        """Read the tables one by one from the roots downwards. A single consistent view would be one huge reply."""
+        schema = self._client.schema
+        table = kind.entity.table
         if table not in self._rows and schema.has(table):
             branches = [branch.column for branch in kind.branches.values() if schema.has(table, branch.column)]
-            names = list(dict.fromkeys([*columns_of(kind.entity, schema), *branches]))
-            results = self._client.select(
-                *(Select(table, where, ("_uuid", *names)) for where in self._conditions(table))
-            )
-            self._rows[table] = {uuid: values for wires in results for uuid, values in schema.rows(table, wires)}
+            columns = ("_uuid", *dict.fromkeys([*columns_of(kind.entity, schema), *branches]))
+            self._rows[table] = {}
+            for wires in self._client.select(*(Select(table, where, columns) for where in self._conditions(table))):
+                self._rows[table].update(schema.rows(table, wires))
         for branch in kind.branches.values():
             self._read(branch.kind)
 
@@ -116,39 +113,32 @@ class Export:
 
     def _name_ports_of_others(self) -> None:
         """Read the names of the ports that the owner's rows refer to, and that were not read."""
-        columns = [
-            (table, column)
-            for table, kind in BY_TABLE.items()
-            for _option, column in kind.references
-            if column.ref and column.ref.table == _PORTS
-        ]
-        rows = [
-            (uuid, values, table, column)
-            for table, column in columns
-            for uuid, values in self._rows.get(table, {}).items()
-        ]
-        own = [
-            values.get(column.name)
-            for uuid, values, table, column in rows
-            if uuid in self._also or not self._is_theirs(BY_TABLE[table], uuid, values)
-        ]
-        ports = {uuid for value in own for uuid in uuids_in(value)} - self._rows[_PORTS].keys()
-        self._names.update(names_of(self._client, [(Ref(_PORTS), uuid) for uuid in ports]))
+        ports: set[str] = set()
+        for kind in BY_TABLE.values():
+            for _option, column in kind.references:
+                if column.ref and column.ref.table == _PORTS:
+                    ports.update(self._referred_by_exported_rows(kind, column))
+        unread = ports - self._rows[_PORTS].keys()
+        self._names.update(names_of(self._client, [(Ref(_PORTS), uuid) for uuid in unread]))
+
+    def _referred_by_exported_rows(self, kind: Kind, column: Column) -> Iterator[str]:
+        for uuid, values in self._rows.get(kind.entity.table, {}).items():
+            if uuid in self._also or not self._is_theirs(kind, uuid, values):
+                yield from uuids_in(values.get(column.name))
 
     def _name(self, table: str) -> None:
-        """Find the name by which a document can refer to each row; a row without a unique name is referred to by its
-        uuid.
-        """
+        """Find the name by which a document can refer to each row. Without a unique one, it uses the uuid."""
         ref = NAMED.get(table, Ref(table))
-        column, _sep, key = ref.key.partition(":")
-        rows = self._rows[table]
         if not all(self._client.schema.has(table, column) for column in ref.columns()):
             return
+        column, _sep, key = ref.key.partition(":")
+        rows = self._rows[table]
         names = {}
         for uuid, values in rows.items():
-            names[uuid] = (
-                values[column].get(key, "") if key else " ".join(str(values.get(part) or "") for part in ref.columns())
-            )
+            if key:
+                names[uuid] = values[column].get(key, "")
+            else:
+                names[uuid] = " ".join(str(values.get(part) or "") for part in ref.columns())
         counts = Counter(names.values())
         for uuid, name in names.items():
             if name and counts[name] == 1 and name not in rows:  # the uuid of another row has precedence
@@ -156,27 +146,24 @@ class Export:
             elif key or ref.columns() == ("name",):
                 self._nameless.add(uuid)
 
-    def _wanted(self, name: str, kind: Kind) -> list[tuple[str, Values]]:
-        rows = list(self._rows.get(kind.entity.table, {}).items())
-        if self._roots is None:
-            return rows
-        wanted = set(self._roots[name] or [])
-        found = [
-            (uuid, values)
-            for uuid, values in rows
-            if not wanted or self._names.get(uuid, uuid) in wanted or uuid in wanted
-        ]
-        missing = sorted(
-            wanted - {self._names.get(uuid, uuid) for uuid, _values in found} - {uuid for uuid, _values in found}
-        )
+    def _wanted(self, table_name: str, kind: Kind) -> list[tuple[str, Values]]:
+        """Return the rows of a root table that `roots` selects."""
+        table = kind.entity.table
+        rows = self._rows.get(table, {})
+        if self._roots is None or not self._roots[table_name]:
+            return list(rows.items())
+        wanted = set(self._roots[table_name])
+        missing = set(wanted)
+        selected = []
+        for uuid, values in rows.items():
+            names = {uuid, self._names.get(uuid, uuid)}
+            if names & wanted:
+                selected.append((uuid, values))
+                missing -= names
         if missing:
-            raise NotFound(
-                f"{name}: no {kind.entity.table} named {', '.join(missing)}",
-                option="roots",
-                table=kind.entity.table,
-                object=missing[0],
-            )
-        return found
+            problem = f"{table_name}: no {table} named {', '.join(sorted(missing))}"
+            raise NotFound(problem, option="roots", table=table, object=min(missing))
+        return selected
 
     def _row(
         self, kind: Kind, uuid: str, values: Values, branch: Optional[Branch] = None, alike: bool = False
@@ -185,82 +172,89 @@ class Export:
 
         :param alike: another row beside it has the same identity.
         """
-        entity = kind.entity
-        if is_made_by_program(entity, values):
+        if is_made_by_program(kind.entity, values):
             return None
-        theirs = not kind.inline and self._is_theirs(kind, uuid, values)
+        is_theirs = not kind.inline and self._is_theirs(kind, uuid, values)
+        shown = self._uuid(kind, uuid, alike)
+        shown.update(self._options(kind, values, only_identity=is_theirs))
+        if not shown and branch and branch.is_single:  # an empty dictionary would remove the row
+            option = next(option for option, column in kind.options.items() if column.name in values)
+            shown[option] = self._value(kind, option, values[kind.options[option].name])
+        branches = self._branches(kind, values, with_inline_rows=not is_theirs)
+        if is_theirs and not branches and uuid not in self._also:
+            return None
+        shown.update(branches)
+        return shown
+
+    def _options(self, kind: Kind, values: Values, only_identity: bool) -> Document:
+        """Return the options of a row that have a value, or that a document needs."""
+        identity = kind.entity.identity
         unset = self._unset.get(kind)
         if unset is None:
             unset = self._unset[kind] = self._omitted(kind)
-        shown: Document = self._uuid(kind, uuid, alike)
+        shown = {}
         for option, column in kind.options.items():
             if option in unset and values.get(column.name) == unset[option]:
                 continue
-            if column.name not in values or (theirs and option not in entity.identity) or _is_omitted(column, values):
+            if column.name not in values or (only_identity and option not in identity) or _is_omitted(column, values):
                 continue
             value = self._value(kind, option, values[column.name])
-            essential = (
-                option in entity.identity
-                and value is not None
-                and (option == entity.identity[0] or (column.empty is None and value != ""))
-            )
-            if essential or column.required or value not in (self._empty(kind, option), None, {}):
+            if _is_needed(identity, option, column, value) or value not in (self._empty(kind, option), None, {}):
                 shown[option] = value
-        if branch and branch.child and branch.child.single and not shown:  # an empty dictionary would remove the row
-            option, column = next(item for item in kind.options.items() if item[1].name in values)
-            shown[option] = self._value(kind, option, values[column.name])
-        below = False
-        for inner in kind.branches.values():
-            if theirs and inner.child:
+        return shown
+
+    def _branches(self, kind: Kind, values: Values, with_inline_rows: bool) -> Document:
+        """Return the rows below a row, by option."""
+        shown: Document = {}
+        for branch in kind.branches.values():
+            if branch.child and not with_inline_rows:
                 continue
-            rows = self._below(inner, values)
-            if rows:
-                below = True
-                shown[inner.option] = rows[0] if inner.child and inner.child.single else _sorted(inner.kind, rows)
-        return None if theirs and not below and uuid not in self._also else shown
+            if rows := self._below(branch, values):
+                shown[branch.option] = rows[0] if branch.is_single else _sorted(branch.kind, rows)
+        return shown
 
     def _uuid(self, kind: Kind, uuid: str, alike: bool) -> Document:
         """Return the uuid as an option, if nothing else identifies the row."""
-        return (
-            {UUID: uuid}
-            if alike or (uuid in self._nameless and "name" in kind.entity.identity and not kind.inline)
-            else {}
-        )
+        lacks_name = uuid in self._nameless and "name" in kind.entity.identity and not kind.inline
+        return {UUID: uuid} if alike or lacks_name else {}
 
     def _is_theirs(self, kind: Kind, uuid: str, values: Values) -> bool:
         """Whether the values of a row do not belong in the document."""
         if any(foreign.keys and is_marked(foreign, values) for foreign in kind.entity.foreign):
             return True
-        return (
-            self._owner is not None
-            and values.get("external_ids", {}).get(OWNER_KEY) != self._owner
-            and not self._is_listed(kind, values)
-        )
+        if self._owner is None or values.get("external_ids", {}).get(OWNER_KEY) == self._owner:
+            return False
+        return not self._is_listed(kind, values)
 
     def _below(self, branch: Branch, values: Values) -> list[Document]:
         known = self._rows.get(branch.kind.entity.table, {})
         rows = [(uuid, known[uuid]) for uuid in uuids_in(values.get(branch.column)) if uuid in known]
         alike = self._alike(branch.kind, rows) if branch.parent and not branch.kind.entity.unique else set()
-        return [
-            row
-            for uuid, inner in rows
-            if (row := self._row(branch.kind, uuid, inner, branch, uuid in alike)) is not None
-        ]
+        shown = []
+        for uuid, values_below in rows:
+            row = self._row(branch.kind, uuid, values_below, branch, uuid in alike)
+            if row is not None:
+                shown.append(row)
+        return shown
 
     def _alike(self, kind: Kind, rows: list[tuple[str, Values]]) -> set[str]:
         """Return the rows of one parent that their identity does not distinguish in a document."""
-        options = {option: kind.entity.column(option) for option in kind.entity.identity}
-        known = {uuid: {option: self._identifying(kind, option, values) for option in options} for uuid, values in rows}
-        by_given: dict[tuple[str, ...], list[str]] = {}
-        for uuid, values in known.items():
-            # an omitted option means the empty value, or any value if the column has no empty one
-            by_given.setdefault(
-                tuple(o for o, column in options.items() if column.empty is not None or values[o] not in ("", None)), []
-            ).append(uuid)
+        options = kind.entity.identity
+        # an omitted option means the empty value, or any value if the column has no empty one
+        with_empty_value = {option for option in options if kind.entity.column(option).empty is not None}
+        identities = {}
+        by_compared_options: dict[tuple[str, ...], list[str]] = {}
+        for uuid, values in rows:
+            identity = identities[uuid] = {option: self._identifying(kind, option, values) for option in options}
+            compared = [
+                option for option in options if option in with_empty_value or identity[option] not in ("", None)
+            ]
+            by_compared_options.setdefault(tuple(compared), []).append(uuid)
         alike: set[str] = set()
-        for given, uuids in by_given.items():
-            counts = Counter(tuple(values[option] for option in given) for values in known.values())
-            alike.update(uuid for uuid in uuids if counts[tuple(known[uuid][option] for option in given)] > 1)
+        for compared_options, uuids in by_compared_options.items():
+            keys = {uuid: _picked(identity, compared_options) for uuid, identity in identities.items()}
+            counts = Counter(keys.values())
+            alike.update(uuid for uuid in uuids if counts[keys[uuid]] > 1)
         return alike
 
     def _identifying(self, kind: Kind, option: str, values: Values) -> Any:
@@ -271,43 +265,50 @@ class Export:
         return value if column.ref else canonical_or_raw(column, value)
 
     def _is_listed(self, kind: Kind, values: Values) -> bool:
-        return " ".join(str(values.get(option, "")) for option in kind.entity.identity) in self._listed.get(
-            kind.entity.table, ()
-        )
+        name = " ".join(str(values.get(option, "")) for option in kind.entity.identity)
+        return name in self._listed.get(kind.entity.table, ())
 
     def _value(self, kind: Kind, option: str, value: Any) -> Any:
+        """Return the value of an option, given that of its column."""
         column = kind.options[option]
         if column.key:
             return column.out_of_map(value)
+        if column.ref and isinstance(value, list):
+            return sorted(self._names.get(uuid, uuid) for uuid in value)
         if column.ref:
-            return (
-                sorted(self._names.get(uuid, uuid) for uuid in value)
-                if isinstance(value, list)
-                else self._names.get(value, value)
-            )
+            return self._names.get(value, value)
         if isinstance(value, dict):
-            own = {other.key for other in kind.entity.columns if other.name == column.name and other.key}
-            hidden = column.daemon_keys | own
+            keys_with_options = {other.key for other in kind.entity.columns if other.name == column.name and other.key}
+            hidden = column.daemon_keys | keys_with_options
             return {key: item for key, item in value.items() if key not in hidden and not key.startswith(self._hidden)}
         return value
 
     def _omitted(self, kind: Kind) -> dict[str, Any]:
-        """Return the values with which most rows have most columns, by option."""
-        entity = kind.entity
-        own = [
-            (option, column)
-            for option, column in kind.options.items()
-            if option not in entity.identity and not (column.required or column.key)
-        ]
-        return {
-            option: self._empty(kind, option)
-            for option, column in own
-            if self._client.schema.has(entity.table, column.name)
-        }
+        """Return the empty value of each option that a row does not show if it has this value."""
+        empty_values = {}
+        for option, column in kind.options.items():
+            if option in kind.entity.identity or column.required or column.key:
+                continue
+            if self._client.schema.has(kind.entity.table, column.name):
+                empty_values[option] = self._empty(kind, option)
+        return empty_values
 
     def _empty(self, kind: Kind, option: str) -> Any:
         column = kind.options[option]
         return column.empty if column.key else self._client.schema.column(kind.entity.table, column.name).empty
+
+
+def _picked(identity: Mapping[str, Any], options: tuple[str, ...]) -> tuple[Any, ...]:
+    return tuple(identity[option] for option in options)
+
+
+def _is_needed(identity: tuple[str, ...], option: str, column: Column, value: Any) -> bool:
+    """Whether a document needs an option even if its value is empty."""
+    if column.required:
+        return True
+    if option not in identity or value is None:
+        return False
+    return option == identity[0] or (column.empty is None and value != "")
 
 
 def _is_omitted(column: Column, values: Values) -> bool:

@@ -42,17 +42,14 @@ def test_of(entity: Entity, column: Column) -> Optional[Test]:
     if column.type == "list" and column.elements == "str" and not column.choices:
         return _list(check)
     if column.type == "dict" and column.values == "str" and not (column.choices or column.key_check or column.ref):
-        return _map(
-            column,
-            frozenset(
-                {
-                    OTHERS,
-                    *column.daemon_keys,
-                    *(other.key or "" for other in entity.columns if other.name == column.name),
-                }
-            ),
-        )
+        return _map(column, _special_keys(entity, column))
     return None
+
+
+def _special_keys(entity: Entity, column: Column) -> frozenset[str]:
+    """Return the keys of a map that are not simply stored: those of daemons, and those with their own option."""
+    with_options = [other.key or "" for other in entity.columns if other.name == column.name]
+    return frozenset({OTHERS, *column.daemon_keys, *with_options})
 
 
 def _text(choices: tuple[str, ...], check: Optional[Check]) -> Test:
@@ -75,9 +72,13 @@ def _list(check: Optional[Check]) -> Test:
     return test
 
 
-def _map(column: Column, other_keys: frozenset[str]) -> Test:
+def _map(column: Column, special_keys: frozenset[str]) -> Test:
     def test(value: Any) -> bool:
-        if value.__class__ is not dict or not 0 < len(value) <= typed.MOST_ELEMENTS or not other_keys.isdisjoint(value):
+        if (
+            value.__class__ is not dict
+            or not 0 < len(value) <= typed.MOST_ELEMENTS
+            or not special_keys.isdisjoint(value)
+        ):
             return False
         for key, text in value.items():
             if key.__class__ is not str or text.__class__ is not str:
@@ -92,14 +93,11 @@ def _map(column: Column, other_keys: frozenset[str]) -> Test:
 
 def is_settled(node: Node, row: StoredRow, schema: Schema) -> bool:
     """Whether an existing row without rows below it is as desired, and no rule has a warning about it."""
-    desired, values = node.desired, row.values
-    if (
-        node.branches
-        or node.suspects
-        or desired.cleared
-        or desired.attachments
-        or not desired.columns.items() <= values.items()
-    ):
+    desired = node.desired
+    values = row.values
+    if node.branches or node.suspects or desired.cleared or desired.attachments:
+        return False
+    if not desired.columns.items() <= values.items():
         return False
     for branch in node.kind.branches.values():
         if values.get(branch.column):

@@ -43,7 +43,7 @@ def decoded(data: bytes, file: str) -> str:
         return data.decode(encoding)
     except UnicodeDecodeError as e:
         line = data[: e.start].count(b"\n") + 1
-        raise InvalidValue(f"{file} is not UTF-8 (line {line}); save it as UTF-8") from e
+        raise InvalidValue(f"{file} is not UTF-8 (line {line})", remedy="save it as UTF-8") from e
 
 
 def parsed_yaml(text: str, file: str) -> Any:

@@ -43,7 +43,8 @@ def later_changes(footprint: Footprint, rollback: Sequence[RowChange]) -> Iterat
     created = Counter(change.entity.table for change in rollback if change.before is None)
     removed = {table: set(names) for table, names in footprint.removed.items()}
     for change in rollback:
-        table, name = change.entity.table, change.where[-1]
+        table = change.entity.table
+        name = change.where[-1]
         if change.before is None:
             is_surplus = created[table] > len(footprint.removed.get(table, ()))
             # inline rows come back with their parent

@@ -41,7 +41,7 @@ class ForeignRule(NamedTuple):
     author: Optional[str]
 
 
-class _Held(NamedTuple):
+class _HeldRules(NamedTuple):
     """Some rules, and the row that has them.
 
     :param hosts: the owners of the switches in which the rules apply. Whoever puts a port there accepts their rules.
@@ -61,13 +61,11 @@ def foreign_rules(client: Client, owners: Collection[str], elsewhere: frozenset[
     """
     if not owners:
         return []
-    switches, groups = native_rows(
-        client,
-        *(Select(table, (), ("name", "ports", "acls", "external_ids")) for table in ("Logical_Switch", "Port_Group")),
-    )
+    columns = ("name", "ports", "acls", "external_ids")
+    switches, groups = native_rows(client, Select("Logical_Switch", (), columns), Select("Port_Group", (), columns))
     rules = []
     for owner in owners:
-        view = _View(client, owner, switches, groups)
+        view = _OwnerView(client, owner, switches, groups)
         for held in (*view.in_own_rows(elsewhere), *view.in_other_switches(), *view.in_other_groups()):
             for rule in describe(client, held.table, held.uuids).values():
                 if rule.owner != owner and rule.owner not in held.hosts:
@@ -80,13 +78,14 @@ def _owner_of(row: Row) -> Optional[str]:
     return owner
 
 
-class _View:
+class _OwnerView:
     """The ports and rules of one owner, among all switches and port groups."""
 
     def __init__(self, client: Client, owner: str, switches: list[Row], groups: list[Row]) -> None:
-        self._client, self._owner = client, owner
+        self._client = client
+        self._owner = owner
         self._groups = {group["name"]: group for group in groups}
-        ports = self._own("Logical_Switch_Port", "_uuid", "name")
+        ports = self._own_rows("Logical_Switch_Port", "_uuid", "name")
         self._ports = {port["_uuid"] for port in ports}
         self._port_names = {port["name"] for port in ports}
         # A switch that neither an owner nor the networks have is another program's, and its rules cannot be told from
@@ -94,45 +93,42 @@ class _View:
         known = (switch for switch in switches if _owner_of(switch) or marks.SHARED in switch["external_ids"])
         self._switches = [switch for switch in known if not self._ports.isdisjoint(switch["ports"])]
 
-    def _own(self, table: str, *columns: str) -> list[Row]:
+    def _own_rows(self, table: str, *columns: str) -> list[Row]:
         return native_rows(self._client, with_external_id(Select(table, (), columns), OWNER_KEY, self._owner))[0]
 
-    def in_own_rows(self, elsewhere: frozenset[ColumnKey]) -> Iterator[_Held]:
+    def in_own_rows(self, elsewhere: frozenset[ColumnKey]) -> Iterator[_HeldRules]:
         """Return the rules of others in the owner's switches, port groups and routers."""
         for (parent_table, column), table in _RULES.items():
             if ColumnKey(parent_table, column) in elsewhere:
                 continue
-            own = {rule["_uuid"] for rule in self._own(table, "_uuid")}
-            for parent in self._own(parent_table, "name", column):
-                uuids = set(parent[column]) - own
-                yield _Held(
-                    table, self._matching_own_ports(uuids) if table == "ACL" else uuids, parent_table, parent["name"]
-                )
+            own_rules = {rule["_uuid"] for rule in self._own_rows(table, "_uuid")}
+            for parent in self._own_rows(parent_table, "name", column):
+                uuids: Collection[str] = set(parent[column]) - own_rules
+                if table == "ACL":
+                    uuids = self._matching_own_ports(uuids)
+                yield _HeldRules(table, uuids, parent_table, parent["name"])
 
-    def in_other_switches(self) -> Iterator[_Held]:
+    def in_other_switches(self) -> Iterator[_HeldRules]:
         """Return the ACLs of the switches of others in which the owner has ports, such as that of its uplink."""
         for switch in self._switches:
             host = _owner_of(switch)
             if host != self._owner:
-                yield _Held(
-                    "ACL",
-                    self._matching_own_ports(switch["acls"]),
-                    "Logical_Switch",
-                    switch["name"],
-                    [host] if host else [],
-                )
+                acls = self._matching_own_ports(switch["acls"])
+                yield _HeldRules("ACL", acls, "Logical_Switch", switch["name"], hosts=[host] if host else [])
 
-    def in_other_groups(self) -> Iterator[_Held]:
+    def in_other_groups(self) -> Iterator[_HeldRules]:
         """Return the ACLs of the port groups of others.
 
         OVN applies them to each switch in which the group has a port, not only to its ports.
         """
-        owner_of_switch = {uuid: _owner_of(switch) for switch in self._switches for uuid in switch["ports"]}
+        owner_of_switch: dict[str, Optional[str]] = {}  # by the uuid of each port
+        for switch in self._switches:
+            owner_of_switch.update(dict.fromkeys(switch["ports"], _owner_of(switch)))
         for name, group in self._groups.items():
             in_common = owner_of_switch.keys() & group["ports"]
             if _owner_of(group) != self._owner and (in_common or not self._ports.isdisjoint(group["ports"])):
                 hosts = {host for uuid in in_common if (host := owner_of_switch[uuid])}
-                yield _Held("ACL", self._matching_own_ports(group["acls"]), "Port_Group", name, hosts)
+                yield _HeldRules("ACL", self._matching_own_ports(group["acls"]), "Port_Group", name, hosts)
 
     def _matching_own_ports(self, uuids: Collection[str]) -> list[str]:
         return [acl["_uuid"] for acl in rows_of(self._client, _ACL, set(uuids)) if self._can_match_own_ports(acl)]

@@ -1,8 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The journal in NB_Global.external_ids: the last changes by documents, and for each owner its latest change, its
-claims and its repository.
+"""The journal in NB_Global.external_ids.
+
+It has the last changes by documents, and for each owner its latest change, its claims and its repository.
 """
 
 from __future__ import annotations
@@ -20,10 +21,12 @@ from .claims import Claims, claims_from, listed
 
 Entry = dict[str, Any]
 CHANGE_ID = re.compile(r"\d{8}T\d{6}\.\d{6}Z-[0-9a-f]{8}")
-MOST, MOST_OF_OWNER = 200, 20  # entries
-_CHANGE, _LATEST, _CLAIMS, _REPOSITORY = (
-    f"{JOURNAL_KEY}:{kind}:" for kind in ("change", "latest", "claims", "repository")
-)
+MOST = 200  # entries
+MOST_OF_OWNER = 20
+_CHANGE = f"{JOURNAL_KEY}:change:"
+_LATEST = f"{JOURNAL_KEY}:latest:"
+_CLAIMS = f"{JOURNAL_KEY}:claims:"
+_REPOSITORY = f"{JOURNAL_KEY}:repository:"
 _GLOBAL = Select("NB_Global", (), ("_uuid", "name", "external_ids"))
 
 
@@ -48,11 +51,11 @@ class Journal:
 
     def entries(self) -> dict[str, Entry]:
         """Return the recorded changes by id, oldest first."""
-        found = {key.removeprefix(_CHANGE): self._parsed(key) for key in self.keys if key.startswith(_CHANGE)}
-        for change, entry in found.items():
+        entries = {key.removeprefix(_CHANGE): self._parsed(key) for key in self.keys if key.startswith(_CHANGE)}
+        for change, entry in entries.items():
             if not isinstance(entry, dict) or not isinstance(entry.get("number"), int):
                 raise _invalid(_CHANGE + change)
-        return dict(sorted(found.items(), key=lambda item: (item[1]["number"], item[0])))
+        return dict(sorted(entries.items(), key=lambda item: (item[1]["number"], item[0])))
 
     def has(self, change: str) -> bool:
         """Whether a change is recorded."""
@@ -94,42 +97,41 @@ class Journal:
         :param alone: fail if the owner has made another change in the meantime.
         """
         key = _LATEST + owner
-        if alone and self.keys.get(key) == change:
+        if not alone:
+            return [_mutate(map_mutations("external_ids", {key: ""}, {key: change}))]
+        if self.keys.get(key) == change:
             return [_has(key, change)]
-        return self.swap(key, change) if alone else [_mutate(map_mutations("external_ids", {key: ""}, {key: change}))]
+        return self.swap(key, change)
 
     def add(self, change: str, entry: Entry) -> list[Operation]:
         """Return the operations that record a change, and forget the oldest ones."""
         entries = self.entries()
         number = max((old["number"] for old in entries.values()), default=0) + 1
-        own = [name for name, old in entries.items() if old.get("owner") == entry["owner"]][: 1 - MOST_OF_OWNER]
-        forgotten = own + [name for name in entries if name not in own][: 1 - MOST]
-        changes = {
-            _CHANGE + change: json.dumps({**entry, "number": number}),
-            **{_CHANGE + name: None for name in forgotten},
-        }
-        # The server removes a pair only if it still has this value.
-        gone = {f"{_LATEST}{entries[name].get('owner')}": name for name in forgotten if _leaves_nothing(entries[name])}
-        return [_mutate([*map_mutations("external_ids", self.keys, changes), ["external_ids", "delete", _map(gone)]])]
+        changed_keys: dict[str, Optional[str]] = {_CHANGE + change: json.dumps({**entry, "number": number})}
+        latest_to_forget = {}  # the server removes a pair only if it still has this value
+        for old in _to_forget(entries, entry["owner"]):
+            changed_keys[_CHANGE + old] = None
+            if _leaves_nothing(entries[old]):
+                latest_to_forget[f"{_LATEST}{entries[old].get('owner')}"] = old
+        mutations = map_mutations("external_ids", self.keys, changed_keys)
+        return [_mutate([*mutations, ["external_ids", "delete", _map(latest_to_forget)]])]
 
     def swap(self, key: str, value: Optional[str]) -> list[Operation]:
-        """Return the operations that change one key, and fail if another client has changed this key in the
-        meantime.
-        """
+        """Return the operations that change one key, and fail if another client has changed it in the meantime."""
         old = self.keys.get(key)
         if old == value:
             return []
         change = _mutate(map_mutations("external_ids", self.keys, {key: value}))
+        if old is not None:
+            return [_has(key, old), change]
         # No condition says that a key is missing. But an insertion keeps an existing value, which a guard then finds.
-        return [change, _has(key, str(value))] if old is None else [_has(key, old), change]
+        return [change, _has(key, str(value))]
 
     def create(self, operations: Iterable[Operation]) -> list[Operation]:
-        """Return the operations that create NB_Global, as ovn-nbctl does, unless it exists or other operations create
-        it.
-        """
-        if self.exists or any(
-            operation["op"] == "insert" and operation["table"] == "NB_Global" for operation in operations
-        ):
+        """Return the operations that create NB_Global, as ovn-nbctl does, unless it exists or `operations` do that."""
+        if self.exists:
+            return []
+        if any(operation["op"] == "insert" and operation["table"] == "NB_Global" for operation in operations):
             return []
         return [guard(_GLOBAL, []), {"op": "insert", "table": "NB_Global", "row": {}}]
 
@@ -138,6 +140,14 @@ class Journal:
             return json.loads(self.keys[key])
         except (ValueError, RecursionError):
             raise _invalid(key) from None
+
+
+def _to_forget(entries: Mapping[str, Entry], owner: Optional[str]) -> list[str]:
+    """Return the ids of the oldest changes, which make room for a new one of an owner."""
+    of_owner = [change for change, entry in entries.items() if entry.get("owner") == owner]
+    oldest_of_owner = of_owner[: -(MOST_OF_OWNER - 1)]
+    remaining = [change for change in entries if change not in oldest_of_owner]
+    return oldest_of_owner + remaining[: -(MOST - 1)]
 
 
 def _leaves_nothing(entry: Entry) -> bool:

@@ -81,9 +81,8 @@ _BRANCHES = (
     QOS,
     FORWARDING_GROUP,
 )
-DYNAMIC_ADDRESSES = (
-    "dynamic_addresses"  # ovn-northd writes it; documents have it so that a port gets the same addresses again
-)
+# ovn-northd writes it; documents have it so that a port gets the same addresses again
+DYNAMIC_ADDRESSES = "dynamic_addresses"
 _ALREADY_MANY = {"NB_Global": "nb_global", "DHCP_Options": "dhcp_options", "DNS": "dns", "BFD": "bfd"}
 
 
@@ -103,6 +102,11 @@ class Branch:
     kind: Kind
     child: Optional[Child] = None
     parent: Optional[Parent] = None
+
+    @property
+    def is_single(self) -> bool:
+        """Whether the document has one row here, and not a list."""
+        return self.child is not None and self.child.single
 
 
 @dataclass(frozen=True, eq=False)
@@ -125,49 +129,42 @@ class Kind:
     references: tuple[tuple[str, Column], ...] = field(init=False, repr=False)
 
     def __post_init__(self) -> None:
-        marked = not self.inline and any(
-            column.name == "external_ids" and not column.key for column in self.entity.columns
-        )
-        object.__setattr__(self, "has_owner", marked)
-        object.__setattr__(
-            self,
-            "plain",
-            {option: test for option, column in self.options.items() if (test := test_of(self.entity, column))},
-        )
-        object.__setattr__(
-            self, "references", tuple((option, column) for option, column in self.options.items() if column.ref)
-        )
+        has_external_ids = any(column.name == "external_ids" and not column.key for column in self.entity.columns)
+        plain = {option: test for option, column in self.options.items() if (test := test_of(self.entity, column))}
+        references = tuple((option, column) for option, column in self.options.items() if column.ref)
+        object.__setattr__(self, "has_owner", has_external_ids and not self.inline)
+        object.__setattr__(self, "plain", plain)
+        object.__setattr__(self, "references", references)
 
 
 def _referring(table: str) -> tuple[Column, ...]:
     """Return the columns of `table` that the modules of other tables manage."""
-    found = {
-        attachment.column: Column(attachment.column, "list", ref=NAMED.get(entity.table, Ref(entity.table)))
-        for entity in _ROOTS
-        for attachment in entity.attachments
-        if attachment.table == table
-    }
-    return tuple(found.values())
+    columns = {}
+    for entity in _ROOTS:
+        for attachment in entity.attachments:
+            if attachment.table == table:
+                ref = NAMED.get(entity.table, Ref(entity.table))
+                columns[attachment.column] = Column(attachment.column, "list", ref=ref)
+    return tuple(columns.values())
 
 
 def _kind(entity: Entity, inline: bool = False) -> Kind:
-    assigned = (Column(DYNAMIC_ADDRESSES, check=syntax.port_addresses),) if entity is LOGICAL_SWITCH_PORT else ()
-    whole = replace(entity, columns=(*entity.columns, *_referring(entity.table), *assigned), attachments=())
-    branches = [
-        Branch(child.option, child.column, _kind(child.entity, inline=True), child=child) for child in entity.children
-    ]
-    for other in _BRANCHES:
-        branches += [
-            Branch(home.column, home.column, _kind(other), parent=home)
-            for home in other.parents
-            if home.table == entity.table
-        ]
+    columns = [*entity.columns, *_referring(entity.table)]
+    if entity is LOGICAL_SWITCH_PORT:
+        columns.append(Column(DYNAMIC_ADDRESSES, check=syntax.port_addresses))
+    branches = {}
+    for child in entity.children:
+        branches[child.option] = Branch(child.option, child.column, _kind(child.entity, inline=True), child=child)
+    for below in _BRANCHES:
+        for parent in below.parents:
+            if parent.table == entity.table:
+                branches[parent.column] = Branch(parent.column, parent.column, _kind(below), parent=parent)
     return Kind(
-        whole,
-        {column.option: column for column in whole.columns},
-        {branch.option: branch for branch in branches},
-        {one.option: one for one in entity.attachments},
-        inline,
+        entity=replace(entity, columns=tuple(columns), attachments=()),
+        options={column.option: column for column in columns},
+        branches=branches,
+        attachments={attachment.option: attachment for attachment in entity.attachments},
+        inline=inline,
     )
 
 
@@ -185,8 +182,14 @@ def _with_branches(kinds: Iterable[Kind]) -> Iterator[Kind]:
         yield from _with_branches(branch.kind for branch in kind.branches.values())
 
 
+def _attached_columns() -> dict[tuple[str, str], tuple[Kind, Attachment]]:
+    columns = {}
+    for kind in ROOTS.values():
+        for attachment in kind.attachments.values():
+            columns[attachment.table, attachment.column] = (kind, attachment)
+    return columns
+
+
 BY_TABLE: Mapping[str, Kind] = {kind.entity.table: kind for kind in _with_branches(ROOTS.values())}
 # The columns into which the documents of other owners can put references to their own rows, by table and column.
-ATTACHED: Mapping[tuple[str, str], tuple[Kind, Attachment]] = {
-    (one.table, one.column): (kind, one) for kind in ROOTS.values() for one in kind.attachments.values()
-}
+ATTACHED: Mapping[tuple[str, str], tuple[Kind, Attachment]] = _attached_columns()

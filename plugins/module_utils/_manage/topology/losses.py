@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, few
@@ -27,6 +28,8 @@ _PROTECTIONS = (
 
 @dataclass
 class PrunedRow:
+    """A row that the plan removes."""
+
     kind: Kind
     row: StoredRow  # with the columns that identify it
     label: str
@@ -57,16 +60,16 @@ def check_losses(
     """
     rows = list(removed.values())
     is_most = limit is None and 2 * len(rows) > owned
-    found = []
+    warnings = []
     for table, path in valueless.items():
         lost = [pruned for pruned in rows if pruned.kind.entity.table == table]
-        text = (
-            f"{path}: has no value, as in a file that was cut off, which removes {_named(lost)}; "
-            "restore the rest of the document, or write [] for no rows"
-        )
-        if lost and (exact or is_most):
-            raise InvalidValue(text)
-        found += [text] if lost else []
+        if not lost:
+            continue
+        problem = f"has no value, as in a file that was cut off, which removes {_named(lost)}"
+        remedy = "restore the rest of the document, or write [] for no rows"
+        if exact or is_most:
+            raise InvalidValue(problem, option=path, remedy=remedy)
+        warnings.append(f"{path}: {problem}; {remedy}")
     if exact and is_most:
         remedy = f"if this is intended, set prune_limit to {len(rows)}"
         raise InvalidValue(
@@ -74,13 +77,18 @@ def check_losses(
             option="prune_limit",
             remedy=remedy,
         )
-    most = len(rows) if limit is None else owned * int(limit[:-1]) // 100 if limit.endswith("%") else int(limit)
+    if limit is not None:
+        _check_limit(rows, owned, limit)
+    return warnings
+
+
+def _check_limit(rows: list[PrunedRow], owned: int, limit: str) -> None:
+    most = owned * int(limit.removesuffix("%")) // 100 if limit.endswith("%") else int(limit)
     if len(rows) > most:
         raise InvalidValue(
             f"{limit} of {owned} rows allows removing {most}, but {len(rows)} would be removed: {_named(rows)}",
             option="prune_limit",
         )
-    return found
 
 
 def _named(rows: list[PrunedRow]) -> str:
@@ -90,7 +98,9 @@ def _named(rows: list[PrunedRow]) -> str:
 
 def running_ports(client: Client, removed: Mapping[str, PrunedRow], only_workloads: bool) -> list[str]:
     """Return the names of the removed switch ports that are up."""
-    is_up: Conditions = (("up", "==", True), ("type", "==", "")) if only_workloads else (("up", "==", True),)
+    is_up: Conditions = (("up", "==", True),)
+    if only_workloads:
+        is_up += (("type", "==", ""),)
     return sorted(removed[uuid].label for uuid in _matching(client, removed, "Logical_Switch_Port", is_up))
 
 
@@ -100,15 +110,32 @@ def lost_protections(client: Client, removed: Mapping[str, PrunedRow], changes: 
     A rule that goes with its parent, and is created again in another one, is not lost: this is how a switch gets a new
     name.
     """
-    roots = {change.where for change in changes if change.after is None and len(change.where) == 2}
-    orphans = {change.uuid for change in changes if change.after is None and change.where[:2] in roots}
     for table, actions, rules in _PROTECTIONS:
-        uuids = [uuid for action in actions for uuid in _matching(client, removed, table, (("action", "==", action),))]
-        created = (change for change in changes if uuids and change.before is None and change.entity.table == table)
-        again = {change.where[-1] for change in created if (change.after or {}).get("action") in actions}
-        names = sorted(removed[uuid].label for uuid in uuids if not (uuid in orphans and removed[uuid].label in again))
-        if names:
-            yield f"prune removes {rules}, so their traffic may pass: {few(names)}"
+        uuids = []
+        for action in actions:
+            uuids += _matching(client, removed, table, (("action", "==", action),))
+        if not uuids:
+            continue
+        orphans = _removed_with_their_root(changes)
+        created = _created_rules(changes, table, actions)
+        lost = [uuid for uuid in uuids if uuid not in orphans or removed[uuid].label not in created]
+        if lost:
+            yield (
+                f"prune removes {rules}, so their traffic may pass: {few(sorted(removed[uuid].label for uuid in lost))}"
+            )
+
+
+def _removed_with_their_root(changes: list[RowChange]) -> set[str]:
+    """Return the uuids of the removed rows of root tables, and of the rows below them."""
+    removals = [change for change in changes if change.after is None]
+    roots = {change.where for change in removals if len(change.where) == 2}
+    return {change.uuid for change in removals if change.where[:2] in roots}
+
+
+def _created_rules(changes: list[RowChange], table: str, actions: tuple[str, ...]) -> set[str]:
+    """Return the labels of the new rules of a table that have one of some actions."""
+    created = [change for change in changes if change.before is None and change.entity.table == table]
+    return {change.where[-1] for change in created if (change.after or {}).get("action") in actions}
 
 
 def _matching(client: Client, removed: Mapping[str, PrunedRow], table: str, conditions: Conditions) -> list[str]:
@@ -118,4 +145,5 @@ def _matching(client: Client, removed: Mapping[str, PrunedRow], table: str, cond
         selects = [Select(table, conditions, ("_uuid",))]
     else:
         selects = [Select(table, (("_uuid", "==", ["uuid", uuid]), *conditions), ("_uuid",)) for uuid in uuids]
-    return [wire["_uuid"][1] for wires in client.select(*selects) for wire in wires if wire["_uuid"][1] in removed]
+    wires = chain.from_iterable(client.select(*selects))
+    return [wire["_uuid"][1] for wire in wires if wire["_uuid"][1] in removed]

@@ -24,7 +24,7 @@ class SuspectValue:
     """A value that is invalid, or that is not written as the collection writes it.
 
     :param option: the option, with the key of a map.
-    :param message: why the value is not valid; empty if it is.
+    :param explanation: why the value is not valid, with the remedy; empty if it is valid.
     :param value: the value as the database would contain it.
     :param key: the key, if it is only one value of a map.
     :param written: the value as the task would write it.
@@ -32,7 +32,7 @@ class SuspectValue:
     """
 
     option: str
-    message: str
+    explanation: str
     column: str
     value: Any
     key: Optional[str] = None
@@ -54,31 +54,70 @@ def validate(entity: Entity, column: Column, value: Any, suspects: list[SuspectV
 
     :raises InvalidValue: no database can contain the value.
     """
+    if column.type == "dict" and not column.key:
+        return _validate_map(entity, column, value, suspects)
     if column.choices and column.type not in ("list", "dict") and value not in column.choices:
-        message = (
-            f'must be one of {", ".join(str(choice) or "an empty text" for choice in column.choices)}, not "{value}"'
-        )
-        suspects.append(SuspectValue(column.option, message, column.name, value))
+        choices = ", ".join(str(choice) or "an empty text" for choice in column.choices)
+        suspects.append(SuspectValue(column.option, f'must be one of {choices}, not "{value}"', column.name, value))
         return value
     stored = sorted(set(value)) if column.type == "list" else value
     try:
-        found = canonical_option(entity, column, value, "")
+        canonical = _canonical(entity, column, value)
     except InvalidValue as e:
-        if column.type == "dict" and not column.key:
-            before = len(suspects)
-            found = dict(_validate_keys(entity, column, value, suspects))
-            if all(not suspect.message for suspect in suspects[before:]):  # the keys contradict each other
-                raise
-            return found
-        suspects.append(SuspectValue(column.option, _without_option(column, e), column.name, stored))
+        suspects.append(SuspectValue(column.option, e.explanation, column.name, stored))
         return stored
-    if found != stored and not column.ref:
-        if column.type == "dict" and not column.key:
-            different = {key: item for key, item in value.items() if isinstance(item, str) and found.get(key) != item}
-            list(_validate_keys(entity, column, different, suspects))
-        else:
-            suspects.append(SuspectValue(column.option, "", column.name, stored, written=found))
-    return found
+    if canonical != stored and not column.ref:
+        suspects.append(SuspectValue(column.option, "", column.name, stored, written=canonical))
+    return canonical
+
+
+def _canonical(entity: Entity, column: Column, value: Any) -> Any:
+    """Return the canonical value of an option. The problem of an error does not name the option."""
+    try:
+        return canonical_option(entity, column, value, "")
+    except InvalidValue as e:
+        if e.option is None:
+            e.option = column.option
+            e.problem = e.problem.removeprefix(f"{column.option}: ")
+        raise
+
+
+def _validate_map(entity: Entity, column: Column, value: dict[Any, Any], suspects: list[SuspectValue]) -> Any:
+    """The same for a map, in which single keys are suspect."""
+    try:
+        canonical = _canonical(entity, column, value)
+    except InvalidValue:
+        suspect_keys: list[SuspectValue] = []
+        by_key = _validate_keys(entity, column, value, suspect_keys)
+        if not any(suspect.explanation for suspect in suspect_keys):  # the keys contradict each other
+            raise
+        suspects += suspect_keys
+        return by_key
+    if canonical != value and not column.ref:
+        respelled = {key: item for key, item in value.items() if isinstance(item, str) and canonical.get(key) != item}
+        _validate_keys(entity, column, respelled, suspects)
+    return canonical
+
+
+def _validate_keys(
+    entity: Entity, column: Column, value: Mapping[Any, Any], suspects: list[SuspectValue]
+) -> dict[str, Any]:
+    """Check each key of a map alone. Return them with canonical values, and invalid ones as they would be stored."""
+    checked = {}
+    for key, item in value.items():
+        try:
+            ((written_key, written),) = _canonical(entity, column, {key: item}).items()
+        except InvalidValue as e:
+            stored = _stored_item(column, item, e)
+            suspects.append(
+                SuspectValue(column.option, e.explanation, column.name, stored, str(key), written_key=str(key))
+            )
+            checked[str(key)] = stored
+            continue
+        if isinstance(item, str) and (written_key, written) != (key, item):
+            suspects.append(SuspectValue(column.option, "", column.name, item, str(key), written, written_key))
+        checked[written_key] = written
+    return checked
 
 
 def check_match(
@@ -95,28 +134,7 @@ def check_match(
     try:
         matches.add(entity, column, text, f"{path}.", direction, key)
     except InvalidValue as e:
-        suspects.append(
-            SuspectValue(column.option, _without_option(column, e), column.name, text, key or None, written_key=key)
-        )
-
-
-def _validate_keys(
-    entity: Entity, column: Column, value: Mapping[Any, Any], suspects: list[SuspectValue]
-) -> Iterator[tuple[str, Any]]:
-    for key, item in value.items():
-        try:
-            ((wanted, found),) = canonical_option(entity, column, {key: item}, "").items()
-            if isinstance(item, str) and (wanted, found) != (key, item):
-                suspects.append(SuspectValue(column.option, "", column.name, item, str(key), found, wanted))
-            yield wanted, found
-        except InvalidValue as e:
-            stored = _stored_item(column, item, e)
-            suspects.append(
-                SuspectValue(
-                    column.option, _without_option(column, e), column.name, stored, str(key), written_key=str(key)
-                )
-            )
-            yield str(key), stored
+        suspects.append(SuspectValue(column.option, e.explanation, column.name, text, key or None, written_key=key))
 
 
 def _stored_item(column: Column, item: Any, error: InvalidValue) -> Any:
@@ -128,34 +146,34 @@ def _stored_item(column: Column, item: Any, error: InvalidValue) -> Any:
         raise error from None
 
 
-def _without_option(column: Column, error: InvalidValue) -> str:
-    return error.message.partition(f"{column.option}: ")[2] or error.message
-
-
 def unstored(suspects: Iterable[SuspectValue], values: Optional[Mapping[str, Any]]) -> list[SuspectValue]:
     """Return the invalid values that the existing row does not have.
 
     :param values: its native values; `None` if there is no row.
     """
-    return [suspect for suspect in suspects if suspect.message and (values is None or not suspect.is_stored(values))]
+    invalid = [suspect for suspect in suspects if suspect.explanation]
+    if values is None:
+        return invalid
+    return [suspect for suspect in invalid if not suspect.is_stored(values)]
 
 
 def ignored(entity: Entity, suspects: Iterable[SuspectValue], values: Mapping[str, Any]) -> Iterator[SuspectValue]:
-    """Return the existing values that OVN does not read, although the collection would accept them and write them in
-    another form.
+    """Return the existing values that OVN does not read, but that the collection would write in another form.
 
     :param values: the row's native values.
     """
     for suspect in suspects:
-        if not suspect.message and suspect.is_stored(values):
-            column = entity.column(suspect.option)
-            value = suspect.value if suspect.key is None else {suspect.key: suspect.value}
-            try:
-                is_read = column.canonical(value, stored=True) == column.canonical(value)
-            except ValueError:
-                is_read = False
-            if not is_read:
-                yield suspect
+        if not suspect.explanation and suspect.is_stored(values) and not _is_read_by_ovn(entity, suspect):
+            yield suspect
+
+
+def _is_read_by_ovn(entity: Entity, suspect: SuspectValue) -> bool:
+    column = entity.column(suspect.option)
+    value = suspect.value if suspect.key is None else {suspect.key: suspect.value}
+    try:
+        return bool(column.canonical(value, stored=True) == column.canonical(value))
+    except ValueError:
+        return False
 
 
 def changed(desired: Desired, suspects: Iterable[SuspectValue], values: Mapping[str, Any]) -> dict[str, Any]:
@@ -168,18 +186,21 @@ def changed(desired: Desired, suspects: Iterable[SuspectValue], values: Mapping[
     stored = [suspect for suspect in suspects if suspect.is_stored(values)]
     columns: dict[str, Any] = {}
     for name, value in desired.columns.items():
-        actual: Any = values.get(name)
-        if isinstance(value, dict) and name in desired.cleared:
+        stored_keys = {suspect.written_key for suspect in stored if suspect.column == name}
+        if not isinstance(value, dict):
+            if value != values.get(name) and not stored_keys:
+                columns[name] = value
+        elif name in desired.cleared:
             columns[name] = value
-        elif isinstance(value, dict):
-            same = {suspect.written_key for suspect in stored if suspect.column == name}
-            left = {
-                key: item
-                for key, item in value.items()
-                if key not in same and (item is None or key not in actual or actual[key] != item)
-            }
-            if left:
-                columns[name] = left
-        elif value != actual and not any(suspect.column == name for suspect in stored):
-            columns[name] = value
+        elif keys := _changed_keys(value, values.get(name), stored_keys):
+            columns[name] = keys
     return columns
+
+
+def _changed_keys(desired: dict[str, Any], actual: Any, stored_keys: set[str]) -> dict[str, Any]:
+    """Return the keys of a map to set or remove, except those that it has in another spelling."""
+    keys = {}
+    for key, item in desired.items():
+        if key not in stored_keys and (item is None or key not in actual or actual[key] != item):
+            keys[key] = item
+    return keys

@@ -17,6 +17,7 @@ from .elsewhere import ColumnKey, places
 from .footprint import Footprint
 from .journal import SiteId
 from .losses import check_limit_text
+from .wording import Wording
 
 
 class Restored(NamedTuple):
@@ -60,6 +61,7 @@ class Ownership:
     :param new_names: table and name of the rows that the owner must create itself, each with the remedy if another one
         has the name.
     :param repairs: the names of the shared rows that a program has made, without a value of the user.
+    :param wording: how messages name the rows and the task.
     """
 
     owner: Optional[str] = None
@@ -78,6 +80,12 @@ class Ownership:
     checks_borders: bool = False
     new_names: Mapping[tuple[str, str], str] = field(default_factory=dict)
     repairs: frozenset[str] = frozenset()
+    wording: Wording = field(default_factory=Wording)
+
+    @property
+    def is_network(self) -> bool:
+        """Whether a program has made the rows from a network, now or before their backup."""
+        return self.derived or bool(self.restored and self.restored.is_network)
 
 
 def ownership_of(
@@ -89,17 +97,9 @@ def ownership_of(
 
     :param problems: those of the document, after its rows were read.
     """
-    owner, exact = options["owner"], options["exact"]
-    if owner == "":
-        raise InvalidValue("must not be empty", option="owner", remedy="omit it for a document without an owner")
-    if owner is None and (exact or options["prune"]):
-        raise InvalidValue(
-            f"needed for {('exact' if exact else 'prune')}, which applies to the rows of one owner", option="owner"
-        )
-    if options["managed_elsewhere"] and not exact:
-        raise InvalidValue(
-            "has no effect without exact", option="managed_elsewhere", remedy="set exact: true, or remove it"
-        )
+    _check_options(options)
+    owner = options["owner"]
+    exact = options["exact"]
     restored = _restored(document) if BACKUP in document else None
     if restored and owner not in (None, restored.owner):
         raise InvalidValue(
@@ -120,7 +120,20 @@ def ownership_of(
         restored=restored,
         derived=derived,
         checks_borders=True,
+        wording=problems.wording,
     )
+
+
+def _check_options(options: Mapping[str, Any]) -> None:
+    if options["owner"] == "":
+        raise InvalidValue("must not be empty", option="owner", remedy="omit it for a document without an owner")
+    for option in ("exact", "prune"):
+        if options["owner"] is None and options[option]:
+            raise InvalidValue(f"needed for {option}, which applies to the rows of one owner", option="owner")
+    if options["managed_elsewhere"] and not options["exact"]:
+        raise InvalidValue(
+            "has no effect without exact", option="managed_elsewhere", remedy="set exact: true, or remove it"
+        )
 
 
 def _restored(document: Mapping[str, Any]) -> Restored:
@@ -132,14 +145,19 @@ def _restored(document: Mapping[str, Any]) -> Restored:
             elsewhere=frozenset(ColumnKey(*map(str, place)) for place in backup["managed_elsewhere"]),
             borrowed=frozenset(backup["borrowed"]),
             unset=dict(backup.get("unset", {})),
-            is_network=any(
-                marks.SUBNET in (switch.get("external_ids") or ()) for switch in document.get("logical_switches") or ()
-            ),
+            is_network=_has_subnet_of_a_network(document),
             site=SiteId(**backup["site"]) if "site" in backup else None,
             repository=str(backup["repository"]) if backup.get("repository") else None,
             footprint=Footprint(**backup["footprint"]) if "footprint" in backup else None,
         )
     except (KeyError, TypeError, ValueError):
         raise InvalidValue(
-            f"{BACKUP}: this key of a document is only for the files that the option backup writes", remedy="remove it"
+            "this key of a document is only for the files that the option backup writes",
+            option=BACKUP,
+            remedy="remove it",
         ) from None
+
+
+def _has_subnet_of_a_network(document: Mapping[str, Any]) -> bool:
+    switches = document.get("logical_switches") or ()
+    return any(marks.SUBNET in (switch.get("external_ids") or ()) for switch in switches)

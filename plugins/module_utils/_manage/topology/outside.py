@@ -24,9 +24,15 @@ from ..rows.operations import Operation
 from .diff import RowChange
 from .plan import TreePlan
 
-Segment = tuple[str, int]  # a physical network, and its VLAN or 0
 _ALL_ADDRESSES = SubnetRange(0, 2 * IPV6 - 1, "")
 _FOR_A_BACKUP = "apply the earlier version of the network instead, which chooses another address"
+
+
+class _Segment(NamedTuple):
+    """A physical network, and its VLAN or 0."""
+
+    network: str
+    vlan: int
 
 
 class AddressHolder(NamedTuple):
@@ -81,32 +87,24 @@ class _Holdings:
         ports = {link.uuid: uuid for uuid, link in switch.links.items()}
         for router, link in site.attached(switch):
             for use in router.claims.get(link.uuid, ()):
-                holder = AddressHolder(
-                    _owner_of(use.row), ports[link.uuid], f'the {use.what} on router "{router.name}"', is_exclusive=True
-                )
+                name = f'the {use.what} on router "{router.name}"'
+                holder = AddressHolder(_owner_of(use.row), ports[link.uuid], name, is_exclusive=True)
                 self.addresses.setdefault(use.address, []).append(holder)
 
     def _add_port(self, switch: Switch, uuid: str, port: Row) -> None:
-        holder = AddressHolder(
-            _owner_of(port),
-            uuid,
-            f"the {switch.label(uuid)}",
-            is_exclusive="unknown" not in (port.get("addresses") or ()),
-        )
-        own = set()
+        is_exclusive = "unknown" not in (port.get("addresses") or ())
+        holder = AddressHolder(_owner_of(port), uuid, f"the {switch.label(uuid)}", is_exclusive)
+        its_addresses = set()
         for mac, addresses in map(parse_numbers, switch.entries(uuid)):
-            own.update(addresses)
+            its_addresses.update(addresses)
             if mac:
                 self.macs.setdefault(mac, []).append(holder._replace(is_exclusive=uuid in switch.links))
-        for address in own:
+        for address in its_addresses:
             if not is_link_local(address):
                 self.addresses.setdefault(address, []).append(holder)
-        further = [subnet for entry in port.get("port_security") or () for subnet in permitted(entry)]
-        if marks.WORKLOAD in (port.get("external_ids") or {}) and not port.get("port_security"):
-            further = [_ALL_ADDRESSES]
-        self.subnets += [
-            (subnet, holder) for subnet in further if subnet.first not in own and not is_link_local(subnet.first)
-        ]
+        for subnet in _permitted_subnets(port):
+            if subnet.first not in its_addresses and not is_link_local(subnet.first):
+                self.subnets.append((subnet, holder))
 
     def overlaps(self, owner: str) -> Iterator[Overlap]:
         """Return the overlaps in which a row of an owner is the user."""
@@ -124,10 +122,19 @@ class _Holdings:
                     yield Overlap(text_of(address), user, holder, is_certain=False, is_only_permitted=True)
 
 
+def _permitted_subnets(port: Row) -> Iterator[SubnetRange]:
+    """Return the sender addresses that port security permits. A workload of a network without it may use all."""
+    if marks.WORKLOAD in (port.get("external_ids") or {}) and not port.get("port_security"):
+        yield _ALL_ADDRESSES
+    for entry in port.get("port_security") or ():
+        yield from permitted(entry)
+
+
 def _pairs(holders: list[AddressHolder], owner: str) -> Iterator[tuple[AddressHolder, AddressHolder]]:
-    return product(
-        [holder for holder in holders if holder.owner == owner], [holder for holder in holders if holder.owner != owner]
-    )
+    """Return each holder of the owner together with each other one."""
+    of_owner = [holder for holder in holders if holder.owner == owner]
+    others = [holder for holder in holders if holder.owner != owner]
+    return product(of_owner, others)
 
 
 def check_outside_addresses(client: Client, plan: TreePlan) -> None:
@@ -147,20 +154,25 @@ def check_outside_addresses(client: Client, plan: TreePlan) -> None:
     clashes = set(_clashes(after, localnets, segments, owner))
     plan.guards += guards
     if clashes:
-        before = AddressModel(AddressRows(client))
-        known = {
-            (clash.address, clash.other_owner)
-            for clash in _clashes(before, before.rows.find(PORT, "type", ["localnet"]), segments, owner)
-        }
-        clashes = {clash for clash in clashes if (clash.address, clash.other_owner) not in known}
-    refused = sorted(clash for clash in clashes if clash.is_certain or plan.ownership.only)
+        _report(_new_clashes(client, clashes, segments, owner), plan)
+
+
+def _new_clashes(client: Client, clashes: set[Clash], segments: Collection[_Segment], owner: str) -> list[Clash]:
+    """Return those clashes that the database does not have yet, sorted."""
+    before = AddressModel(AddressRows(client))
+    localnets = before.rows.find(PORT, "type", ["localnet"])
+    known = {(clash.address, clash.other_owner) for clash in _clashes(before, localnets, segments, owner)}
+    return sorted(clash for clash in clashes if (clash.address, clash.other_owner) not in known)
+
+
+def _report(clashes: list[Clash], plan: TreePlan) -> None:
+    refused = [clash for clash in clashes if clash.is_certain or plan.ownership.only]
     if refused:
         remedy = _FOR_A_BACKUP if plan.ownership.restored else "use only addresses of your own"
-        raise Conflict(f"{few(clash.text for clash in refused)}", remedy=remedy, object=refused[0].address)
+        raise Conflict(few(clash.text for clash in refused), remedy=remedy, object=refused[0].address)
     if clashes:
-        plan.current.warnings.append(
-            f"{few(clash.text for clash in sorted(clashes))}; change that unless they share it on purpose"
-        )
+        texts = few(clash.text for clash in clashes)
+        plan.current.warnings.append(f"{texts}; change that unless they share it on purpose")
 
 
 def _owner_of(row: Row) -> Optional[str]:
@@ -175,35 +187,35 @@ def _can_add_address(change: RowChange) -> bool:
     return change.entity.table in (PORT, ROUTER, ROUTER_PORT, NAT)
 
 
-def _concerned_segments(site: AddressModel, localnets: Table, plan: TreePlan) -> set[Segment]:
+def _concerned_segments(site: AddressModel, localnets: Table, plan: TreePlan) -> set[_Segment]:
     """Return the segments of the switches whose ports change, and of the routers whose addresses change."""
     rows = site.rows
     changes = [change for change in plan.changes if _can_add_address(change)]
     switches = rows.find(SWITCH, "name", {change.where[1] for change in changes if change.entity.table == PORT})
     if any(change.entity.table != PORT for change in changes):
-        routers = rows.find(ROUTER, "name", {node.label for node in plan.nodes if node.kind.entity.table == ROUTER})
-        routers.update(
-            rows.find(
-                ROUTER,
-                "load_balancer",
-                [change.uuid for change in changes if change.entity.table == BALANCER and change.uuid],
-            )
-        )
-        switches.update(
-            site.switches_at([link.name for router in site.routers(routers) for link in router.links.values()])
-        )
-    return {
-        _segment_of(localnets[uuid])
-        for switch in switches.values()
-        for uuid in localnets.keys() & (switch.get("ports") or ())
-    }
+        switches.update(_switches_at_routers(site, plan, changes))
+    segments: set[_Segment] = set()
+    for switch in switches.values():
+        segments.update(_segment_of(localnets[uuid]) for uuid in localnets.keys() & (switch.get("ports") or ()))
+    return segments
 
 
-def _segment_of(localnet: Row) -> Segment:
-    return option(localnet, "network_name"), localnet.get("tag_request") or localnet.get("tag") or 0
+def _switches_at_routers(site: AddressModel, plan: TreePlan, changes: list[RowChange]) -> Table:
+    """Return the switches at the routers of the document, and at those whose load balancers change."""
+    routers = site.rows.find(ROUTER, "name", {node.label for node in plan.nodes if node.kind.entity.table == ROUTER})
+    balancers = [change.uuid for change in changes if change.entity.table == BALANCER and change.uuid]
+    routers.update(site.rows.find(ROUTER, "load_balancer", balancers))
+    ports = []
+    for router in site.routers(routers):
+        ports += [link.name for link in router.links.values()]
+    return site.switches_at(ports)
 
 
-def _clashes(site: AddressModel, localnets: Table, segments: Collection[Segment], owner: str) -> Iterator[Clash]:
+def _segment_of(localnet: Row) -> _Segment:
+    return _Segment(option(localnet, "network_name"), localnet.get("tag_request") or localnet.get("tag") or 0)
+
+
+def _clashes(site: AddressModel, localnets: Table, segments: Collection[_Segment], owner: str) -> Iterator[Clash]:
     for segment in segments:
         holdings = _Holdings()
         ports = [uuid for uuid, localnet in localnets.items() if _segment_of(localnet) == segment]
@@ -214,6 +226,6 @@ def _clashes(site: AddressModel, localnets: Table, segments: Collection[Segment]
                 verb = "may use, by its port security," if is_only_permitted else "has"
                 text = (
                     f"{user.name} {verb} {address}, which belongs to {holder.name} of {holder.owner} in the physical "
-                    f'network "{segment[0]}"'
+                    f'network "{segment.network}"'
                 )
                 yield Clash(address, holder.owner, text, is_certain)

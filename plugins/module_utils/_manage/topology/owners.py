@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import NamedTuple, Optional
+from itertools import chain
+from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ..._ovn.tables.columns import OWNER_KEY
@@ -15,7 +16,7 @@ from ..rows.current import StoredRow
 from ..rows.other_owners import is_marked
 from .diff import label
 from .journal import Journal
-from .kinds import BY_TABLE
+from .kinds import BY_TABLE, Kind
 from .ownership import listed_owners
 
 
@@ -39,27 +40,36 @@ def describe(client: Client, table: str, uuids: Collection[str]) -> dict[str, Ow
     """Read name and owner of some rows of one table; those that no longer exist are left out."""
     if table not in BY_TABLE or not uuids:
         return {uuid: OwnedRow(uuid) for uuid in uuids}
-    kind, schema = BY_TABLE[table], client.schema
-    entity = kind.entity
-    names = [
-        "external_ids",
-        *(entity.column(option).name for option in entity.identity),
-        *(foreign.column for foreign in entity.foreign),
-    ]
-    columns = ("_uuid", *(name for name in dict.fromkeys(names) if schema.has(table, name)))
-    conditions = [()] if len(uuids) > MANY_UUIDS else [(("_uuid", "==", ["uuid", uuid]),) for uuid in uuids]
-    wires = [wire for some in client.select(*(Select(table, where, columns) for where in conditions)) for wire in some]
+    kind = BY_TABLE[table]
+    wires = _read_identities(client, kind, uuids)
     listed = {} if kind.has_owner or kind.inline else listed_owners(Journal(client).keys)
-    found, wanted = {}, set(uuids)
-    for uuid, values in schema.rows(table, [wire for wire in wires if wire["_uuid"][1] in wanted]):
-        name, marks = label(entity, StoredRow(uuid, values)), values.get("external_ids", {})
-        owner = marks.get(OWNER_KEY, listed.get((table, name)))
-        found[uuid] = OwnedRow(
-            name,
-            owner,
-            bool(owner or marks.keys() - {NAME_KEY} or any(is_marked(foreign, values) for foreign in entity.foreign)),
-        )
-    return found
+    described = {}
+    for uuid, values in client.schema.rows(table, wires):
+        name = label(kind.entity, StoredRow(uuid, values))
+        owner = values.get("external_ids", {}).get(OWNER_KEY, listed.get((table, name)))
+        described[uuid] = OwnedRow(name, owner, is_marked=bool(owner) or _is_marked_by_a_program(kind, values))
+    return described
+
+
+def _read_identities(client: Client, kind: Kind, uuids: Collection[str]) -> list[dict[str, Any]]:
+    """Read the columns that identify and mark some rows."""
+    entity = kind.entity
+    names = ["external_ids"]
+    names += [entity.column(option).name for option in entity.identity]
+    names += [foreign.column for foreign in entity.foreign]
+    columns = ("_uuid", *(name for name in dict.fromkeys(names) if client.schema.has(entity.table, name)))
+    if len(uuids) > MANY_UUIDS:
+        selects = [Select(entity.table, (), columns)]
+    else:
+        selects = [Select(entity.table, (("_uuid", "==", ["uuid", uuid]),), columns) for uuid in uuids]
+    wanted = set(uuids)
+    return [wire for wire in chain.from_iterable(client.select(*selects)) if wire["_uuid"][1] in wanted]
+
+
+def _is_marked_by_a_program(kind: Kind, values: dict[str, Any]) -> bool:
+    if values.get("external_ids", {}).keys() - {NAME_KEY}:
+        return True
+    return any(is_marked(foreign, values) for foreign in kind.entity.foreign)
 
 
 def name_of_row(client: Client, table: str, uuid: str) -> str:

@@ -24,7 +24,7 @@ from ..rows.read import conditions
 from ..rows.validate import check_choices, completed, refuse_incomplete, second_row, too_new
 from .claims import Claims
 from .diff import RowChange, label
-from .document import TWICE, Kinds, Node, Problems
+from .document import Kinds, Node, Problem, Problems, listed_twice
 from .journal import Journal
 from .kinds import Branch
 from .noncanonical import changed
@@ -125,7 +125,7 @@ class TreePlanner:
         if key is not None and key in self._shared:
             return self._shared[key]
         if node.duplicate_of:
-            self.problems.refuse(node, TWICE.format(node.label, node.duplicate_of.path), node.duplicate_of)
+            self.problems.refuse(listed_twice(node, node.duplicate_of), node, node.duplicate_of)
         try:
             if node.row is None:
                 uuid: Wire = ["named-uuid", self._create(node, parent)]
@@ -133,7 +133,7 @@ class TreePlanner:
                 self._update(node, node.row)
                 uuid = ["uuid", node.row.uuid]
         except (InvalidValue, Conflict) as e:
-            self.problems.refuse(node, e.message)
+            self.problems.refuse(Problem.from_error(node.path, e), node)
             return ["uuid", node.row.uuid] if node.row else None
         if key is not None:
             self._shared[key] = uuid
@@ -143,59 +143,69 @@ class TreePlanner:
     def is_unchanged(self, node: Node) -> bool:
         """Whether the database already contains a row of the document, with all of its inline rows."""
         row = node.row
-        if row is None or not self.compare.holds(
-            replace(node.desired, columns=changed(node.desired, node.suspects, row.values)), row
-        ):
+        if row is None:
+            return False
+        columns = changed(node.desired, node.suspects, row.values)
+        if not self.compare.holds(replace(node.desired, columns=columns), row):
             return False
         for branch, below in node.branches.items():
             members = row.children.get(branch.option, [])
-            if branch.child and (
-                len(below) != len(members)
-                or None in match(below, members, lambda one, member: self.compare.holds(one.desired, member))
-            ):
+            if branch.child and (len(below) != len(members) or None in match(below, members, self._holds)):
                 return False
         return True
+
+    def _holds(self, node: Node, row: StoredRow) -> bool:
+        return self.compare.holds(node.desired, row)
 
     # -- new rows ----------------------------------------------------------------------
 
     def _create(self, node: Node, parent: Optional[dict[str, Any]]) -> str:
-        entity, child, symbol = node.kind.entity, node.child, self._symbols[id(node)]
+        """Plan a new row and all rows below it, and return its symbolic uuid."""
+        entity = node.kind.entity
+        symbol = self._symbols[id(node)]
         self._refuse_newer(node, node.desired, None)
         desired = completed(node.desired, None, self.current.warnings)
-        columns = desired.columns
-        if self.owner and node.kind.has_owner and not is_shared(node):
-            columns = {
-                **columns,
-                "external_ids": {**_without_marks(columns.get("external_ids", {})), OWNER_KEY: self.owner},
-            }
-        values = self.compare.new(entity, columns)
-        if child and child.derive:
-            values.update(child.derive({**(parent or {})}, values))
+        values = self._new_values(node, desired, parent)
         refuse_incomplete(desired, values, self.schema)
-        wire = {
-            name: self.schema.column(entity.table, name).to_wire(value)
-            for name, value in values.items()
-            if value is not None
-        }
+        wire = {}
+        for name, value in values.items():
+            if value is not None:
+                wire[name] = self.schema.column(entity.table, name).to_wire(value)
         self.plan.changes.append(RowChange(entity, node.where, None, desired.columns))
         if not entity.unique and not node.parent and not entity.singleton:
-            self.plan.guards.append(
-                guard(Select(entity.table, tuple(conditions(desired, self.schema)), ("_uuid",)), [])
-            )
-        own = {**values, "_uuid": symbol}
+            same_identity = Select(entity.table, tuple(conditions(desired, self.schema)), ("_uuid",))
+            self.plan.guards.append(guard(same_identity, []))
         for branch, below in node.branches.items():
             self._refuse_rivals(branch, below, [])
-            wire[branch.column] = ["set", [uuid for one in below if (uuid := self._put(one, own))]]
-        chosen = {"uuid": desired.uuid} if desired.uuid else {}
-        self.plan.operations.append(
-            {"op": "insert", "table": entity.table, "row": wire, "uuid-name": str(symbol), **chosen}
-        )
+            wire[branch.column] = ["set", self._put_all(below, {**values, "_uuid": symbol})]
+        insert = {"op": "insert", "table": entity.table, "row": wire, "uuid-name": str(symbol)}
+        if desired.uuid:
+            insert["uuid"] = desired.uuid
+        self.plan.operations.append(insert)
         return symbol
+
+    def _new_values(self, node: Node, desired: Desired, parent: Optional[dict[str, Any]]) -> dict[str, Any]:
+        """Return the native values of a new row, with the owner's mark and with those that follow from its parent."""
+        columns = desired.columns
+        if self.owner and node.kind.has_owner and not is_shared(node):
+            external_ids = _without_marks(columns.get("external_ids", {}))
+            external_ids[OWNER_KEY] = self.owner
+            columns = {**columns, "external_ids": external_ids}
+        values = self.compare.new(node.kind.entity, columns)
+        child = node.child
+        if child and child.derive:
+            values.update(child.derive({**(parent or {})}, values))
+        return values
+
+    def _put_all(self, nodes: list[Node], parent: dict[str, Any]) -> list[Wire]:
+        """Plan the rows of one branch, and return the uuids of those that will exist."""
+        return [uuid for node in nodes if (uuid := self._put(node, parent))]
 
     # -- existing rows -----------------------------------------------------------------
 
     def _update(self, node: Node, row: StoredRow) -> None:
-        entity, desired = node.kind.entity, node.desired
+        """Plan the changes of an existing row, and all rows below it."""
+        desired = node.desired
         update: Update = {}
         keys: KeyChanges = {}
         columns = changed(desired, node.suspects, row.values)
@@ -203,62 +213,64 @@ class TreePlanner:
             desired = replace(desired, columns=columns)
             self._refuse_newer(node, desired, row)
             desired = completed(desired, row, self.current.warnings)
-            update, keys = (self._literally if node.exact else self.compare).differences(entity, row, desired)
+            comparison = self._literally if node.exact else self.compare
+            update, keys = comparison.differences(node.kind.entity, row, desired)
         else:
             self._warn_of_problems(node, row)
         self._mark(node, row, keys)
         if update or keys or row.uuid in self.plan.moved:
-            if not node.exact:
-                refuse_change(desired, row.values, {*update, *(key for changes in keys.values() for key in changes)})
-            self.plan.operations += writes(self.schema, entity.table, row, update, keys)
-            after = changed_values(row, update, keys)
-            before = {name: row.values[name] for name in after}
-            after.update(
-                {
-                    column.name: desired.columns[column.name]
-                    for _option, column in node.kind.references
-                    if column.name in update
-                }
-            )
-            if node.parent and row.uuid in self.plan.moved:
-                before[entity.parents[0].option], after[entity.parents[0].option] = (
-                    self.plan.moved[row.uuid],
-                    node.parent[0].label,
-                )
-            self.plan.changes.append(RowChange(entity, node.where, before, after, row.uuid))
-            self.plan.guards.append(
-                unchanged(self.schema, entity.table, row, [*node.desired.columns, *desired.columns, *keys])
-            )
+            self._write(node, row, desired, update, keys)
         for branch, below in node.branches.items():
             self._members(node, row, branch, below)
 
+    def _write(self, node: Node, row: StoredRow, desired: Desired, update: Update, keys: KeyChanges) -> None:
+        """Add the operations, the change and the guard for a row that differs."""
+        entity = node.kind.entity
+        if not node.exact:
+            refuse_change(desired, row.values, set(update).union(*keys.values()))
+        self.plan.operations += writes(self.schema, entity.table, row, update, keys)
+        after = changed_values(row, update, keys)
+        before = {name: row.values[name] for name in after}
+        for _option, column in node.kind.references:
+            if column.name in update:  # the diff has the names of the document, not uuids
+                after[column.name] = desired.columns[column.name]
+        if node.parent and row.uuid in self.plan.moved:
+            parent_option = entity.parents[0].option
+            before[parent_option] = self.plan.moved[row.uuid]
+            after[parent_option] = node.parent.label
+        self.plan.changes.append(RowChange(entity, node.where, before, after, row.uuid))
+        compared_columns = [*node.desired.columns, *desired.columns, *keys]
+        self.plan.guards.append(unchanged(self.schema, entity.table, row, compared_columns))
+
     def _refuse_newer(self, node: Node, desired: Desired, row: Optional[StoredRow]) -> None:
+        """Refuse values that this release does not have, unless the existing row has them."""
         try:
             check_choices(desired, self.schema)
             problem = too_new(desired, row, self.schema)
         except SchemaMismatch as e:
             problem = e.message
-        if problem and not self.problems.is_unchanged(node):
+        if not problem:
+            return
+        if not self.problems.is_unchanged(node):
             raise InvalidValue(problem)  # the schema would report the same value again
-        if problem:
-            self.problems.refuse(node, problem)
+        self.problems.existing.append(Problem(node.path, problem))
 
     def _warn_of_problems(self, node: Node, row: StoredRow) -> None:
         """Warn about an existing row that the rules would refuse if it were new."""
         try:
             completed(node.desired, row, self.current.warnings)
         except InvalidValue as e:
-            self.current.warnings.append(f"{node.path}: {e.message}; the existing row already has this problem")
+            self.current.warnings.append(Problem.from_error(node.path, e).warning_about_existing_row)
 
     def _mark(self, node: Node, row: StoredRow, keys: dict[str, dict[str, Any]]) -> None:
         """Mark adopted rows with the owner. Marks in the document itself, as in exports, are ignored."""
         if not self.owner or not node.kind.has_owner or not node.written:
             return
-        marks = row.values["external_ids"].get(OWNER_KEY)
-        if not keys and (marks is not None or not self.adopt):
+        present_owner = row.values["external_ids"].get(OWNER_KEY)
+        if not keys and (present_owner is not None or not self.adopt):
             return
         changes = _without_marks(keys.get("external_ids", {}))
-        if marks is None and self.adopt and not foreign_owner(node.desired, row.values):
+        if present_owner is None and self.adopt and not foreign_owner(node.desired, row.values):
             changes[OWNER_KEY] = self.owner
         if changes:
             keys["external_ids"] = changes
@@ -272,16 +284,23 @@ class TreePlanner:
         """
         members = row.children.get(branch.option, [])
         if not branch.kind.entity.identity and not node.exact:
-            found = match(below, members, lambda one, member: self.compare.holds(one.desired, member), change=True)
-            for one, member in zip(below, found):
-                one.row = member
+            for inline_row, member in zip(below, match(below, members, self._holds, change=True)):
+                inline_row.row = member
         self._refuse_rivals(branch, below, members)
-        own = {**row.values, "_uuid": row.uuid}
-        skipped = branch.parent and not self.adopt  # settled rows, which are already below their parent
-        wanted = [uuid for one in below if not (skipped and one.settled) and (uuid := self._put(one, own))]
-        held, kept = {member.uuid for member in members}, {uuid for _kind, uuid in wanted}
-        added = [wire for wire in wanted if wire[1] not in held]
-        removed = [member for member in members if member.uuid not in kept] if branch.child else []
+        if branch.parent and not self.adopt:  # settled rows are already below their parent
+            below = [inner for inner in below if not inner.settled]
+        wanted = self._put_all(below, {**row.values, "_uuid": row.uuid})
+        self._set_members(node, row, branch, wanted)
+
+    def _set_members(self, node: Node, row: StoredRow, branch: Branch, wanted: list[Wire]) -> None:
+        """Plan the column of an existing row that holds the rows of a branch."""
+        members = row.children.get(branch.option, [])
+        held = {member.uuid for member in members}
+        added = [reference for reference in wanted if reference[1] not in held]
+        removed = []
+        if branch.child:
+            kept = {uuid for _kind, uuid in wanted}
+            removed = [member for member in members if member.uuid not in kept]
         if not added and not removed:
             return
         table = node.kind.entity.table
@@ -289,53 +308,49 @@ class TreePlanner:
         if branch.child and len(wanted) < least:
             raise InvalidValue(f"must have at least {least} rows", option=branch.option)
         self.plan.guards.append(unchanged(self.schema, table, row, [branch.column]))
-        single = branch.child is not None and branch.child.single
-        self.plan.operations += update_references(
-            table, row.uuid, branch.column, added, [["uuid", member.uuid] for member in removed], single
-        )
+        dropped = [["uuid", member.uuid] for member in removed]
+        self.plan.operations += update_references(table, row.uuid, branch.column, added, dropped, branch.is_single)
         for member in removed:
             self.plan.dropped.add((row.uuid, branch.column, member.uuid))
             where = (*node.where, branch.option, label(branch.kind.entity, member))
             self.plan.changes.append(RowChange(branch.kind.entity, where, member.values, None))
 
     def _refuse_rivals(self, branch: Branch, below: list[Node], members: list[StoredRow]) -> None:
-        """Refuse new rows that OVN cannot distinguish from another row of the same parent, or that this release
-        supports only once.
+        """Refuse new rows that this release supports only once, or that OVN cannot tell from another one beside
+        them.
         """
+        entity = branch.kind.entity
         new = [node for node in below if node.row is None]
-        problem = second_row(branch.kind.entity, len(members) + len(new), self.schema) if new else ""
-        if problem:
+        if new and (problem := second_row(entity, len(members) + len(new), self.schema)):
             self.problems.add(new[-1].path, problem)
-        rivals = branch.kind.entity.rivals
-        if rivals is None:
+        if entity.rivals is None:
             return
-        rows, beside = RowIndex(members, self.current), RowIndex([self._as_row(node) for node in below], self.current)
-        earlier: dict[str, Node] = {}
-        for node in below:
-            earlier[node.path] = node
-            rival = replace(node.desired, uuid=None, identity=rivals(node.desired.columns))
-            if not rival.identity:
-                continue
-            others = [earlier[row.uuid] for row in beside.find(rival) if row.uuid != node.path and row.uuid in earlier]
-            names = [other.path for other in others]
-            existing = [row for row in rows.find(rival) if row.uuid not in self.removed] if node.row is None else []
-            names += [f"the existing row {label(branch.kind.entity, row)}" for row in existing]
-            if names:
-                words = " ".join(str(value) for value in rival.identity.values() if value)
-                self.problems.refuse(
-                    node, f"{names[0]} already has {words}; OVN cannot distinguish the two rows", *others
-                )
+        existing = RowIndex(members, self.current)
+        listed = RowIndex([self._as_row(node, position) for position, node in enumerate(below)], self.current)
+        for position, node in enumerate(below):
+            rival = replace(node.desired, uuid=None, identity=entity.rivals(node.desired.columns))
+            if rival.identity:
+                earlier = [below[int(row.uuid)] for row in listed.find(rival) if int(row.uuid) < position]
+                self._refuse_rival(node, rival, earlier, existing)
 
-    def _as_row(self, node: Node) -> StoredRow:
-        """Return a row of the document as if it existed, with its path as uuid."""
+    def _refuse_rival(self, node: Node, rival: Desired, earlier: list[Node], existing: RowIndex) -> None:
+        """Refuse a row if an earlier one of the document or an existing one has the identity of `rival`."""
+        names = [other.path for other in earlier]
+        if node.row is None:
+            remaining = [row for row in existing.find(rival) if row.uuid not in self.removed]
+            names += [f"the existing row {label(node.kind.entity, row)}" for row in remaining]
+        if names:
+            values = " ".join(str(value) for value in rival.identity.values() if value)
+            problem = f"{names[0]} already has {values}; OVN cannot distinguish the two rows"
+            self.problems.refuse(Problem(node.path, problem), node, *earlier)
+
+    def _as_row(self, node: Node, position: int) -> StoredRow:
+        """Return a row of the document as if it existed, with its position in its list as uuid."""
         entity = node.kind.entity
-        return StoredRow(
-            node.path,
-            {
-                column.name: self.compare.native(entity, column.name, node.desired.columns.get(column.name))
-                for column in entity.columns
-            },
-        )
+        values = {}
+        for column in entity.columns:
+            values[column.name] = self.compare.native(entity, column.name, node.desired.columns.get(column.name))
+        return StoredRow(str(position), values)
 
 
 def _without_marks(external_ids: dict[str, Any]) -> dict[str, Any]:

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from typing import Optional
+from collections.abc import Iterator
+from typing import Any, Optional
 
 from ..._base.errors import SchemaMismatch, few
 from ..._base.ovsdb.client import Client, guard_existence
@@ -24,13 +24,13 @@ from .attachments import attached
 from .borders import check_borders
 from .claims import Claims, claims_of
 from .diff import read_names
-from .document import Kinds, Node, Problems, by_kind
+from .document import Kinds, Node, Problems, by_kind, nodes_of
 from .duplicates import refuse_clashes, refuse_duplicates
 from .exact import ExactState
 from .journal import Journal
 from .kinds import Kind
-from .losses import check_losses, lost_protections, running_ports
-from .noncanonical import ignored, unstored
+from .losses import PrunedRow, check_losses, lost_protections, running_ports
+from .noncanonical import SuspectValue, ignored, unstored
 from .options import Ownership
 from .ownership import find_own, leave_to_others, unset_again, update_owner_list
 from .plan import TreePlan, TreePlanner
@@ -39,153 +39,235 @@ from .prune import Pruner
 from .references import find, references, refuse_without_vital_rows, texts
 from .snapshot import Snapshot
 from .taken_names import refuse_taken_names, reused_port_names
-from .unowned import added_by_hand, left_alone
-
-PRUNED = '{} "{}" is not in the document, so prune would remove it; add it to the document'
+from .unowned import added_by_hand, added_by_hand_warning, rows_not_reset
 
 
 def plan_topology(
     client: Client, nodes: list[Node], ownership: Ownership, expected: Optional[ExpectedRows] = None
 ) -> TreePlan:
     """Read the rows that the document concerns, and plan the changes."""
-    problems = Problems()
-    current = Current()
-    journal = Journal(client)
-    owner = ownership.owner
-    claims = journal.claims(owner) if owner else frozenset()
-    for node in nodes:
-        node.reset()
-    plan = TreePlan(current, journal, ownership, nodes)
-    nodes, read_guards = attached(client, nodes, ownership, claims)
-    plan.nodes = nodes
-    kinds = by_kind(nodes)
-    for kind, rows in kinds.items():
-        _check_release(kind, rows, client.schema, problems)
-    problems.raise_if_any()
-    snapshot = Snapshot(client, current, kinds, owner, ownership.exact)
-    pruner = (
-        Pruner(client, owner, kinds, snapshot, problems, journal, ownership.exact, ownership.among)
-        if owner and ownership.prune
-        else None
-    )
-    wanted = references(kinds, problems)
-    names = TextNames(texts(kinds, client.schema))
-    current.uuids = find(client, wanted, problems, expected, names)
-    problems.raise_if_any()
-    referred = list(current.uuids.items())
-    snapshot.locate(nodes, problems)
-    if pruner:
-        pruner.find()
-        pruner.take_out_moved(plan)
-    removed = pruner.removed if pruner else {}
-    current.warnings += keep_assigned(client, kinds, removed, ownership.restored is not None)
-    keep_pool_ports(client, kinds, current, removed)
-    if owner:
-        find_own(owner, kinds, plan, ownership.adopt)
-        read_guards += refuse_taken_names(client, kinds, ownership)
+    planning = _Planning(client, nodes, ownership, expected)
+    planning.check_release()
+    planning.find_existing_rows()
+    planning.keep_values_of_others()
+    if ownership.owner:
+        planning.apply_ownership(ownership.owner)
+    planning.refuse_references_to_pruned_rows()
+    planning.plan_rows()
+    planning.plan_removals()
+    if ownership.owner:
+        planning.check_against_other_owners(ownership.owner)
+    planning.check_operations()
+    return planning.finish()
+
+
+class _Planning:
+    """The steps of `plan_topology` in their order, and what they pass on to each other."""
+
+    def __init__(
+        self, client: Client, nodes: list[Node], ownership: Ownership, expected: Optional[ExpectedRows]
+    ) -> None:
+        self._client = client
+        self._ownership = ownership
+        self._expected = expected
+        self._problems = Problems(wording=ownership.wording)
+        self._current = Current()
+        self._plan = TreePlan(self._current, Journal(client), ownership, nodes)
+        self._old_claims = self._plan.journal.claims(ownership.owner) if ownership.owner else frozenset()
+        for node in nodes:
+            node.reset()
+        # The guards for what was read are only sent if there is something to write.
+        self._plan.nodes, self._read_guards = attached(client, nodes, ownership, self._old_claims)
+        self._kinds = by_kind(self._plan.nodes)
+        self._pruner: Optional[Pruner] = None
+        self._removed: dict[str, PrunedRow] = {}  # by uuid
+        self._outside_references: dict[tuple[Ref, str], str] = {}  # each with its path
+        self._outside_rows: set[tuple[str, str]] = set()  # table and uuid of the rows that they lead to
+        self._text_names = TextNames([])
+        self._suspect_warnings: list[str] = []
+
+    def check_release(self) -> None:
+        """Fail if the server lacks a table or column."""
+        for kind, rows in self._kinds.items():
+            _check_release(kind, rows, self._client.schema, self._problems)
+        self._problems.raise_if_any()
+
+    def find_existing_rows(self) -> None:
+        """Find the rows that the document refers to, its own existing rows, and those that prune removes."""
+        ownership = self._ownership
+        snapshot = Snapshot(self._client, self._current, self._kinds, ownership.owner, ownership.exact)
+        if ownership.owner and ownership.prune:  # it reads the owner's rows before all others
+            self._pruner = Pruner(
+                client=self._client,
+                owner=ownership.owner,
+                kinds=self._kinds,
+                snapshot=snapshot,
+                problems=self._problems,
+                journal=self._plan.journal,
+                exact=ownership.exact,
+                among=ownership.among,
+            )
+        self._find_outside_rows()
+        snapshot.locate(self._plan.nodes, self._problems)
+        if self._pruner:
+            self._pruner.find()
+            self._pruner.take_out_moved(self._plan)
+            self._removed = self._pruner.removed
+
+    def _find_outside_rows(self) -> None:
+        self._outside_references = references(self._kinds, self._problems)
+        self._text_names = TextNames(texts(self._kinds, self._client.schema))
+        uuids = find(self._client, self._outside_references, self._problems, self._expected, self._text_names)
+        self._problems.raise_if_any()
+        self._current.uuids = uuids
+        self._outside_rows = {(table, uuid) for (table, _name), uuid in uuids.items()}
+
+    def keep_values_of_others(self) -> None:
+        """Keep the addresses that ovn-northd has assigned, and the ports that pools have put into groups."""
+        is_backup = self._ownership.restored is not None
+        self._current.warnings += keep_assigned(self._client, self._kinds, self._removed, is_backup)
+        keep_pool_ports(self._client, self._kinds, self._current, self._removed)
+
+    def apply_ownership(self, owner: str) -> None:
+        """Decide which rows are the owner's, and with `exact`, complete them."""
+        ownership = self._ownership
+        find_own(owner, self._kinds, self._plan, ownership.adopt)
+        self._read_guards += refuse_taken_names(self._client, self._kinds, ownership)
         if ownership.restored:
-            current.warnings += leave_to_others(kinds, ownership.restored.borrowed)
-            unset_again(kinds, ownership.restored.unset)
-        plan.claims = _claims(kinds, wanted, ownership, claims)
+            self._current.warnings += leave_to_others(self._kinds, ownership.restored.borrowed)
+            unset_again(self._kinds, ownership.restored.unset)
+        self._plan.claims = ownership.restored.claims if ownership.restored else self._claims_of_document()
+        if not (ownership.exact and ownership.prune):
+            self._plan.claims |= self._old_claims
         if ownership.exact:
-            ExactState(client, current, owner, claims, ownership.elsewhere, problems).complete(nodes)
-    for (ref, name), path in wanted.items():
-        if current.uuids.get((ref.table, name)) in removed:
-            problems.add(path, PRUNED.format(ref.table, name))
-    for (table, name), path in ownership.sets.items():
-        if any(row.label == name and row.kind.entity.table == table for row in removed.values()):
-            problems.add(path, PRUNED.format(table, name))
-    planner = TreePlanner(client.schema, plan, owner, ownership.adopt, problems, removed)
-    problems.is_unchanged = planner.is_unchanged
-    refuse_without_vital_rows(kinds, client.schema, names.missing(removed), problems, expected)
-    refuse_duplicates(client, kinds, removed, problems)
-    name_guards = refuse_clashes(client, kinds, removed, problems)
-    planner.rows(kinds)
-    # only now is the existing row of each inline row known
-    known = _check_suspects(kinds, problems, ownership.restored is not None)
-    plan.guards += [*read_guards, *name_guards] if plan.operations else []
-    if pruner:
-        _prune(client, pruner, plan, ownership, problems)
-    if owner:
-        if ownership.checks_borders:
-            crossings = check_borders(client, owner, kinds, plan, problems)
-            plan.crosses_border = bool(crossings)
-            current.warnings += [*crossings, *reused_port_names(owner, plan)]
-        update_owner_list(owner, kinds, plan, ownership.prune, ownership.adopt)
-    problems.raise_if_any()
-    found, plan.effects = judge(client, plan.operations, {kind.entity.table for kind in kinds})
-    for problem in found:
-        if problem.table:
-            problems.add(_path(kinds, problem), problem.text)
-    problems.raise_if_any()
-    refuse_problems(found, "topology")
-    # the server would silently drop a reference to a row that has been removed in the meantime
-    for table, uuid in sorted({(table, uuid) for (table, _name), uuid in referred}):
-        plan.guards.append(guard_existence(table, uuid))
-    read_names(client, plan.changes, current)
-    variables = [name for node in nodes for name in node.desired.columns.get("variables", {})]
-    balancers = [(f"{node.path}.", node.desired) for node in nodes if node.kind.entity.table == "Load_Balancer"]
-    current.warnings += [
-        *known,
-        *problems.existing,
-        *names.warnings(client, removed),
-        *missing_variables(client, balancers, variables, removed),
-    ]
-    return plan
+            exact = ExactState(
+                self._client, self._current, owner, self._old_claims, ownership.elsewhere, self._problems
+            )
+            exact.complete(self._plan.nodes)
 
+    def _claims_of_document(self) -> Claims:
+        others = {(ref.table, name) for ref, name in self._outside_references}
+        for kind, nodes in self._kinds.items():
+            for node in nodes:
+                if not node.own:
+                    others.update((kind.entity.table, name) for name in node.names)
+        return claims_of(self._kinds, others)
 
-def _claims(kinds: Kinds, wanted: Iterable[tuple[Ref, str]], ownership: Ownership, before: Claims) -> Claims:
-    """Return the claims of the owner after the change.
+    def refuse_references_to_pruned_rows(self) -> None:
+        """Report columns and matches that name a row which prune removes."""
+        for (ref, name), path in self._outside_references.items():
+            if self._current.uuids.get((ref.table, name)) in self._removed:
+                self._refuse_pruned(path, ref.table, name)
+        for (table, name), path in self._ownership.sets.items():
+            if any(row.label == name and row.kind.entity.table == table for row in self._removed.values()):
+                self._refuse_pruned(path, table, name)
 
-    :param wanted: the references to rows outside the document.
-    """
-    if ownership.restored:
-        claims = ownership.restored.claims
-    else:
-        others = {
-            (kind.entity.table, name)
-            for kind, nodes in kinds.items()
-            for node in nodes
-            if not node.own
-            for name in node.names
-        }
-        claims = claims_of(kinds, others | {(ref.table, name) for ref, name in wanted})
-    return claims if ownership.exact and ownership.prune else claims | before
+    def _refuse_pruned(self, path: str, table: str, name: str) -> None:
+        problem = f'{table} "{name}" is not in the document, so prune would remove it'
+        self._problems.add(path, problem, "add it to the document")
 
+    def plan_rows(self) -> None:
+        """Check the rows of the document against each other and the database, and plan their operations."""
+        client = self._client
+        problems = self._problems
+        ownership = self._ownership
+        planner = TreePlanner(client.schema, self._plan, ownership.owner, ownership.adopt, problems, self._removed)
+        problems.is_unchanged = planner.is_unchanged
+        missing = self._text_names.missing(self._removed)
+        refuse_without_vital_rows(self._kinds, client.schema, missing, problems, self._expected)
+        refuse_duplicates(client, self._kinds, self._removed, problems)
+        self._read_guards += refuse_clashes(client, self._kinds, self._removed, problems)
+        planner.rows(self._kinds)
+        # only now is the existing row of each inline row known
+        for rows in self._kinds.values():
+            for node in rows:
+                if node.suspects:
+                    self._suspect_warnings += _check_suspects(node, problems, ownership.restored is not None)
+        if self._plan.operations:
+            self._plan.guards += self._read_guards
 
-def _prune(client: Client, pruner: Pruner, plan: TreePlan, ownership: Ownership, problems: Problems) -> None:
-    """Plan the removals, with their checks and warnings."""
-    removed, found = pruner.removed, plan.current.warnings
-    plan.owned = pruner.owned if ownership.owned is None else ownership.owned
-    found += check_losses(removed, plan.owned, ownership.limit, ownership.exact, ownership.valueless)
-    pruner.add_to(plan)
-    gone = {uuid: Removed(row.kind.entity.table, row.label) for uuid, row in removed.items()}
-    for dependent in dependents(client, gone):
-        problems.add(
-            "prune",
-            (
-                f"{dependent.names} still has a {dependent.table}, with which ovn-northd would stop; "
-                f"remove the {dependent.table} first"
-            ),
+    def plan_removals(self) -> None:
+        """Plan what prune removes, with its checks and warnings."""
+        if self._pruner is None:
+            return
+        plan = self._plan
+        ownership = self._ownership
+        plan.owned = self._pruner.owned if ownership.owned is None else ownership.owned
+        self._current.warnings += check_losses(
+            self._removed, plan.owned, ownership.limit, ownership.exact, ownership.valueless
         )
-    found += warnings(client, gone)
-    plan.stopped_ports = running_ports(
-        client, removed, only_workloads=ownership.derived or bool(ownership.restored and ownership.restored.is_network)
-    )
-    if plan.stopped_ports:
-        found.append(f"prune removes ports that are up, so their traffic stops: {few(plan.stopped_ports)}")
-    if not ownership.derived:
-        found += lost_protections(client, removed, plan.changes)
-    if ownership.exact:
-        plan.unowned = added_by_hand(client, pruner.kinds, pruner.known, ownership.elsewhere)
-        # a backup has rows of others on purpose
-        found += left_alone(pruner.kinds if ownership.restored is None else {}, plan.unowned, plan.journal)
+        self._pruner.add_to(plan)
+        self._check_effects_of_removals()
+        if ownership.exact:
+            plan.unowned = added_by_hand(self._client, self._kinds, self._pruner.known, ownership.elsewhere)
+            self._current.warnings += added_by_hand_warning(plan.unowned, ownership.wording)
+            if ownership.restored is None:  # a backup has rows of others on purpose
+                self._current.warnings += rows_not_reset(self._kinds, plan.journal)
+
+    def _check_effects_of_removals(self) -> None:
+        client = self._client
+        ownership = self._ownership
+        gone = {uuid: Removed(row.kind.entity.table, row.label) for uuid, row in self._removed.items()}
+        for dependent in dependents(client, gone):
+            problem = f"{dependent.names} still has a {dependent.table}, with which ovn-northd would stop"
+            self._problems.add("prune", problem, f"remove the {dependent.table} first")
+        self._current.warnings += warnings(client, gone)
+        self._plan.stopped_ports = running_ports(client, self._removed, only_workloads=ownership.is_network)
+        if self._plan.stopped_ports:
+            self._current.warnings.append(
+                f"{ownership.wording.removes_ports} that are up, so their traffic stops: "
+                f"{few(self._plan.stopped_ports)}"
+            )
+        if not ownership.derived:
+            self._current.warnings += lost_protections(client, self._removed, self._plan.changes)
+
+    def check_against_other_owners(self, owner: str) -> None:
+        """Find where the plan reaches into the rows of others, and record the owner's rows that have no mark."""
+        if self._ownership.checks_borders:
+            crossings = check_borders(self._client, owner, self._kinds, self._plan, self._problems)
+            self._plan.crosses_border = bool(crossings)
+            self._current.warnings += [*crossings, *reused_port_names(owner, self._plan)]
+        update_owner_list(owner, self._kinds, self._plan, self._ownership.prune, self._ownership.adopt)
+
+    def check_operations(self) -> None:
+        """Fail if an earlier step has found errors, or if the rows after the plan would break a rule."""
+        self._problems.raise_if_any()
+        tables = {kind.entity.table for kind in self._kinds}
+        broken_rules, self._plan.effects = judge(self._client, self._plan.operations, tables)
+        for problem in broken_rules:
+            if problem.table:
+                self._problems.add(_path(self._kinds, problem), problem.text)
+        self._problems.raise_if_any()
+        refuse_problems(broken_rules, "topology")
+
+    def finish(self) -> TreePlan:
+        """Add the last guards and warnings, and return the plan."""
+        plan = self._plan
+        # the server would silently drop a reference to a row that has been removed in the meantime
+        plan.guards += [guard_existence(table, uuid) for table, uuid in sorted(self._outside_rows)]
+        read_names(self._client, plan.changes, self._current)
+        self._current.warnings += [
+            *self._suspect_warnings,
+            *(problem.warning_about_existing_row for problem in self._problems.existing),
+            *self._text_names.warnings(self._client, self._removed),
+            *self._missing_template_variables(),
+        ]
+        return plan
+
+    def _missing_template_variables(self) -> list[str]:
+        written: list[str] = []
+        for node in self._plan.nodes:
+            written += node.desired.columns.get("variables", {})
+        balancers = [(f"{node.path}.", node.desired) for node in nodes_of(self._kinds, "Load_Balancer")]
+        return missing_variables(self._client, balancers, written, self._removed)
 
 
 def _path(kinds: Kinds, problem: PlanProblem) -> str:
     """Return the path of the row that leads to a problem."""
-    rows = (node for kind, rows in kinds.items() if kind.entity.table == problem.table for node in rows)
-    return next((node.path for node in rows if node.desired.columns.get(problem.column) == problem.value), "topology")
+    for node in nodes_of(kinds, problem.table):
+        if node.desired.columns.get(problem.column) == problem.value:
+            return node.path
+    return "topology"
 
 
 def _check_release(kind: Kind, rows: list[Node], schema: Schema, problems: Problems) -> None:
@@ -199,35 +281,35 @@ def _check_release(kind: Kind, rows: list[Node], schema: Schema, problems: Probl
         try:
             check_release(node.desired, schema)
         except SchemaMismatch as e:
-            problems.add(node.path, e.message)
+            problems.add_error(node.path, e)
         for branch in lacking:
             if node.branches.get(branch) == []:
                 del node.branches[branch]  # an empty list needs no column
 
 
-def _check_suspects(kinds: Kinds, problems: Problems, restoring: bool) -> list[str]:
-    """Report the invalid values that the document would write; return warnings about those that the database contains,
-    or had at a backup.
+def _check_suspects(node: Node, problems: Problems, restoring: bool) -> Iterator[str]:
+    """Report the invalid values that a row would get, and return warnings about those that it has.
+
+    :param restoring: the document is a backup, so the row had its values at that time.
     """
-    known = []
-    for kind, node in ((kind, node) for kind, rows in kinds.items() for node in rows if node.suspects):
-        values = node.row.values if node.row else None
-        refused = [] if restoring else unstored(node.suspects, values)
-        for suspect in refused:
-            problems.add(f"{node.path}.{suspect.option}", suspect.message)
-        for suspect in node.suspects:
-            if suspect.message and suspect not in refused:
-                known.append(
-                    f"{node.path}.{suspect.option}: {suspect.message}; the database already contains this value, "
-                    "which remains"
-                )
-        for suspect in ignored(kind.entity, node.suspects, values or {}):
-            stored, read = (
-                f"{key}: {value}" if key else str(value)
-                for key, value in ((suspect.key, suspect.value), (suspect.written_key, suspect.written))
-            )
-            known.append(
-                f'{node.path}.{suspect.option}: OVN does not read "{stored}", which the database already contains; '
-                f'write "{read}"'
-            )
-    return known
+    values = node.row.values if node.row else None
+    refused = [] if restoring else unstored(node.suspects, values)
+    for suspect in node.suspects:
+        path = f"{node.path}.{suspect.option}"
+        if suspect in refused:
+            problems.add(path, suspect.explanation)
+        elif suspect.explanation:
+            yield f"{path}: {suspect.explanation}; the database already contains this value, which remains"
+    for suspect in ignored(node.kind.entity, node.suspects, values or {}):
+        yield _ignored_spelling(node, suspect)
+
+
+def _ignored_spelling(node: Node, suspect: SuspectValue) -> str:
+    stored = _with_key(suspect.key, suspect.value)
+    canonical = _with_key(suspect.written_key, suspect.written)
+    problem = f'OVN does not read "{stored}", which the database already contains'
+    return f'{node.path}.{suspect.option}: {problem}; write "{canonical}"'
+
+
+def _with_key(key: Optional[str], value: Any) -> str:
+    return f"{key}: {value}" if key else str(value)

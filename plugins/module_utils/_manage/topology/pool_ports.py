@@ -9,48 +9,35 @@ Without their groups, the workloads of a pool would not be filtered.
 from __future__ import annotations
 
 from collections.abc import Container
-from dataclasses import replace
+from itertools import chain
 
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn.southbound.read import rows_of
+from ..._ovn.southbound.read import Row, rows_of
 from ..._ovn.tables.columns import POOL_GROUPS_KEY
 from ..rows.current import Current
-from .document import Kinds
+from .document import Kinds, Node, nodes_of
 
 _PORTS = Select("Logical_Switch_Port", (), ("name", "external_ids"))
 
 
 def keep_pool_ports(client: Client, kinds: Kinds, current: Current, removed: Container[str]) -> None:
     """Add to each list of a group's ports those that `port_pool` has put in this group."""
-    groups = [
-        node
-        for kind, nodes in kinds.items()
-        if kind.entity.table == "Port_Group"
-        for node in nodes
-        if "ports" in node.desired.columns
-    ]
-    unlisted = [
-        (
-            node,
-            node.row.values["name"],
-            set(node.row.values["ports"])
-            - {current.uuids.get((_PORTS.table, name)) for name in node.desired.columns["ports"]},
-        )
-        for node in groups
-        if node.row
-    ]
-    uuids = {uuid for _node, _group, some in unlisted for uuid in some if uuid not in removed}
-    pooled = [
-        port for port in (rows_of(client, _PORTS, uuids) if uuids else ()) if POOL_GROUPS_KEY in port["external_ids"]
-    ]
+    unlisted: dict[Node, set[str]] = {}  # the uuids of the ports that each group would lose
+    for group in nodes_of(kinds, "Port_Group"):
+        if group.row and "ports" in group.desired.columns:
+            listed = {current.uuids.get((_PORTS.table, name)) for name in group.desired.columns["ports"]}
+            unlisted[group] = set(group.row.values["ports"]) - listed
+    uuids = {uuid for uuid in chain.from_iterable(unlisted.values()) if uuid not in removed}
+    if not uuids:
+        return
+    pooled = [port for port in rows_of(client, _PORTS, uuids) if POOL_GROUPS_KEY in port["external_ids"]]
     current.uuids.update({(_PORTS.table, port["name"]): port["_uuid"] for port in pooled})
-    for node, group, some in unlisted:
-        kept = [
-            port["name"]
-            for port in pooled
-            if port["_uuid"] in some and group in port["external_ids"][POOL_GROUPS_KEY].split()
-        ]
+    for group, lost in unlisted.items():
+        kept = [port["name"] for port in pooled if port["_uuid"] in lost and _was_put_in(port, group)]
         if kept:
-            node.desired = replace(
-                node.desired, columns={**node.desired.columns, "ports": sorted([*node.desired.columns["ports"], *kept])}
-            )
+            group.set_column("ports", sorted([*group.desired.columns["ports"], *kept]))
+
+
+def _was_put_in(port: Row, group: Node) -> bool:
+    """Whether the pool of a port has put it in an existing group."""
+    return group.row is not None and group.row.values["name"] in port["external_ids"][POOL_GROUPS_KEY].split()

@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from itertools import chain
-from typing import Any, Optional
+from itertools import chain, islice
+from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select, guard, guard_existence
@@ -44,25 +44,39 @@ def kinds() -> Iterator[Kind]:
                 yield kind
 
 
-# Shared inline rows with references to other rows: the table and column that hold them, and their table.
-_SHARED = sorted(
-    {
-        (kind.entity.table, branch.column, branch.kind.entity.table)
-        for kind in kinds()
-        for branch in kind.branches.values()
-        if branch.child and branch.child.shared and branch.kind.references
-    }
-)
+class _SharedColumn(NamedTuple):
+    """A column that holds shared inline rows with references to other rows, such as the samples of an ACL."""
+
+    table: str
+    column: str
+    inline_table: str
 
 
-def _branches(table: str) -> list[tuple[str, Branch]]:
+class _Holder(NamedTuple):
+    """The parent of a row, with the branch that holds the row."""
+
+    table: str
+    uuid: str
+    label: str
+    branch: Branch
+
+
+def _shared_columns() -> Iterator[_SharedColumn]:
+    for kind in kinds():
+        for branch in kind.branches.values():
+            if branch.child and branch.child.shared and branch.kind.references:
+                yield _SharedColumn(kind.entity.table, branch.column, branch.kind.entity.table)
+
+
+_SHARED = sorted(_shared_columns())
+
+
+def _branches(table: str) -> Iterator[tuple[str, Branch]]:
     """Return the root tables and their branches that hold rows of `table`."""
-    return [
-        (root.entity.table, branch)
-        for root in ROOTS.values()
-        for branch in root.branches.values()
-        if branch.parent and branch.kind.entity.table == table
-    ]
+    for root in ROOTS.values():
+        for branch in root.branches.values():
+            if branch.parent and branch.kind.entity.table == table:
+                yield root.entity.table, branch
 
 
 @dataclass
@@ -86,98 +100,103 @@ class Pruner:
     moved: dict[str, PrunedRow] = field(default_factory=dict)
     shared: set[str] = field(default_factory=set)  # the shared rows that the owner uses
     _kept: dict[str, Node] = field(default_factory=dict)  # the document's rows, by uuid
-    _owned: list[tuple[Kind, list[StoredRow]]] = field(init=False)
-    _labels: dict[str, str] = field(default_factory=dict)  # of the parents that `_holders` has found
-    _listed: int = 0
+    _marked: dict[Kind, list[StoredRow]] = field(default_factory=dict)  # the rows with the owner's mark
+    _listed: int = 0  # the number of rows in the owner's list
 
     def __post_init__(self) -> None:
-        schema = self.client.schema
-        marked = [
-            kind for kind in kinds() if kind.has_owner and schema.has(kind.entity.table) and not kind.entity.permanent
-        ]
-        selects = [self._selects(kind) for kind in marked]
-        results = iter(self.client.select(*chain.from_iterable(selects)))
-        self._owned = [
-            (kind, self._rows(kind, [next(results) for _select in some])) for kind, some in zip(marked, selects)
-        ]
+        selects = {}
+        for kind in kinds():
+            if kind.has_owner and self.client.schema.has(kind.entity.table) and not kind.entity.permanent:
+                selects[kind] = self._selects(kind)
+        results = iter(self.client.select(*chain.from_iterable(selects.values())))
+        for kind, of_kind in selects.items():
+            self._marked[kind] = self._rows(kind, list(islice(results, len(of_kind))))
 
     def find(self) -> None:
         """Find the rows to remove, when the existing rows of the document are known."""
-        self._kept = {node.row.uuid: node for nodes in self.kinds.values() for node in nodes if node.row}
-        for kind, rows in self._owned:
-            for row in rows:
-                if (
-                    row.uuid not in self._kept
-                    and (self.among is None or row.uuid in self.among)
-                    and not self._is_foreign(kind, row)
-                ):
-                    self.removed[row.uuid] = PrunedRow(kind, row, label(kind.entity, row))
+        for nodes in self.kinds.values():
+            self._kept.update({node.row.uuid: node for node in nodes if node.row})
+        self._find_marked()
         if self.exact:
             self._find_moved()
         self._find_abandoned()
-        names = owned_names(self.journal.keys, self.owner)
-        self._listed = sum(map(len, names.values()))
-        known = {
-            (kind.entity.table, name_in_list(node))
-            for kind, nodes in self.kinds.items()
-            if not kind.has_owner
-            for node in nodes
-        }
+        self._find_listed()
+
+    def _find_marked(self) -> None:
+        """Remove the rows with the owner's mark that the document does not have."""
+        for kind, rows in self._marked.items():
+            for row in rows:
+                if row.uuid in self._kept or (self.among is not None and row.uuid not in self.among):
+                    continue
+                if not self._is_foreign(kind, row):
+                    self.removed[row.uuid] = PrunedRow(kind, row, label(kind.entity, row))
+
+    def _find_listed(self) -> None:
+        """Remove the rows in the owner's list that the document does not have."""
+        listed = owned_names(self.journal.keys, self.owner)
+        self._listed = sum(map(len, listed.values()))
+        in_document: set[tuple[str, str]] = set()
+        for kind, nodes in self.kinds.items():
+            if not kind.has_owner:
+                in_document.update((kind.entity.table, name_in_list(node)) for node in nodes)
         for kind in kinds():
-            entity = kind.entity
-            for name in names.get(entity.table, []):
-                if (entity.table, name) not in known:
-                    parts = name.rsplit(" ", len(entity.identity) - 1)
-                    where = tuple(
-                        (entity.column(option).name, "==", part) for option, part in zip(entity.identity, parts)
-                    )
-                    for wire in self.client.select(Select(entity.table, where, ("_uuid",)))[0]:
-                        self.removed[wire["_uuid"][1]] = PrunedRow(kind, StoredRow(wire["_uuid"][1], {}), name)
+            for name in listed.get(kind.entity.table, []):
+                if (kind.entity.table, name) not in in_document:
+                    self._remove_listed(kind, name)
+
+    def _remove_listed(self, kind: Kind, name: str) -> None:
+        entity = kind.entity
+        values = name.rsplit(" ", len(entity.identity) - 1)
+        where = tuple((entity.column(option).name, "==", value) for option, value in zip(entity.identity, values))
+        (wires,) = self.client.select(Select(entity.table, where, ("_uuid",)))
+        for wire in wires:
+            uuid = wire["_uuid"][1]
+            self.removed[uuid] = PrunedRow(kind, StoredRow(uuid, {}), name)
 
     def _find_abandoned(self) -> None:
         """Remove the shared switches that lose their last user."""
-        for switch in shared_switches(
-            self.client,
-            {row.uuid for kind, rows in self._owned if kind.entity.table == "Logical_Switch_Port" for row in rows},
-        ):
+        own_ports: set[str] = set()
+        for kind, rows in self._marked.items():
+            if kind.entity.table == "Logical_Switch_Port":
+                own_ports.update(row.uuid for row in rows)
+        for switch in shared_switches(self.client, own_ports):
             self.shared.update(switch.rows)
-            if self._kept.keys().isdisjoint(switch.rows) and all(
-                uuid in self.removed or uuid in self.moved for uuid in switch.users
-            ):
-                self.removed.update(
-                    {
-                        uuid: PrunedRow(BY_TABLE[table], StoredRow(uuid, {}), name)
-                        for uuid, (table, name) in switch.rows.items()
-                    }
-                )
+            loses_all_users = all(uuid in self.removed or uuid in self.moved for uuid in switch.users)
+            if loses_all_users and self._kept.keys().isdisjoint(switch.rows):
+                for uuid, (table, name) in switch.rows.items():
+                    self.removed[uuid] = PrunedRow(BY_TABLE[table], StoredRow(uuid, {}), name)
 
     def _find_moved(self) -> None:
         """Keep the rows of ports that move.
 
         A new row would lack what others have set, and would not be in their port groups.
         """
-        ports = {
-            (row.kind.entity.table, row.label): uuid
-            for uuid, row in self.removed.items()
-            if row.kind.entity.unique and row.kind.entity.parents
-        }
-        new = (node for nodes in self.kinds.values() for node in nodes if ports and node.row is None and not node.child)
-        found = {uuid: node for node in new if (uuid := ports.get((node.kind.entity.table, node.label)))}
-        self.snapshot.place(found, self.problems)
-        self._kept.update(found)
-        self.moved = {uuid: self.removed.pop(uuid) for uuid in found}
+        removed_ports = {}
+        for uuid, pruned in self.removed.items():
+            if pruned.kind.entity.unique and pruned.kind.entity.parents:
+                removed_ports[pruned.kind.entity.table, pruned.label] = uuid
+        if not removed_ports:
+            return
+        moving = {}
+        for node in chain.from_iterable(self.kinds.values()):
+            if node.row is None and not node.child and (node.kind.entity.table, node.label) in removed_ports:
+                moving[removed_ports[node.kind.entity.table, node.label]] = node
+        self.snapshot.place(moving, self.problems)
+        self._kept.update(moving)
+        self.moved = {uuid: self.removed.pop(uuid) for uuid in moving}
 
     def take_out_moved(self, plan: TreePlan) -> None:
         """Plan the removal of moving ports from their old parents. The planner adds them to the new ones."""
         for uuid, holders in self._holders(self.moved).items():
-            for table, parent, branch in holders:
-                plan.moved[uuid] = self._labels[parent]
-                plan.guards.append(guard_existence(branch.kind.entity.table, uuid))
-                plan.operations += (
-                    []
-                    if parent in self.removed
-                    else update_references(table, parent, branch.column, [], [["uuid", uuid]])
-                )
+            for holder in holders:
+                plan.moved[uuid] = holder.label
+                plan.guards.append(guard_existence(holder.branch.kind.entity.table, uuid))
+                self._take_out(uuid, holder, plan)
+
+    def _take_out(self, uuid: str, holder: _Holder, plan: TreePlan) -> None:
+        """Plan the removal of a row from its parent, unless the parent goes too."""
+        if holder.uuid not in self.removed:
+            plan.operations += update_references(holder.table, holder.uuid, holder.branch.column, [], [["uuid", uuid]])
 
     def _is_foreign(self, kind: Kind, row: StoredRow) -> bool:
         """Whether a daemon would create the row again.
@@ -195,11 +214,12 @@ class Pruner:
     @property
     def owned(self) -> int:
         """The number of rows of the owner, after `find`."""
-        return sum(len(rows) for _kind, rows in self._owned) + self._listed + len(self.shared & self.removed.keys())
+        return sum(map(len, self._marked.values())) + self._listed + len(self.shared & self.removed.keys())
 
     def add_to(self, plan: TreePlan) -> None:
         """Plan the removals."""
-        removed, plan.shared = self.removed, self.shared
+        removed = self.removed
+        plan.shared = self.shared
         plan.current.names.update({uuid: pruned.label for uuid, pruned in removed.items()})
         holders = self._holders(removed)
         content = self._content() if len(removed) <= SHOWN else {}
@@ -207,13 +227,9 @@ class Pruner:
         for uuid, pruned in removed.items():
             table = pruned.kind.entity.table
             where: tuple[str, ...] = (plural(table), pruned.label)
-            for parent_table, parent, branch in holders.get(uuid, []):
-                above = (
-                    self._kept[parent].where if parent in self._kept else (plural(parent_table), self._labels[parent])
-                )
-                where = (*above, branch.option, pruned.label)
-                if parent not in removed:
-                    plan.operations += update_references(parent_table, parent, branch.column, [], [["uuid", uuid]])
+            for holder in holders.get(uuid, []):
+                where = (*self._where_in_diff(holder), holder.branch.option, pruned.label)
+                self._take_out(uuid, holder, plan)
             # Rows that would disappear with their parent are deleted too. Otherwise, their references to removed rows
             # would be errors.
             plan.operations.append(delete(table, uuid))
@@ -229,156 +245,139 @@ class Pruner:
         )
         plan.current.warnings += lost_names(self.client, self.owner, removed, self.kinds)
 
+    def _where_in_diff(self, holder: _Holder) -> tuple[str, ...]:
+        if holder.uuid in self._kept:
+            return self._kept[holder.uuid].where
+        return plural(holder.table), holder.label
+
     def _content(self) -> dict[str, dict[str, Any]]:
-        """Read the content of the rows to remove, without the owner's mark."""
+        """Read the values of the rows to remove, without empty ones and the owner's mark."""
         schema = self.client.schema
-        entities = [pruned.kind.entity for pruned in self.removed.values()]
-        columns = {entity.table: ("_uuid", *columns_of(entity, schema)) for entity in entities}
-        selects = [
-            Select(entity.table, (("_uuid", "==", ["uuid", uuid]),), columns[entity.table])
-            for uuid, entity in zip(self.removed, entities)
-        ]
+        selects = []
+        for uuid, pruned in self.removed.items():
+            columns = ("_uuid", *columns_of(pruned.kind.entity, schema))
+            selects.append(Select(pruned.kind.entity.table, (("_uuid", "==", ["uuid", uuid]),), columns))
         content = {}
-        for entity, wires in zip(entities, self.client.select(*selects)):
-            for row in (row_of(entity, wire, schema) for wire in wires):
+        for pruned, wires in zip(self.removed.values(), self.client.select(*selects)):
+            table = pruned.kind.entity.table
+            for wire in wires:
+                row = row_of(pruned.kind.entity, wire, schema)
                 row.values.get("external_ids", {}).pop(OWNER_KEY, None)
-                content[row.uuid] = {
-                    name: value
-                    for name, value in row.values.items()
-                    if value != schema.column(entity.table, name).empty
-                }
+                values = row.values.items()
+                content[row.uuid] = {name: value for name, value in values if value != schema.column(table, name).empty}
         return content
 
     def _unreferenced(self, plan: TreePlan) -> list[tuple[str, str]]:
-        """Return the inline rows with references that only removed rows, or rows that no longer list them, still
-        hold.
-        """
-        found = []
-        for table, column, inner in _SHARED:
-            may_lose_holders = (
-                any(pruned.kind.entity.table == table for pruned in self.removed.values()) or plan.dropped
-            )
-            if not may_lose_holders or not self.client.schema.has(table, column):
-                continue
-            holders: dict[str, list[tuple[str, str]]] = {}
-            for _table, other, kind in _SHARED:
-                if kind == inner:
-                    for wire in self.client.select(Select(table, (), ("_uuid", other)))[0]:
-                        for uuid in uuids_in(self.client.schema.column(table, other).to_native(wire[other])):
-                            holders.setdefault(uuid, []).append((wire["_uuid"][1], other))
-            for uuid, rows in holders.items():
-                if uuid not in plan.taken and all(
-                    row in self.removed or (row, other, uuid) in plan.dropped for row, other in rows
-                ):
-                    found.append((inner, uuid))
-            break
-        return found
+        """Return table and uuid of the shared inline rows with references that lose their last holder."""
+        for shared in _SHARED:
+            loses_rows = any(pruned.kind.entity.table == shared.table for pruned in self.removed.values())
+            if (loses_rows or plan.dropped) and self.client.schema.has(shared.table, shared.column):
+                return [(shared.inline_table, uuid) for uuid in self._losing_all_holders(shared, plan)]
+        return []
+
+    def _losing_all_holders(self, shared: _SharedColumn, plan: TreePlan) -> list[str]:
+        """Return the rows of an inline table that only removed rows, or rows that no longer list them, still hold."""
+        is_still_held: dict[str, bool] = {}
+        for column in [other.column for other in _SHARED if other.inline_table == shared.inline_table]:
+            (wires,) = self.client.select(Select(shared.table, (), ("_uuid", column)))
+            for wire in wires:
+                holder = wire["_uuid"][1]
+                for uuid in self._uuids_in(wire, shared.table, column):
+                    keeps_it = holder not in self.removed and (holder, column, uuid) not in plan.dropped
+                    is_still_held[uuid] = is_still_held.get(uuid, False) or keeps_it
+        return [uuid for uuid, is_held in is_still_held.items() if not is_held and uuid not in plan.taken]
+
+    def _uuids_in(self, wire: dict[str, Any], table: str, column: str) -> list[str]:
+        """Return the references in a column of a row that was read."""
+        return uuids_in(self.client.schema.column(table, column).to_native(wire[column]))
 
     def _refuse_required(self, unreferenced: set[str]) -> None:
         """Refuse to remove a row that is still required elsewhere.
 
         The server would also reject this, but only at commit, which check mode does not reach.
         """
-        schema = self.client.schema
-        users = [
-            schema.column(*user)
-            for table in sorted({pruned.kind.entity.table for pruned in self.removed.values()})
-            for user in sorted(
-                schema.strong_references(table) - {(home, branch.column) for home, branch in _branches(table)}
-            )
-        ]
-        for column, rows in zip(
-            users, self.client.select(*(Select(column.table, (), ("_uuid", column.name)) for column in users))
-        ):
-            for wire in rows:
+        columns = self._requiring_columns()
+        results = self.client.select(*(Select(table, (), ("_uuid", column)) for table, column in columns))
+        for (table, column), wires in zip(columns, results):
+            for wire in wires:
                 user = wire["_uuid"][1]
-                if (
-                    user in self.removed
-                    or user in unreferenced
-                    or (user in self._kept and column.name in self._kept[user].desired.columns)
-                ):
+                is_rewritten = user in self._kept and column in self._kept[user].desired.columns
+                if user in self.removed or user in unreferenced or is_rewritten:
                     continue
-                for pruned in [
-                    self.removed[uuid] for uuid in uuids_in(column.to_native(wire[column.name])) if uuid in self.removed
-                ]:
-                    name = name_of_row(self.client, column.table, user)
-                    self.problems.add(
-                        "",
-                        f"prune: {pruned.kind.entity.table} {pruned.label} cannot be removed, "
-                        f"since {column.name} of {column.table} {name} still refers to it; clear this column, "
-                        "or keep the row in the document",
-                    )
+                for uuid in self._uuids_in(wire, table, column):
+                    if uuid in self.removed:
+                        name = name_of_row(self.client, table, user)
+                        problem = f"cannot be removed, since {column} of {table} {name} still refers to it"
+                        self._refuse(self.removed[uuid], problem, "clear this column, or keep the row in the document")
+
+    def _requiring_columns(self) -> list[tuple[str, str]]:
+        """Return table and column of the strong references to the tables of the removed rows, except from parents."""
+        columns = []
+        for table in sorted({pruned.kind.entity.table for pruned in self.removed.values()}):
+            of_parents = {(parent_table, branch.column) for parent_table, branch in _branches(table)}
+            columns += sorted(self.client.schema.strong_references(table) - of_parents)
+        return columns
+
+    def _refuse(self, pruned: PrunedRow, problem: str, remedy: str) -> None:
+        """Report why a row cannot be removed. It has no path, since the document does not have it."""
+        row = self.problems.wording.pruned_row(pruned.kind.entity.table, pruned.label)
+        self.problems.add("", f"{row} {problem}", remedy)
 
     def _selects(self, kind: Kind) -> list[Select]:
-        entity, schema = kind.entity, self.client.schema
+        """Return the selects that read the rows with the owner's mark."""
+        entity = kind.entity
         if self.snapshot.is_large(entity.table):
             return self.snapshot.whole(kind)
-        columns = [
-            *(entity.column(option).name for option in entity.identity),
-            *(foreign.column for foreign in entity.foreign),
-        ]
-        names = dict.fromkeys(["_uuid", *(name for name in columns if schema.has(entity.table, name))])
-        return [Select(entity.table, (("external_ids", "includes", ["map", [[OWNER_KEY, self.owner]]]),), tuple(names))]
+        names = [entity.column(option).name for option in entity.identity]
+        names += [foreign.column for foreign in entity.foreign]
+        columns = ("_uuid", *(name for name in dict.fromkeys(names) if self.client.schema.has(entity.table, name)))
+        return [Select(entity.table, (("external_ids", "includes", ["map", [[OWNER_KEY, self.owner]]]),), columns)]
 
     def _rows(self, kind: Kind, results: list[list[dict[str, Any]]]) -> list[StoredRow]:
-        """Return the owner's rows from the rows that were read."""
-        table, schema = kind.entity.table, self.client.schema
+        """Return the owner's rows from the results of `_selects`."""
+        table = kind.entity.table
         if self.snapshot.is_large(table):
             self.snapshot.take(kind, results)
-            return [
-                row
-                for row in self.snapshot.rows[table].values()
-                if row.values["external_ids"].get(OWNER_KEY) == self.owner
-            ]
-        return [
-            StoredRow(
-                wire["_uuid"][1], {name: schema.column(table, name).to_native(value) for name, value in wire.items()}
-            )
-            for wire in results[0]
-        ]
+            all_rows = self.snapshot.rows[table].values()
+            return [row for row in all_rows if row.values["external_ids"].get(OWNER_KEY) == self.owner]
+        rows = []
+        for wire in results[0]:
+            values = {name: self.client.schema.column(table, name).to_native(value) for name, value in wire.items()}
+            rows.append(StoredRow(wire["_uuid"][1], values))
+        return rows
 
-    def _holders(self, rows: Mapping[str, PrunedRow]) -> dict[str, list[tuple[str, str, Branch]]]:
-        """Return the parents of some rows: table and uuid of each parent, and the branch."""
-        found: dict[str, list[tuple[str, str, Branch]]] = {}
+    def _holders(self, rows: Mapping[str, PrunedRow]) -> dict[str, list[_Holder]]:
+        """Return the parents of some rows, by the uuid of each row."""
+        holders: dict[str, list[_Holder]] = {}
         for table in {row.kind.entity.table for row in rows.values() if row.kind.entity.parents}:
             for parent_table, branch in _branches(table):
-                for wire in self.client.select(Select(parent_table, (), ("_uuid", "name", branch.column)))[0]:
-                    self._labels[wire["_uuid"][1]] = wire["name"] or wire["_uuid"][1]
-                    for uuid in uuids_in(
-                        self.client.schema.column(parent_table, branch.column).to_native(wire[branch.column])
-                    ):
+                (wires,) = self.client.select(Select(parent_table, (), ("_uuid", "name", branch.column)))
+                for wire in wires:
+                    holder = _Holder(parent_table, wire["_uuid"][1], wire["name"] or wire["_uuid"][1], branch)
+                    for uuid in self._uuids_in(wire, parent_table, branch.column):
                         if uuid in rows:
-                            found.setdefault(uuid, []).append((parent_table, wire["_uuid"][1], branch))
-        return found
+                            holders.setdefault(uuid, []).append(holder)
+        return holders
 
     def _refuse_with_foreign_rows(self, plan: TreePlan) -> None:
         """Refuse to remove a row that contains rows of others, which would be removed with it."""
-        schema = self.client.schema
-        below = [
-            (uuid, pruned, branch)
-            for uuid, pruned in self.removed.items()
-            for branch in pruned.kind.branches.values()
-            if branch.parent
-        ]
-        below = [
-            (uuid, pruned, branch)
-            for uuid, pruned, branch in below
-            if schema.has(pruned.kind.entity.table, branch.column)
-        ]
-        selects = [
-            Select(pruned.kind.entity.table, (("_uuid", "==", ["uuid", uuid]),), (branch.column,))
-            for uuid, pruned, branch in below
-        ]
-        for (_uuid, pruned, branch), select, wires in zip(below, selects, self.client.select(*selects)):
+        branches = []
+        selects = []
+        for uuid, pruned in self.removed.items():
+            table = pruned.kind.entity.table
+            for branch in pruned.kind.branches.values():
+                if branch.parent and self.client.schema.has(table, branch.column):
+                    branches.append((pruned, branch))
+                    selects.append(Select(table, (("_uuid", "==", ["uuid", uuid]),), (branch.column,)))
+        for (pruned, branch), select, wires in zip(branches, selects, self.client.select(*selects)):
             plan.guards.append(guard(select, wires))
-            held = [
-                uuid
-                for wire in wires
-                for uuid in uuids_in(schema.column(select.table, branch.column).to_native(wire[branch.column]))
-            ]
-            others = [uuid for uuid in held if uuid not in self.removed and uuid not in self.moved]
-            if others:
-                rows = describe(self.client, branch.kind.entity.table, others).values()
-                some = few(sorted(row.with_owner for row in rows))
-                problem = f"still has {branch.option} that do not belong to {self.owner} ({some}); remove them first"
-                self.problems.add("", f"prune: {pruned.kind.entity.table} {pruned.label} {problem}")
+            for wire in wires:
+                self._refuse_foreign_members(pruned, branch, self._uuids_in(wire, select.table, branch.column))
+
+    def _refuse_foreign_members(self, pruned: PrunedRow, branch: Branch, members: list[str]) -> None:
+        foreign = [uuid for uuid in members if uuid not in self.removed and uuid not in self.moved]
+        if foreign:
+            rows = describe(self.client, branch.kind.entity.table, foreign).values()
+            names = few(sorted(row.with_owner for row in rows))
+            problem = f"still has {branch.option} that do not belong to {self.owner} ({names})"
+            self._refuse(pruned, problem, "remove them first")

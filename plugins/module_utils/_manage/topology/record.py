@@ -85,7 +85,8 @@ class Record:
         """
         if plan.journal.has(self.id):
             return
-        owner, counts = plan.ownership.owner, count(plan.changes)
+        owner = plan.ownership.owner
+        counts = count(plan.changes)
         if owner and self.undone and plan.journal.latest(owner) != self.undone:
             raise Conflict(
                 f"another run has changed the rows of {owner} in the meantime; nothing was rolled back",
@@ -97,11 +98,9 @@ class Record:
             rows = ", ".join(f"{sum(tables.values())} {action}" for action, tables in counts.items())
             problem = (
                 f"the document or the Northbound has changed since the review of {self.reviewed}, "
-                f"and the rows would now be {rows}"
+                f"and the rows would now be {rows}; nothing was written"
             )
-            raise Conflict(
-                f"{problem}; nothing was written; review the change again with --check --diff", option="digest"
-            )
+            raise Conflict(problem, option="digest", remedy="review the change again with --check --diff")
         self.warnings = [*self._rollback_warnings(plan), *self._check_repository(plan)]
         self._discard_backup()  # of an earlier attempt
         if plan.changes and not check:
@@ -128,12 +127,11 @@ class Record:
         earlier = plan.journal.repository(owner)
         if not self.repository or earlier in (None, self.repository):
             return []
-        problem = f'repository: the owner {owner} belongs to the repository "{earlier}", not to "{self.repository}"'
+        problem = f'the owner {owner} belongs to the repository "{earlier}", not to "{self.repository}"'
         if plan.ownership.only and plan.changes:
-            raise Conflict(
-                problem, remedy="choose another name, or to move it, apply it once without a change", object=owner
-            )
-        return [f"{problem}, and this task takes it over; if both have it, rename one of them"]
+            remedy = "choose another name, or to move it, apply it once without a change"
+            raise Conflict(problem, option="repository", remedy=remedy, object=owner)
+        return [f"repository: {problem}, and this task takes it over; if both have it, rename one of them"]
 
     def _rollback_warnings(self, plan: TreePlan) -> Iterator[str]:
         restored = plan.ownership.restored
@@ -172,16 +170,22 @@ class Record:
 
     def operations(self, plan: TreePlan) -> list[Operation]:
         """Return the operations that record a plan, for the end of its transaction."""
-        ownership, owner, journal = plan.ownership, plan.ownership.owner, plan.journal
-        found = list(plan.notes)
-        if owner and (plan.changes or ownership.exact):
-            found += journal.set_claims(owner, plan.claims)
-        if owner and plan.changes:
-            found += journal.set_latest(owner, self.id, alone=ownership.prune or self._backup is not None)
-            found += [] if journal.has(self.id) else journal.add(self.id, self._entry)
-        if owner:
-            found += journal.set_repository(owner, self._repository_after(plan, journal.repository(owner)))
-        return found and [*journal.create(plan.operations), *found]
+        operations = list(plan.notes)
+        if plan.ownership.owner:
+            operations += self._operations_for_owner(plan, plan.ownership.owner)
+        if not operations:
+            return []
+        return [*plan.journal.create(plan.operations), *operations]
+
+    def _operations_for_owner(self, plan: TreePlan, owner: str) -> Iterator[Operation]:
+        journal = plan.journal
+        if plan.changes or plan.ownership.exact:
+            yield from journal.set_claims(owner, plan.claims)
+        if plan.changes:
+            yield from journal.set_latest(owner, self.id, alone=plan.ownership.prune or self._backup is not None)
+            if not journal.has(self.id):
+                yield from journal.add(self.id, self._entry)
+        yield from journal.set_repository(owner, self._repository_after(plan, journal.repository(owner)))
 
     def _repository_after(self, plan: TreePlan, earlier: Optional[str]) -> Optional[str]:
         if plan.empties_owner:
@@ -221,11 +225,11 @@ class Record:
         return f"{self.task}: {self.comment}" if self.comment else self.task
 
 
-def _is_another_site(one: SiteId, other: SiteId) -> bool:
+def _is_another_site(site: SiteId, other: SiteId) -> bool:
     """Whether two Northbounds differ. A name decides, since it survives the loss of a database."""
-    if one.name and other.name:
-        return one.name != other.name
-    return bool(one.uuid) and one.uuid != other.uuid
+    if site.name and other.name:
+        return site.name != other.name
+    return bool(site.uuid) and site.uuid != other.uuid
 
 
 def _described(site: SiteId) -> str:
@@ -234,19 +238,15 @@ def _described(site: SiteId) -> str:
 
 def check_site(journal: Journal, site: str) -> None:
     """Fail unless the Northbound is that of this site."""
-    name, uuid = journal.site
-    if site not in (name, uuid):
-        found = f'is that of "{name}"' if name else "has no name"
-        remedy = "check the inventory and remotes" + (
-            "" if name else "; if they are right, name the site with the option name of northbound.ovn.nb_global"
-        )
-        raise Conflict(
-            f'the document is for "{site}", but this Northbound {found}',
-            option="site",
-            remedy=remedy,
-            table="NB_Global",
-            object=site,
-        )
+    if site in (journal.site.name, journal.site.uuid):
+        return
+    remedy = "check the inventory and remotes"
+    if journal.site.name:
+        problem = f'the document is for "{site}", but this Northbound is that of "{journal.site.name}"'
+    else:
+        problem = f'the document is for "{site}", but this Northbound has no name'
+        remedy += "; if they are right, name the site with the option name of northbound.ovn.nb_global"
+    raise Conflict(problem, option="site", remedy=remedy, table="NB_Global", object=site)
 
 
 def last_change(journal: Journal, owner: str, backups: Backups) -> tuple[str, Path]:
@@ -258,15 +258,22 @@ def last_change(journal: Journal, owner: str, backups: Backups) -> tuple[str, Pa
         )
     file = backups.find(change)
     if file is None:
-        entry = journal.entries().get(change, {})
-        what = f"undo: the last change of {owner}, at {time_of(change)}" + (f" by {entry.get('user')}" if entry else "")
-        if entry and not entry.get("backup_file"):
-            remedy = "apply the earlier document with exact instead, and set `backup: true` for future changes"
-            raise NotFound(f"{what}, was made without backup", remedy=remedy, object=owner)
-        where = f"; it was written to {entry['backup_file']} on {entry.get('host')}" if entry else ""
-        raise NotFound(
-            f"{what}, has no backup in {backups.directory} on this host{where}",
-            remedy="run the task there, or set backup_dir",
-            object=owner,
-        )
+        raise _missing_backup(change, journal.entries().get(change, {}), owner, backups)
     return change, file
+
+
+def _missing_backup(change: str, entry: Entry, owner: str, backups: Backups) -> NotFound:
+    """Return the error for a change whose backup this host does not have.
+
+    :param entry: empty if the journal has forgotten the change.
+    """
+    last = f"the last change of {owner}, at {time_of(change)}"
+    if entry:
+        last += f" by {entry.get('user')}"
+    if entry and not entry.get("backup_file"):
+        remedy = "apply the earlier document with exact instead, and set `backup: true` for future changes"
+        return NotFound(f"{last}, was made without backup", option="undo", remedy=remedy, object=owner)
+    problem = f"{last}, has no backup in {backups.directory} on this host"
+    if entry:
+        problem += f"; it was written to {entry['backup_file']} on {entry.get('host')}"
+    return NotFound(problem, option="undo", remedy="run the task there, or set backup_dir", object=owner)

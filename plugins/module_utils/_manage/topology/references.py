@@ -16,10 +16,8 @@ from ..._ovn.tables.text_references import TEXT_REFERENCES
 from ..rows.expected import ExpectedRows
 from ..rows.names import NameSearch, lookup, name_in
 from ..rows.text_names import TextNames, text_references
-from .document import Kinds, Node, Problems
+from .document import Kinds, Node, Problem, Problems, nodes_of
 from .kinds import Kind
-
-MISSING = 'no {} named "{}" in the database or the document'
 
 
 def referred(node: Node, schema: Schema) -> Iterator[tuple[Ref, str, str]]:
@@ -34,36 +32,28 @@ def _by_uuid(node: Node) -> Iterator[tuple[Ref, str, str]]:
             yield Ref(node.kind.attachments[option].table), name, f"{node.path}.{option}"
     for option, column in node.kind.references:
         value = node.desired.columns.get(column.name)
-        if value and column.ref:
-            for name in value if isinstance(value, list) else [value]:
-                yield column.ref, name, f"{node.path}.{option}"
+        if not value or not column.ref:
+            continue
+        names = value if isinstance(value, list) else [value]
+        for name in names:
+            yield column.ref, name, f"{node.path}.{option}"
 
 
 def references(kinds: Kinds, problems: Problems) -> dict[tuple[Ref, str], str]:
     """Return the references to rows outside the document, with the path of the first one for each row."""
-    found = [item for kind, rows in kinds.items() for node in _referring(kind, rows) for item in _by_uuid(node)]
-    tables = {ref.table for ref, _name, _path in found}
-    own: dict[tuple[str, str], Node] = {}
-    ambiguous: set[tuple[str, str]] = set()
+    all_references: list[tuple[Ref, str, str]] = []
     for kind, rows in kinds.items():
-        table = kind.entity.table
-        for node in rows if table in tables else ():
-            for name in node.names:
-                if own.setdefault((table, name), node) is not node and not kind.entity.unique:
-                    ambiguous.add((table, name))
-    wanted: dict[tuple[Ref, str], str] = {}
-    for ref, name, path in found:
+        for node in _referring(kind, rows):
+            all_references += _by_uuid(node)
+    in_document, ambiguous = _names_in_document(kinds, {ref.table for ref, _name, _path in all_references})
+    outside: dict[tuple[Ref, str], str] = {}
+    for ref, name, path in all_references:
         if (ref.table, name) in ambiguous:
-            problems.add(
-                path,
-                (
-                    f'several rows of {ref.table} in the document are named "{name}"; set their uuid, '
-                    "and refer to one of them by uuid"
-                ),
-            )
-        elif (ref.table, name) not in own:
-            wanted.setdefault((ref, name), path)
-    return wanted
+            problem = f'several rows of {ref.table} in the document are named "{name}"'
+            problems.add(path, problem, "set their uuid, and refer to one of them by uuid")
+        elif (ref.table, name) not in in_document:
+            outside.setdefault((ref, name), path)
+    return outside
 
 
 def _referring(kind: Kind, rows: list[Node]) -> Iterator[Node]:
@@ -72,27 +62,34 @@ def _referring(kind: Kind, rows: list[Node]) -> Iterator[Node]:
     return (node for node in rows if node.desired.attachments or not columns.isdisjoint(node.desired.columns))
 
 
+def _names_in_document(kinds: Kinds, tables: set[str]) -> tuple[Container[tuple[str, str]], set[tuple[str, str]]]:
+    """Return table and name of the document's rows in some tables, and those that several of them have."""
+    first_rows: dict[tuple[str, str], Node] = {}
+    ambiguous = set()
+    for kind, rows in kinds.items():
+        table = kind.entity.table
+        if table not in tables:
+            continue
+        for node in rows:
+            for name in node.names:
+                if first_rows.setdefault((table, name), node) is not node and not kind.entity.unique:
+                    ambiguous.add((table, name))
+    return first_rows, ambiguous
+
+
 def texts(kinds: Kinds, schema: Schema) -> list[tuple[Ref, str, str]]:
     """Return the rows outside the document that texts name, with the path of the option."""
-    found = [
-        item
-        for kind, rows in kinds.items()
-        for columns in [{reference.name for reference in TEXT_REFERENCES.get(kind.entity.table, ())}]
-        for node in rows
-        if not columns.isdisjoint(node.desired.columns)
-        for vital in (False, True)
-        for item in text_references(node.desired, schema, vital, f"{node.path}.")
-    ]
-    own = {
-        (ref, name_in(ref, node.desired.columns))
-        for ref in {ref for ref, _name, _path in found}
-        for node in _rows_of(kinds, ref.table)
-    }
-    return [item for item in found if item[:2] not in own]
-
-
-def _rows_of(kinds: Kinds, table: str) -> Iterator[Node]:
-    return (node for kind, rows in kinds.items() if kind.entity.table == table for node in rows)
+    named: list[tuple[Ref, str, str]] = []
+    for kind, rows in kinds.items():
+        columns = {reference.name for reference in TEXT_REFERENCES.get(kind.entity.table, ())}
+        for node in rows:
+            if not columns.isdisjoint(node.desired.columns):
+                named += text_references(node.desired, schema, vital=False, path=f"{node.path}.")
+                named += text_references(node.desired, schema, vital=True, path=f"{node.path}.")
+    in_document: dict[Ref, set[Optional[str]]] = {}
+    for ref in {ref for ref, _name, _path in named}:
+        in_document[ref] = {name_in(ref, node.desired.columns) for node in nodes_of(kinds, ref.table)}
+    return [(ref, name, path) for ref, name, path in named if name not in in_document[ref]]
 
 
 def refuse_without_vital_rows(
@@ -106,14 +103,23 @@ def refuse_without_vital_rows(
 
     Existing ones are only a warning.
     """
+    if not missing:
+        return
     for kind, rows in kinds.items():
-        for node in rows if missing and kind.entity.table in TEXT_REFERENCES else ():
+        if kind.entity.table not in TEXT_REFERENCES:
+            continue
+        for node in rows:
             for ref, name, path in text_references(node.desired, schema, vital=True, path=f"{node.path}."):
-                if (ref, name) in missing and node.row is None:
-                    if expected:
-                        expected.uuid(ref.table, name, f"{path}: {MISSING.format(ref.table, name)}")
-                    else:
-                        problems.add(path, MISSING.format(ref.table, name))
+                if node.row or (ref, name) not in missing:
+                    continue
+                if expected:
+                    expected.uuid(ref.table, name, _missing_row(path, ref, name).message)
+                else:
+                    problems.append(_missing_row(path, ref, name))
+
+
+def _missing_row(path: str, ref: Ref, name: str) -> Problem:
+    return Problem(path, f'no {ref.table} named "{name}" in the database or the document')
 
 
 def find(
@@ -123,29 +129,30 @@ def find(
     expected: Optional[ExpectedRows],
     texts: TextNames,
 ) -> dict[tuple[str, str], str]:
-    """Return the uuids of the rows that the document refers to."""
-    wanted = dict(wanted)
+    """Return the uuids of the rows that the document refers to. Report each wrong name, and search again without it."""
+    remaining = dict(wanted)
     while True:
         try:
-            return lookup(client, [(ref, name, path) for (ref, name), path in wanted.items()], expected, texts)
+            return lookup(client, [(ref, name, path) for (ref, name), path in remaining.items()], expected, texts)
         except (NotFound, Ambiguous, InvalidValue) as e:
-            alike = _missing(client, wanted, e.table) if isinstance(e, NotFound) and expected is None else set()
-            wrong = [
-                (ref, name)
-                for ref, name in wanted
-                if (ref.table == e.table and name == e.object) or (ref, name) in alike
-            ]
-            for ref, name in wrong:
-                path = wanted.pop((ref, name))
-                missing = isinstance(e, NotFound)
-                problems.add(path, MISSING.format(ref.table, name) if missing else e.message.replace(f"{path}: ", ""))
+            wrong = {(ref, name) for ref, name in remaining if ref.table == e.table and name == e.object}
+            if isinstance(e, NotFound) and expected is None:
+                wrong |= _all_missing(client, remaining, e.table)
             if not wrong:
                 raise
+            for ref, name in [target for target in remaining if target in wrong]:
+                path = remaining.pop((ref, name))
+                if isinstance(e, NotFound):
+                    problems.append(_missing_row(path, ref, name))
+                else:
+                    problems.add_wrong_value(path, e)
 
 
-def _missing(client: Client, wanted: Iterable[tuple[Ref, str]], table: Optional[str]) -> set[tuple[Ref, str]]:
+def _all_missing(client: Client, wanted: Iterable[tuple[Ref, str]], table: Optional[str]) -> set[tuple[Ref, str]]:
     """Return the references to missing rows of a table, so that a search does not find them one by one."""
-    some = [(ref, name) for ref, name in wanted if ref.table == table and len(ref.columns()) == 1 and not is_uuid(name)]
-    search = NameSearch((ref, name, "") for ref, name in some)
-    found = search.found(client.select(*search.selects))
-    return {target for target in some if not found.get(target)}
+    by_name = [
+        (ref, name) for ref, name in wanted if ref.table == table and len(ref.columns()) == 1 and not is_uuid(name)
+    ]
+    search = NameSearch((ref, name, "") for ref, name in by_name)
+    uuids = search.found(client.select(*search.selects))
+    return {target for target in by_name if not uuids.get(target)}

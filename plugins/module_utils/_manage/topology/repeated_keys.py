@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any
 
 _TOKEN = r'("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]'  # a text, which is a key if a colon follows, or a brace
@@ -24,13 +25,13 @@ class RepeatedKey(ValueError):
         )
 
 
-def same(one: Any, other: Any) -> bool:
+def same(first: Any, second: Any) -> bool:
     """Return whether two values are equal, also as texts: for Python, 1.10 equals 1.1, and true equals 1."""
-    if isinstance(one, dict) and isinstance(other, dict):
-        return one.keys() == other.keys() and all(same(value, other[key]) for key, value in one.items())
-    if isinstance(one, list) and isinstance(other, list):
-        return len(one) == len(other) and all(map(same, one, other))
-    return str(one) == str(other)
+    if isinstance(first, dict) and isinstance(second, dict):
+        return first.keys() == second.keys() and all(same(value, second[key]) for key, value in first.items())
+    if isinstance(first, list) and isinstance(second, list):
+        return len(first) == len(second) and all(map(same, first, second))
+    return str(first) == str(second)
 
 
 def json_load(text: str) -> Any:
@@ -38,22 +39,34 @@ def json_load(text: str) -> Any:
 
     :raises RepeatedKey: a value would be lost.
     """
-    count = 0
+    finished_objects = 0
 
     def dictionary(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-        nonlocal count
-        count += 1
-        found = dict(pairs)
-        if len(found) < len(pairs):
-            places: dict[str, int] = {}
-            for place, (key, value) in enumerate(pairs):
-                first = places.setdefault(key, place)
-                if first != place and not same(pairs[first][1], value):
-                    offsets = next(offsets for number, offsets in enumerate(_key_offsets(text), 1) if number == count)
-                    raise RepeatedKey(key, *(text.count("\n", 0, offsets[index]) + 1 for index in (first, place)))
-        return found
+        nonlocal finished_objects
+        values = dict(pairs)
+        if len(values) < len(pairs):
+            _refuse_different_values(pairs, text, finished_objects)
+        finished_objects += 1
+        return values
 
     return json.loads(text, object_pairs_hook=dictionary)
+
+
+def _refuse_different_values(pairs: list[tuple[str, Any]], text: str, earlier_objects: int) -> None:
+    """Fail if a JSON object has different values for one key.
+
+    :param earlier_objects: the number of objects in `text` that end before this one.
+    """
+    first_entries: dict[str, tuple[int, Any]] = {}
+    for position, (key, value) in enumerate(pairs):
+        first_position, first_value = first_entries.setdefault(key, (position, value))
+        if first_position != position and not same(first_value, value):
+            offsets = next(islice(_key_offsets(text), earlier_objects, None))
+            raise RepeatedKey(key, _line_at(text, offsets[first_position]), _line_at(text, offsets[position]))
+
+
+def _line_at(text: str, offset: int) -> int:
+    return text.count("\n", 0, offset) + 1
 
 
 def _key_offsets(text: str) -> Iterator[list[int]]:

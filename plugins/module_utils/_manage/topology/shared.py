@@ -39,16 +39,18 @@ def is_shared(node: Node) -> bool:
 
 def shared_switches(client: Client, ports: Collection[str]) -> Iterator[SharedSwitch]:
     """Return the shared switches that contain one of these ports."""
-    switches = native_rows(client, Select("Logical_Switch", _MARKED, ("_uuid", "name", "external_ids", *_BELOW)))[0]
-    switches = [
-        row for row in switches if OWNER_KEY not in row["external_ids"] and any(uuid in ports for uuid in row["ports"])
-    ]
-    marked = native_rows(client, Select("Logical_Switch_Port", _MARKED, ("_uuid", "name")))[0] if switches else []
+    (marked,) = native_rows(client, Select("Logical_Switch", _MARKED, ("_uuid", "name", "external_ids", *_BELOW)))
+    without_owner = [switch for switch in marked if OWNER_KEY not in switch["external_ids"]]
+    switches = [switch for switch in without_owner if any(uuid in ports for uuid in switch["ports"])]
+    if not switches:
+        return
+    (shared_ports,) = native_rows(client, Select("Logical_Switch_Port", _MARKED, ("_uuid", "name")))
     for switch in switches:
-        rows = {
-            port["_uuid"]: ("Logical_Switch_Port", port["name"]) for port in marked if port["_uuid"] in switch["ports"]
-        }
-        yield SharedSwitch(
-            {switch["_uuid"]: ("Logical_Switch", switch["name"]), **rows},
-            {uuid for column in _BELOW for uuid in switch[column]} - rows.keys(),
-        )
+        rows = {switch["_uuid"]: ("Logical_Switch", switch["name"])}
+        for port in shared_ports:
+            if port["_uuid"] in switch["ports"]:
+                rows[port["_uuid"]] = ("Logical_Switch_Port", port["name"])
+        users = set()
+        for column in _BELOW:
+            users.update(switch[column])
+        yield SharedSwitch(rows, users - rows.keys())

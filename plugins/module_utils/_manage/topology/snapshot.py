@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, repeat
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InvalidValue
 from ..._base.ovsdb.client import MANY, MANY_UUIDS, Client, Select
@@ -26,49 +26,60 @@ from .kinds import DYNAMIC_ADDRESSES, Branch, Kind
 MANY_NAMES = 40  # selects by name that take as long as one of the whole table
 
 
+class _Index(NamedTuple):
+    """Rows by their values of some options.
+
+    :param refs: the reference that each option is; empty if none of them is one.
+    :param has_rows_beside: the table can have rows of other programs that tasks ignore.
+    """
+
+    rows: dict[tuple[Any, ...], list[StoredRow]]
+    refs: list[Optional[Ref]]
+    has_rows_beside: bool
+
+
 class RowIndex:
     """Rows, indexed by the identity of desired rows."""
 
     def __init__(self, rows: Iterable[StoredRow], current: Current) -> None:
         self._rows = list(rows)
         self._current = current
-        self._indexes: dict[
-            tuple[str, ...], tuple[list[Optional[Ref]], bool, dict[tuple[Any, ...], list[StoredRow]]]
-        ] = {}
+        self._indexes: dict[tuple[str, ...], _Index] = {}  # by their options
 
     def find(self, desired: Desired) -> list[StoredRow]:
         """Return the rows with the desired identity."""
         if desired.uuid:
             return [row for row in self._rows if row.uuid == desired.uuid]
-        options, values = tuple(desired.identity), tuple(desired.identity.values())
-        if options not in self._indexes:
-            self._indexes[options] = self._index(desired.entity, options)
-        refs, beside, index = self._indexes[options]
-        if refs:
-            uuids = self._current.uuids
-            values = tuple(
-                [uuids.get((ref.table, value), value) if ref and value else value for ref, value in zip(refs, values)]
-            )
-        found = index.get(values, [])
-        return (
-            [row for row in found if not ((foreign := owner(desired, row.values)) and foreign.beside)]
-            if beside
-            else found
-        )
+        options = tuple(desired.identity)
+        index = self._indexes.get(options)
+        if index is None:
+            index = self._indexes[options] = self._index(desired.entity, options)
+        values = tuple(desired.identity.values())
+        if index.refs:
+            values = tuple(map(self._as_stored, index.refs, values))
+        rows = index.rows.get(values, [])
+        if index.has_rows_beside:
+            return [row for row in rows if not _is_beside(desired, row)]
+        return rows
 
-    def _index(
-        self, entity: Entity, options: tuple[str, ...]
-    ) -> tuple[list[Optional[Ref]], bool, dict[tuple[Any, ...], list[StoredRow]]]:
-        """Return the references among the options, whether tasks ignore some rows of other programs, and the rows by
-        the values of the options.
-        """
+    def _as_stored(self, ref: Optional[Ref], value: Any) -> Any:
+        """Return the uuid for the name of a referenced row, and other values as they are."""
+        return self._current.uuids.get((ref.table, value), value) if ref and value else value
+
+    def _index(self, entity: Entity, options: tuple[str, ...]) -> _Index:
         columns = [entity.column(option) for option in options]
-        index: dict[tuple[Any, ...], list[StoredRow]] = {}
+        rows: dict[tuple[Any, ...], list[StoredRow]] = {}
         identities = zip(*[_identifying(column, self._rows) for column in columns]) if columns else repeat(())
         for row, identity in zip(self._rows, identities):
-            index.setdefault(identity, []).append(row)
+            rows.setdefault(identity, []).append(row)
         refs = [column.ref for column in columns]
-        return refs if any(refs) else [], any(foreign.beside for foreign in entity.foreign), index
+        return _Index(rows, refs if any(refs) else [], any(foreign.beside for foreign in entity.foreign))
+
+
+def _is_beside(desired: Desired, row: StoredRow) -> bool:
+    """Whether another program has a row that can exist beside the desired one."""
+    foreign = owner(desired, row.values)
+    return bool(foreign and foreign.beside)
 
 
 def _identifying(column: Column, rows: list[StoredRow]) -> Iterator[Any]:
@@ -79,10 +90,17 @@ def _identifying(column: Column, rows: list[StoredRow]) -> Iterator[Any]:
         value = row.values.get(column.name)
         if column.key:
             value = column.out_of_map(value or {})
+        if value is None:
+            yield empty
+            continue
         try:
-            yield empty if value is None else check(value) if check else value
+            yield check(value) if check else value
         except ValueError:
             yield value
+
+
+def _is_identified_by_a_reference(kind: Kind) -> bool:
+    return any(kind.options[option].ref is not None for option in kind.entity.identity)
 
 
 class Snapshot:
@@ -99,7 +117,7 @@ class Snapshot:
         self._current = current
         self.rows: dict[str, dict[str, StoredRow]] = {}
         self._whole: set[str] = set()
-        self._taken: dict[str, str] = {}  # the path of the node for each row that was found
+        self._taken: dict[str, Node] = {}  # the first node for each row that was found, by uuid
         self._managed: dict[str, Counter[str]] = {}  # the number of the document's rows with each column, by table
         self._counts: Counter[str] = Counter()  # the number of the document's rows, by table
         # the most frequent external_ids, if the document does not contain them
@@ -109,10 +127,10 @@ class Snapshot:
             self._counts[kind.entity.table] += len(rows)
             managed = self._managed.setdefault(kind.entity.table, Counter())
             managed.update(chain.from_iterable([node.desired.columns for node in rows]))
-            managed.update([branch.column for node in rows for branch in node.branches])
-            self._referred.update(
-                [column.ref.table for _option, column in kind.references if column.ref and column.name in managed]
-            )
+            managed.update([branch.column for branch in chain.from_iterable([node.branches for node in rows])])
+            for _option, column in kind.references:
+                if column.ref and column.name in managed:
+                    self._referred.add(column.ref.table)
 
     def locate(self, roots: list[Node], problems: Problems) -> None:
         """Find the existing row of every node, from the roots downwards."""
@@ -137,105 +155,117 @@ class Snapshot:
         kinds: Kinds = {}
         for node in nodes:
             kinds.setdefault(node.kind, []).append(node)
-        for kind, some in kinds.items():
-            self._read_roots(kind, some, problems)
+        for kind, of_kind in kinds.items():
+            self._read_roots(kind, of_kind, problems)
             rows = RowIndex(self.rows.get(kind.entity.table, {}).values(), self._current)
-            for node in some:
+            for node in of_kind:
                 self._choose(node, rows, problems, shared=shared)
 
     def _locate_below(self, level: list[Node], problems: Problems) -> list[Node]:
-        pairs = [(node, branch, inner) for node in level for branch, inner in node.branches.items()]
+        """Find the existing rows one level below some rows, and return the nodes of this level."""
         self._read_below(level)
-        # rows that are identified by a reference go last, since it may refer to a row beside them
-        pairs.sort(
-            key=lambda pair: any(
-                pair[1].kind.options[option].ref is not None for option in pair[1].kind.entity.identity
-            )
-        )
-        below: list[Node] = []
-        for node, branch, inner in pairs:
-            below += inner
+        by_value: list[tuple[Node, Branch]] = []
+        by_reference: list[tuple[Node, Branch]] = []  # they go last, since it may refer to a row beside them
+        for parent in level:
+            for branch in parent.branches:
+                if _is_identified_by_a_reference(branch.kind):
+                    by_reference.append((parent, branch))
+                else:
+                    by_value.append((parent, branch))
+        next_level: list[Node] = []
+        for parent, branch in by_value + by_reference:
+            below = parent.branches[branch]
+            next_level += below
             if branch.child and branch.child.shared:
-                self._locate_anywhere(inner, problems, shared=True)
-            elif node.row and branch.kind.entity.identity:
-                rows = RowIndex(node.row.children.get(branch.option, []), self._current)
-                for one in inner:
-                    self._choose(one, rows, problems, inline=branch.child is not None)
-        return below
+                self._locate_anywhere(below, problems, shared=True)
+            elif parent.row and branch.kind.entity.identity:
+                rows = RowIndex(parent.row.children.get(branch.option, []), self._current)
+                for node in below:
+                    self._choose(node, rows, problems, inline=branch.child is not None)
+        return next_level
 
     def _read_below(self, level: list[Node]) -> None:
         """Read the rows below existing rows: inline rows, and those in branches that the document contains."""
-        holding: dict[Kind, list[tuple[StoredRow, Branch, list[str]]]] = {}
+        holders: dict[Kind, list[tuple[StoredRow, Branch]]] = {}  # by the kind of the rows below
         for node in level:
             row = node.row
             if row is None or node.settled:
                 continue
             for branch in node.kind.branches.values():
-                held = row.values.get(branch.column)
-                if held and (branch.child or branch in node.branches):
-                    holding.setdefault(branch.kind, []).append((row, branch, uuids_in(held)))
-        for kind, some in holding.items():
-            self.fetch(kind, [uuid for _row, _branch, uuids in some for uuid in uuids])
-            known = self.rows[kind.entity.table]
-            for row, branch, uuids in some:
-                row.children[branch.option] = [known[uuid] for uuid in uuids if uuid in known]
+                if row.values.get(branch.column) and (branch.child or branch in node.branches):
+                    holders.setdefault(branch.kind, []).append((row, branch))
+        for kind, of_kind in holders.items():
+            self._read_members(kind, of_kind)
+
+    def _read_members(self, kind: Kind, holders: list[tuple[StoredRow, Branch]]) -> None:
+        """Read the rows that some rows hold in a branch, and make them their children."""
+        held = [uuids_in(row.values[branch.column]) for row, branch in holders]
+        self.fetch(kind, list(chain.from_iterable(held)))
+        known = self.rows[kind.entity.table]
+        for (row, branch), uuids in zip(holders, held):
+            row.children[branch.option] = [known[uuid] for uuid in uuids if uuid in known]
 
     def _choose(
         self, node: Node, rows: RowIndex, problems: Problems, inline: bool = False, shared: bool = False
     ) -> None:
-        found = rows.find(node.desired)
+        """Give a node its existing row, if there is exactly one."""
+        candidates = rows.find(node.desired)
+        if not candidates:
+            return
         if inline:  # nothing but the order distinguishes inline rows with the same identity
-            found = [row for row in found if row.uuid not in self._taken][:1]
-        elif (
-            self._complete
-            and not shared
-            and (len(found) > 1 or len(node.desired.identity) < len(node.kind.entity.identity))
-        ):
-            found = self._exactly(node, found)
-        if len(found) > 1:
-            uuids = ", ".join(row.uuid for row in found)
-            problems.add(
-                node.path,
-                f"{len(found)} rows match {node.desired} ({uuids}); give them different names first, or set uuid",
-            )
-        elif found:
-            node.row = row = found[0]
+            candidates = [row for row in candidates if row.uuid not in self._taken][:1]
+        elif self._complete and not shared:
+            candidates = self._exactly(node, candidates)
+        if len(candidates) > 1:
+            uuids = ", ".join(row.uuid for row in candidates)
+            problem = f"{len(candidates)} rows match {node.desired} ({uuids})"
+            problems.add(node.path, problem, "give them different names first, or set uuid")
+        elif candidates:
+            node.row = row = candidates[0]
             node.settled = not inline and not shared and is_settled(node, row, self._client.schema)
-            for name in node.names if node.kind.entity.table in self._referred else ():
-                self._current.uuids[node.kind.entity.table, name] = row.uuid
-            first = self._taken.setdefault(row.uuid, node.path)
-            if first != node.path and not shared:
-                problems.add(node.path, f"{node.label} is the same row as {first} ({row.uuid})")
+            table = node.kind.entity.table
+            if table in self._referred:
+                for name in node.names:
+                    self._current.uuids[table, name] = row.uuid
+            first = self._taken.setdefault(row.uuid, node)
+            if first is not node and not shared:
+                problems.add(node.path, f"{node.label} is the same row as {first.path} ({row.uuid})")
 
-    def _exactly(self, node: Node, found: list[StoredRow]) -> list[StoredRow]:
-        """Choose among rows that match, for `exact`: the owner's come first, and an option that the document omits is
-        empty in them.
+    def _exactly(self, node: Node, candidates: list[StoredRow]) -> list[StoredRow]:
+        """Choose among rows that match, for `exact`.
+
+        The owner's come first, and an option that the document omits is empty in them.
 
         Equal rows of the owner are pruned, except the first, unless they can contain rows and so are not
         interchangeable.
         """
-        entity, desired = node.kind.entity, node.desired
-        own = [row for row in found if row.values.get("external_ids", {}).get(OWNER_KEY) == self._marks[OWNER_KEY]]
-        if not own or desired.uuid:
-            return found
+        entity = node.kind.entity
+        desired = node.desired
+        if len(candidates) == 1 and len(desired.identity) >= len(entity.identity):
+            return candidates
+        own_rows = [
+            row for row in candidates if row.values.get("external_ids", {}).get(OWNER_KEY) == self._marks[OWNER_KEY]
+        ]
+        if not own_rows or desired.uuid:
+            return candidates
         omitted = [entity.column(option).name for option in entity.identity if option not in desired.identity]
-        own = sorted(
-            (row for row in own if not any(row.values.get(name) for name in omitted)), key=lambda row: row.uuid
-        )
-        return own if any(branch.parent for branch in node.kind.branches.values()) else own[:1]
+        own_rows = [row for row in own_rows if not any(map(row.values.get, omitted))]
+        own_rows.sort(key=lambda row: row.uuid)
+        return own_rows if any(branch.parent for branch in node.kind.branches.values()) else own_rows[:1]
 
     def _read_roots(self, kind: Kind, nodes: list[Node], problems: Problems) -> None:
         table = kind.entity.table
         if len(nodes) > MANY_NAMES:
             self.scan(kind)
             return
-        schema, columns = self._client.schema, self._columns(kind)
+        schema = self._client.schema
+        columns = self._columns(kind)
         selects = []
         for node in nodes:
             try:
                 selects.append(Select(table, tuple(conditions(node.desired, schema)), columns))
             except InvalidValue as e:
-                problems.add(node.path, e.message)
+                problems.add_error(node.path, e)
         self._keep(table, [*chain.from_iterable(self._client.select(*selects))])
 
     def scan(self, kind: Kind) -> None:
@@ -248,40 +278,43 @@ class Snapshot:
         return self._counts[table] > MANY_UUIDS
 
     def whole(self, kind: Kind) -> list[Select]:
-        """Return the selects that read a whole table: first most columns, and then each other column from the rows that
-        do not have its usual value.
+        """Return the selects that read a whole table.
+
+        The first has most columns. Each other one has one column of the rows that do not have its usual value.
         """
-        table, usual = kind.entity.table, self._usual(kind)
-        columns = [(self._client.schema.column(table, name), value) for name, value in usual.items()]
-        rest = [
-            Select(table, ((column.name, "!=", column.to_wire(value)),), ("_uuid", column.name))
-            for column, value in columns
-        ]
-        return [Select(table, (), tuple(name for name in self._columns(kind) if name not in usual)), *rest]
+        table = kind.entity.table
+        usual = self._usual(kind)
+        selects = [Select(table, (), tuple(name for name in self._columns(kind) if name not in usual))]
+        for name, value in usual.items():
+            wire = self._client.schema.column(table, name).to_wire(value)
+            selects.append(Select(table, ((name, "!=", wire),), ("_uuid", name)))
+        return selects
 
     def _usual(self, kind: Kind) -> dict[str, Any]:
-        """Return the columns that most rows of the document do not contain, with the value that most existing rows
-        probably have.
-        """
-        table, schema = kind.entity.table, self._client.schema
-        managed, few = self._managed.get(table, Counter()), self._counts[table] / MANY
-        columns = [schema.column(table, name) for name in self._columns(kind)[1:] if managed[name] < few]
-        return {
-            column.name: self._marks if column.name == "external_ids" else column.empty
-            for column in columns
-            if column.has_default
-        }
+        """Return the columns that most rows of the document omit, with the value that most existing rows may have."""
+        table = kind.entity.table
+        managed = self._managed.get(table, Counter())
+        few_rows = self._counts[table] / MANY
+        usual = {}
+        for name in self._columns(kind):
+            if name == "_uuid" or managed[name] >= few_rows:
+                continue
+            column = self._client.schema.column(table, name)
+            if column.has_default:
+                usual[name] = self._marks if name == "external_ids" else column.empty
+        return usual
 
     def take(self, kind: Kind, results: list[list[dict[str, Any]]]) -> None:
         """Store a whole table, given the results of its selects. This empties them."""
-        table, usual = kind.entity.table, self._usual(kind)
+        table = kind.entity.table
+        usual = self._usual(kind)
+        all_rows, *unusual_rows = results
         self._whole.add(table)
-        self._keep(table, results[0], usual)
-        for name, wires in zip(usual, results[1:]):
+        self._keep(table, all_rows, usual)
+        for name, wires in zip(usual, unusual_rows):
+            column = self._client.schema.column(table, name)
             for wire in wires:
-                self.rows[table][wire["_uuid"][1]].values[name] = self._client.schema.column(table, name).to_native(
-                    wire[name]
-                )
+                self.rows[table][wire["_uuid"][1]].values[name] = column.to_native(wire[name])
 
     def fetch(self, kind: Kind, uuids: list[str]) -> None:
         """Read rows by uuid."""
@@ -297,20 +330,18 @@ class Snapshot:
 
     def _columns(self, kind: Kind) -> tuple[str, ...]:
         """Return the columns to read: those in the document, and those that are needed to interpret them."""
-        entity, schema = kind.entity, self._client.schema
-        needed = (
-            {entity.column(option).name for option in entity.identity}
-            | {foreign.column for foreign in entity.foreign}
-            | {"external_ids"}
-        )
-        needed |= self._managed.get(entity.table, Counter()).keys() | (entity.consults or set())
+        entity = kind.entity
+        schema = self._client.schema
+        needed = {"external_ids"}
+        needed.update(entity.column(option).name for option in entity.identity)
+        needed.update(foreign.column for foreign in entity.foreign)
+        needed.update(self._managed.get(entity.table, ()))
+        needed.update(entity.consults or ())
         if entity.prepare and entity.consults is None:
             needed.update(columns_of(entity, schema))
         if self._complete:
-            needed.update(
-                {*columns_of(entity, schema), *(branch.column for branch in kind.branches.values())}
-                - {DYNAMIC_ADDRESSES}
-            )
+            needed.update(name for name in columns_of(entity, schema) if name != DYNAMIC_ADDRESSES)
+            needed.update(branch.column for branch in kind.branches.values())
         return ("_uuid", *sorted(name for name in needed if schema.has(entity.table, name)))
 
     def _keep(self, table: str, wires: list[dict[str, Any]], usual: Optional[dict[str, Any]] = None) -> None:

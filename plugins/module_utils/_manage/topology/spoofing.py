@@ -7,96 +7,100 @@ from __future__ import annotations
 
 import ipaddress
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import Any
+from typing import Any, Optional
 
-from .document import Node
+from .document import Node, walk
 
 _TRUSTED = re.compile(r"\bip[46]\.src\s*==\s*(\{[^}]*\}|[^\s&|)]+)")
 
 
 def spoofing_warnings(roots: Iterable[Node]) -> Iterator[str]:
-    """Return a warning for each router port in a physical network, if ACLs of the document trust addresses behind the
-    router, and no policy drops them.
-    """
-    tables: dict[str, list[Node]] = {}
-    for root in roots:
-        for node in root.walk():
-            tables.setdefault(node.kind.entity.table, []).append(node)
-    trusted = [
-        found
-        for acl in tables.get("ACL", [])
-        if str(_values(acl).get("action")).startswith("allow")
-        for found in _sources(acl)
-    ]
-    if not trusted or "Logical_Router_Port" not in tables:
+    """Warn about each router port in a physical network at which hosts can spoof addresses that ACLs trust."""
+    tables: defaultdict[str, list[Node]] = defaultdict(list)
+    for node in walk(roots):
+        tables[node.kind.entity.table].append(node)
+    trusted = _trusted_sources(tables["ACL"])
+    router_ports = tables["Logical_Router_Port"]
+    if not trusted or not router_ports:
         return
-    switch_ports = [
-        port
-        for port in tables.get("Logical_Switch_Port", [])
-        if port.desired.columns.get("type") in ("localnet", "router")
-    ]
-    physical = {_above(port) for port in switch_ports if port.desired.columns["type"] == "localnet"}
-    outside = {
-        (port.desired.columns.get("options") or {}).get("router-port")
-        for port in switch_ports
-        if _above(port) in physical
-    }
-    for port in tables["Logical_Router_Port"]:
-        name, router = _values(port).get("name"), _above(port)
-        if name not in outside:
+    outside_names = _router_ports_in_physical_networks(tables["Logical_Switch_Port"])
+    inside_ports = [port for port in router_ports if _values(port).get("name") not in outside_names]
+    for port in router_ports:
+        if _values(port).get("name") not in outside_names:
             continue
-        others = [
-            other
-            for other in tables["Logical_Router_Port"]
-            if _above(other) == router and _values(other).get("name") not in outside
-        ]
-        inside = sorted(
-            {
-                str(ipaddress.ip_interface(text).network)
-                for other in others
-                for text in _values(other).get("networks") or ()
-            }
-        )
-        drops = [
-            _values(policy)["match"]
-            for policy in tables.get("Logical_Router_Policy", [])
-            if _above(policy) == router and _drops(policy)
-        ]
-        for version, field in ((4, "ip4.src"), (6, "ip6.src")):
-            networks = [network for network in inside if ipaddress.ip_network(network).version == version]
-            if any(_contains(networks, source) for source in trusted) and not any(
-                f'"{name}"' in match and field in match for match in drops
-            ):
-                match = f'inport == "{name}" && {field} == {{{", ".join(networks)}}}'
-                yield (
-                    f"{port.path}: hosts in the physical network can spoof addresses behind the router, "
-                    f"which ACLs trust; add a policy that drops {match}"
-                )
+        inside_networks = _networks_of(inside_ports, router=port.parent)
+        dropped = _dropped_matches(tables["Logical_Router_Policy"], router=port.parent)
+        for match in _missing_policies(_values(port).get("name"), inside_networks, trusted, dropped):
+            yield (
+                f"{port.path}: hosts in the physical network can spoof addresses behind the router, "
+                f"which ACLs trust; add a policy that drops {match}"
+            )
 
 
 def _values(node: Node) -> dict[str, Any]:
     return {**node.desired.identity, **node.desired.columns}
 
 
-def _above(node: Node) -> str:
-    return node.parent[0].path if node.parent else ""
+def _trusted_sources(acls: list[Node]) -> list[str]:
+    sources: list[str] = []
+    for acl in acls:
+        if str(_values(acl).get("action")).startswith("allow"):
+            sources += _sources(acl)
+    return sources
 
 
-def _drops(policy: Node) -> bool:
-    return bool(_values(policy).get("action") == "drop")
+def _router_ports_in_physical_networks(switch_ports: list[Node]) -> set[Optional[str]]:
+    """Return the names of the router ports at switches with a localnet port."""
+    links = [port for port in switch_ports if port.desired.columns.get("type") in ("localnet", "router")]
+    physical_switches = {port.parent for port in links if port.desired.columns["type"] == "localnet"}
+    names = set()
+    for port in links:
+        if port.parent in physical_switches:
+            options = port.desired.columns.get("options") or {}
+            names.add(options.get("router-port"))
+    return names
+
+
+def _networks_of(router_ports: list[Node], router: Optional[Node]) -> list[str]:
+    networks = set()
+    for port in router_ports:
+        if port.parent is router:
+            for address in _values(port).get("networks") or ():
+                networks.add(str(ipaddress.ip_interface(address).network))
+    return sorted(networks)
+
+
+def _dropped_matches(policies: list[Node], router: Optional[Node]) -> list[str]:
+    of_router = [_values(policy) for policy in policies if policy.parent is router]
+    return [policy["match"] for policy in of_router if policy.get("action") == "drop"]
+
+
+def _missing_policies(port: Any, inside_networks: list[str], trusted: list[str], dropped: list[str]) -> Iterator[str]:
+    """Return the matches that a router must drop at an outside port, one for each IP version."""
+    for version in (4, 6):
+        field = f"ip{version}.src"
+        networks = [network for network in inside_networks if ipaddress.ip_network(network).version == version]
+        if not any(_contains(networks, source) for source in trusted):
+            continue
+        if not any(f'"{port}"' in match and field in match for match in dropped):
+            yield f'inport == "{port}" && {field} == {{{", ".join(networks)}}}'
 
 
 def _sources(acl: Node) -> Iterator[str]:
     """Return the addresses and the names of address sets that an ACL compares with the source of a packet."""
-    for found in _TRUSTED.findall(str(_values(acl).get("match", ""))):
-        yield from re.split(r"[\s,]+", found.strip("{} "))
+    for operand in _TRUSTED.findall(str(_values(acl).get("match", ""))):
+        yield from re.split(r"[\s,]+", operand.strip("{} "))
 
 
 def _contains(networks: list[str], source: str) -> bool:
     """Whether an address is in one of the networks. An address set may have such addresses."""
     if source.startswith("$"):
-        return bool(networks) and not source.endswith("_ip6" if ":" not in networks[0] else "_ip4")
+        if not networks:
+            return False
+        suffix_of_other_version = "_ip4" if ":" in networks[0] else "_ip6"
+        return not source.endswith(suffix_of_other_version)
     try:
         address = ipaddress.ip_network(source, strict=False)
     except ValueError:

@@ -1,10 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names are global.
+"""Check the names of new rows against those of other owners, since names are global.
 
-Refuse those that others have, where a document would take over their rows, and warn about those that running machines
-still use.
+Refuse those with which a document would take over the rows of others, and warn about those that running machines still
+use.
 """
 
 from __future__ import annotations
@@ -61,13 +61,9 @@ def _remedy(node: Node, ownership: Ownership) -> Optional[str]:
     restored = ownership.restored
     if restored is None:
         return ownership.new_names.get((node.kind.entity.table, node.label))
-    if (
-        not restored.is_network
-        or node.parent
-        or node.row is None
-        or node.row.uuid in restored.borrowed
-        or is_shared(node)
-    ):
+    if not restored.is_network or node.parent or node.row is None:
+        return None
+    if node.row.uuid in restored.borrowed or is_shared(node):
         return None
     return _FOR_A_BACKUP if node.written and has_values(node.written) else None
 
@@ -86,11 +82,10 @@ def reused_port_names(owner: str, plan: TreePlan) -> Iterator[str]:
 
     A chassis binds a port to any interface with its name.
     """
-    created = {
-        change.where[-1]
-        for change in plan.changes
-        if change.before is None and change.entity.table == "Logical_Switch_Port"
-    }
+    created = set()
+    for row_change in plan.changes:
+        if row_change.before is None and row_change.entity.table == "Logical_Switch_Port":
+            created.add(row_change.where[-1])
     if not created:
         return
     for change, entry in plan.journal.entries().items():

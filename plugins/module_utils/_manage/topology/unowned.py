@@ -9,14 +9,14 @@ from collections.abc import Container, Iterator
 
 from ..._base.errors import few
 from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
-from ..._ovn.tables.columns import OWNER_KEY
 from ..rows.other_owners import is_marked
 from .document import Kinds, Node
 from .elsewhere import ColumnKey
 from .journal import Journal
 from .owners import describe
-from .ownership import has_values, listed_owners, name_in_list
+from .ownership import has_values, listed_owners, owner_of
 from .shared import is_shared
+from .wording import Wording
 
 
 def added_by_hand(client: Client, kinds: Kinds, known: Container[str], elsewhere: frozenset[ColumnKey]) -> list[str]:
@@ -24,69 +24,69 @@ def added_by_hand(client: Client, kinds: Kinds, known: Container[str], elsewhere
 
     :param known: the uuids of the owner's rows and of those in the document.
     """
-    parents: dict[str, dict[str, Node]] = {}  # by table and uuid
+    unmarked = []
+    for table, parents in _parents_of_unknown_rows(kinds, known, elsewhere).items():
+        uuids = list(parents)
+        if len(uuids) > MANY_UUIDS:  # most of them have a mark
+            (wires,) = client.select(Select(table, (("external_ids", "==", ["map", []]),), ("_uuid",)))
+            uuids = [wire["_uuid"][1] for wire in wires if wire["_uuid"][1] in parents]
+        for uuid, row in describe(client, table, uuids).items():
+            if not row.is_marked:
+                unmarked.append(f"{table} {row.label} in {parents[uuid].kind.entity.table} {parents[uuid].label}")
+    return sorted(unmarked)
+
+
+def _parents_of_unknown_rows(
+    kinds: Kinds, known: Container[str], elsewhere: frozenset[ColumnKey]
+) -> dict[str, dict[str, Node]]:
+    """Return the parent of each other row inside the owner's rows, by table and uuid."""
+    by_table: dict[str, dict[str, Node]] = {}
     for kind, nodes in kinds.items():
         for branch in kind.branches.values():
-            if branch.parent and ColumnKey(kind.entity.table, branch.column) not in elsewhere:
-                held = (
-                    (uuid, node)
-                    for node in nodes
-                    if node.exact and node.row
-                    for uuid in node.row.values.get(branch.column, ())
-                )
-                parents.setdefault(branch.kind.entity.table, {}).update(
-                    (uuid, node) for uuid, node in held if uuid not in known
-                )
-    found = []
-    for table, above in parents.items():
-        uuids = list(above)
-        if len(uuids) > MANY_UUIDS:  # most of them have a mark
-            uuids = [
-                wire["_uuid"][1]
-                for wire in client.select(Select(table, (("external_ids", "==", ["map", []]),), ("_uuid",)))[0]
-            ]
-        rows = describe(client, table, [uuid for uuid in uuids if uuid in above])
-        found += [
-            f"{table} {row.label} in {above[uuid].kind.entity.table} {above[uuid].label}"
-            for uuid, row in rows.items()
-            if not row.is_marked
-        ]
-    return sorted(found)
-
-
-def left_alone(kinds: Kinds, by_hand: list[str], journal: Journal) -> Iterator[str]:
-    """Warn about rows that were added by hand, and about rows of the document that are not the owner's."""
-    if by_hand:
-        remedy = "remove them, add them to the document with adopt: true, or list their column in managed_elsewhere"
-        yield f"exact keeps rows without an owner, which the document does not have: {few(by_hand)}; {remedy}"
-    unmarked, theirs = [], []
-    for kind, nodes in kinds.items():
-        entity = kind.entity
-        for node in () if kind.inline or entity.permanent else nodes:
-            if (
-                node.own
-                or not node.row
-                or not node.written
-                or is_shared(node)
-                or any(is_marked(foreign, node.row.values) for foreign in entity.foreign)
-            ):
+            if not branch.parent or ColumnKey(kind.entity.table, branch.column) in elsewhere:
                 continue
-            owner = (
-                node.row.values["external_ids"].get(OWNER_KEY)
-                if kind.has_owner
-                else listed_owners(journal.keys).get((entity.table, name_in_list(node)))
-            )
-            if owner and has_values(node.written):
-                theirs.append(f"{entity.table} {node.label} of {owner}")
-            elif not owner and (has_values(node.written) or not node.branches):
-                unmarked.append(f"{entity.table} {node.label}")
-    if unmarked:
-        yield (
-            f"exact does not reset rows without an owner: {few(unmarked)}; set adopt: "
-            "true for one run if they belong to this document"
-        )
-    if theirs:
-        yield (
-            f"exact does not reset rows of other owners: {few(theirs)}; "
-            "move their values to the documents of these owners"
-        )
+            parents = by_table.setdefault(branch.kind.entity.table, {})
+            for node in nodes:
+                if node.exact and node.row:
+                    parents.update({uuid: node for uuid in node.row.values.get(branch.column, ()) if uuid not in known})
+    return by_table
+
+
+def added_by_hand_warning(rows: list[str], wording: Wording) -> Iterator[str]:
+    """Warn about the result of `added_by_hand`."""
+    if rows:
+        problem = f"{wording.keeps_rows} without an owner, which the document does not have: {few(rows)}"
+        yield f"{problem}; {wording.remedy_for_unowned_rows}"
+
+
+def rows_not_reset(kinds: Kinds, journal: Journal) -> Iterator[str]:
+    """Warn about existing rows of the document that are not the owner's."""
+    without_owner = []
+    of_other_owners = []
+    for node in _rows_of_others(kinds):
+        if node.row is None or node.written is None:
+            continue
+        owner = owner_of(node, node.row, {} if node.kind.has_owner else listed_owners(journal.keys))
+        name = f"{node.kind.entity.table} {node.label}"
+        if owner and has_values(node.written):
+            of_other_owners.append(f"{name} of {owner}")
+        elif not owner and (has_values(node.written) or not node.branches):
+            without_owner.append(name)
+    if without_owner:
+        remedy = "set adopt: true for one run if they belong to this document"
+        yield f"exact does not reset rows without an owner: {few(without_owner)}; {remedy}"
+    if of_other_owners:
+        remedy = "move their values to the documents of these owners"
+        yield f"exact does not reset rows of other owners: {few(of_other_owners)}; {remedy}"
+
+
+def _rows_of_others(kinds: Kinds) -> Iterator[Node]:
+    """Return the existing rows that the owner could have and does not: neither shared ones, nor those of daemons."""
+    for kind, nodes in kinds.items():
+        if kind.inline or kind.entity.permanent:
+            continue
+        for node in nodes:
+            if node.own or node.row is None or is_shared(node):
+                continue
+            if not any(is_marked(foreign, node.row.values) for foreign in kind.entity.foreign):
+                yield node

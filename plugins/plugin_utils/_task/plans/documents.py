@@ -9,21 +9,30 @@ from __future__ import annotations
 import getpass
 import json
 import os
-import shlex
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.in_file import TASK_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import is_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.undo import undo_command
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.marks import CLUSTER_OWNER
 
 Result = Mapping[str, Any]
 _CHOICES = {"wait": ("none", "sb", "hv"), "answer_by": ("auto", "packets", "simulation")}
 _GUARDS = ("digest", "site", "prune_limit", "only_own")
 _UNSET = False  # how the playbooks pass a guard that is not defined
+_ABANDONED = (
+    "apply has written this owner, and its rows remain, but it has no directory here. "
+    "If another repository has it, give each repository a name in ovn_documents_repository, and apply both. "
+    "Otherwise, restore the directory, and apply it with state: absent or an empty document."
+)
+_NOT_REVIEWED = (
+    "the change is not the reviewed one of ovn_apply_digest, "
+    "because the document or the Northbound has changed since the review. Review it again with --check --diff."
+)
 
 
 def _names(value: Any) -> list[str]:
@@ -33,11 +42,11 @@ def _names(value: Any) -> list[str]:
 
 
 def _counts(counts: Mapping[str, Mapping[str, int]]) -> str:
-    parts = [
-        f"{verb} {', '.join(f'{number} {table}' for table, number in tables.items())}"
-        for verb, tables in counts.items()
-        if tables
-    ]
+    parts = []
+    for verb, tables in counts.items():
+        if tables:
+            rows = ", ".join(f"{number} {table}" for table, number in tables.items())
+            parts.append(f"{verb} {rows}")
     return "; ".join(parts) or "no change"
 
 
@@ -49,31 +58,40 @@ def _changes(result: Result) -> bool:
     return any(result["counts"].values())
 
 
-def _undo(owner: str) -> str:
-    return f"ansible-playbook -i INVENTORY northbound.ovn.undo -e {shlex.quote(f'ovn_owner={owner}')} --check"
-
-
 def _wrong_settings(settings: Mapping[str, Any]) -> Iterator[str]:
-    """Check variables by the end of their names."""
+    """Return a message for each variable with a wrong value."""
     if settings.get("ovn_expectations") and settings.get("ovn_apply_wait") == "none":
         yield (
             "ovn_apply_wait: must be sb or hv with ovn_expectations, "
             "or the test on the site could see the network from before the change"
         )
     for name, value in settings.items():
-        for ending, choices in _CHOICES.items():
-            if name.endswith(ending) and value not in choices:
-                yield f"{name}: must be one of {', '.join(choices)}, not {value}"
-        if name.endswith(_GUARDS) and value is not _UNSET and (value is None or not _names(value)):
-            yield f"{name}: is defined but empty, so it would guard nothing; set it, or leave it undefined"
-        if name.endswith("timeout") and not (str(value).isdecimal() and int(value) > 0):
-            yield f"{name}: must be a positive number of seconds, not {value}"
-        if name.endswith("expectations") and not (
-            isinstance(value, (list, tuple)) and all(isinstance(entry, Mapping) for entry in value)
-        ):
-            yield f"{name}: must be a list of expectations, as for the module northbound.ovn.reachability"
-        if name.endswith("bound") and not isinstance(value, Mapping):
-            yield f"{name}: must be a dictionary of connection options, such as remotes"
+        if problem := _problem_of_setting(name, value):
+            yield f"{name}: {problem}"
+
+
+def _problem_of_setting(name: str, value: Any) -> Optional[str]:
+    """Check a variable by the end of its name."""
+    for ending, choices in _CHOICES.items():
+        if name.endswith(ending) and value not in choices:
+            return f"must be one of {', '.join(choices)}, not {value}"
+    if name.endswith(_GUARDS) and _is_empty_guard(value):
+        return "is defined but empty, so it would guard nothing; set it, or leave it undefined"
+    if name.endswith("timeout") and not (str(value).isdecimal() and int(value) > 0):
+        return f"must be a positive number of seconds, not {value}"
+    if name.endswith("expectations") and not _is_list_of_dictionaries(value):
+        return "must be a list of expectations, as for the module northbound.ovn.reachability"
+    if name.endswith("bound") and not isinstance(value, Mapping):
+        return "must be a dictionary of connection options, such as remotes"
+    return None
+
+
+def _is_empty_guard(value: Any) -> bool:
+    return value is not _UNSET and (value is None or not _names(value))
+
+
+def _is_list_of_dictionaries(value: Any) -> bool:
+    return isinstance(value, (list, tuple)) and all(isinstance(entry, Mapping) for entry in value)
 
 
 def _user(given: str) -> str:
@@ -94,24 +112,17 @@ def document_settings(
     refusals = list(_wrong_settings(settings))
     top = Path(str(directory)).expanduser().absolute()
     if not top.is_dir():
-        return {
-            "refusals": [
-                *refusals,
-                (
-                    f"ovn_documents: {top} is not a directory on the controller; "
-                    "set it to the directory that has one for each owner"
-                ),
-            ]
-        }
+        remedy = "set it to the directory that has one for each owner"
+        refusals.append(f"ovn_documents: {top} is not a directory on the controller; {remedy}")
+        return {"refusals": refusals}
     existing = sorted(path.name for path in top.iterdir() if path.is_dir() and not path.name.startswith("."))
-    ordered, chosen = _names(order) or existing, _names(selected)
+    ordered = _names(order) or existing
+    chosen = _names(selected)
     owners = [owner for owner in dict.fromkeys([*ordered, *chosen]) if not chosen or owner in chosen]
     variable = "ovn_owner" if chosen else "ovn_owners"
-    refusals += [
-        f"{variable}: {top} has no directory {owner}; create it, or check the spelling"
-        for owner in owners
-        if owner not in existing
-    ]
+    for owner in owners:
+        if owner not in existing:
+            refusals.append(f"{variable}: {top} has no directory {owner}; create it, or check the spelling")
     if not owners:
         refusals.append(
             f"ovn_documents: {top} has no subdirectory; "
@@ -129,8 +140,7 @@ def document_settings(
 
 
 def document_repository(run: Result, repositories: Mapping[str, str], chosen: Any = "") -> dict[str, Any]:
-    """Return the name of this repository, the owners of the run that do not have it yet, and messages about those that
-    have lost their directory.
+    """Return the name of this repository, the owners that do not have it yet, and those that have lost their directory.
 
     :param run: the result of `document_settings`.
     :param repositories: that of each owner in the Northbound.
@@ -141,13 +151,7 @@ def document_repository(run: Result, repositories: Mapping[str, str], chosen: An
     votes = Counter(repositories[owner] for owner in existing if owner in repositories)
     name = str(chosen or max(votes, key=lambda known: (votes[known], known in existing, known), default=existing[0]))
     absent = [] if run["is_partial"] else sorted(repositories.keys() - set(existing))
-    abandoned = [
-        f"{owner}: apply has written this owner, and its rows remain, but it has no directory here. "
-        "If another repository has it, give each repository a name in ovn_documents_repository, and apply both. "
-        "Otherwise, restore the directory, and apply it with state: absent or an empty document."
-        for owner in absent
-        if repositories[owner] == name
-    ]
+    abandoned = [f"{owner}: {_ABANDONED}" for owner in absent if repositories[owner] == name]
     others = [owner for owner in absent if repositories[owner] != name]
     return {
         "repository": name,
@@ -164,17 +168,14 @@ def document_networks(documents: Mapping[str, Any]) -> dict[str, Any]:
     """
     parsed = {owner: json.loads(text) if isinstance(text, str) else text for owner, text in documents.items()}
     networks = {owner: document for owner, document in parsed.items() if is_network(document)}
-    refusals = [
-        f"{owner}: name: must be the name of its directory, not {one['name']}"
-        for owner, one in networks.items()
-        if str(one["name"]) != owner
-    ]
-    refusals += [
-        f"{owner}: {key}: the playbook sets this option; remove it"
-        for owner, one in networks.items()
-        for key in one
-        if key in TASK_OPTIONS
-    ]
+    refusals = []
+    for owner, network in networks.items():
+        if str(network["name"]) != owner:
+            refusals.append(f"{owner}: name: must be the name of its directory, not {network['name']}")
+    for owner, network in networks.items():
+        for key in network:
+            if key in TASK_OPTIONS:
+                refusals.append(f"{owner}: {key}: the playbook sets this option; remove it")
     return {"refusals": refusals, "owners": [*networks]}
 
 
@@ -185,32 +186,35 @@ def document_changes(planned: Sequence[Result], reviewed: Any, abandoned: Sequen
     :return: also `guards`, the digests for the module. The change of an owner can depend on that of an earlier one, so
         they end with the first change.
     """
-    refusals = [f"{result['item']}: {result['msg']}" for result in planned if result.get("failed")]
-    if refusals:
-        first = next(result for result in planned if result.get("failed") or _changes(result))
-        hint = (
-            f"Each document is compared with the Northbound as it is now. If it needs the change of {first['item']}, "
-            "apply that owner first with ovn_owner."
-        )
-        return {"refusals": refusals if first.get("failed") else [*refusals, hint]}
+    if failures := _failed_comparisons(planned):
+        return {"refusals": failures}
     changing = [result for result in planned if _changes(result)]
     digests = _names(reviewed)
-    refusals = [
-        f"{result['item']}: the change is not the reviewed one of ovn_apply_digest, "
-        "because the document or the Northbound has changed since the review. Review it again with --check --diff."
-        for result in changing
-        if digests and result["digest"] not in digests
-    ]
+    unreviewed = [result for result in changing if digests and result["digest"] not in digests]
     digest = ",".join(result["digest"] for result in changing or planned[:1])
     guarded = planned[: planned.index(changing[0]) + 1] if changing else planned
     return {
-        "refusals": refusals,
+        "refusals": [f"{result['item']}: {_NOT_REVIEWED}" for result in unreviewed],
         "warnings": [*abandoned],
         "changing": [result["item"] for result in changing],
         "digest": digest,
         "guards": {result["item"]: result["digest"] for result in guarded},
         "lines": [f"{result['item']}: {_counts(result['counts'])}" for result in planned],
     }
+
+
+def _failed_comparisons(planned: Sequence[Result]) -> list[str]:
+    """Return the errors of the owners, with a hint if the change of an earlier one may be the cause."""
+    messages = [f"{result['item']}: {result['msg']}" for result in planned if result.get("failed")]
+    if not messages:
+        return []
+    first = next(result for result in planned if result.get("failed") or _changes(result))
+    if not first.get("failed"):
+        messages.append(
+            f"Each document is compared with the Northbound as it is now. If it needs the change of {first['item']}, "
+            "apply that owner first with ovn_owner."
+        )
+    return messages
 
 
 def document_drift(
@@ -223,14 +227,11 @@ def document_drift(
     :param abandoned: the messages of `document_repository`.
     """
     ignored = {*_names(trusted), CLUSTER_OWNER}
-    untrusted = [
-        rule
-        for rule in foreign_rules
-        if rule["author"] not in ignored and not (rule["parent_table"] == "Port_Group" and rule["parent"] in ignored)
-    ]
+    untrusted = [rule for rule in foreign_rules if not _is_trusted(rule, ignored)]
     refusals = []
     for result in planned:
-        owner, unowned = result["item"], result.get("unowned") or []
+        owner = result["item"]
+        unowned = result.get("unowned") or []
         if result.get("failed"):
             refusals.append(f"{owner}: the comparison failed: {result['msg']}")
         elif _changes(result):
@@ -250,6 +251,10 @@ def document_drift(
     return {"refusals": [*refusals, *abandoned]}
 
 
+def _is_trusted(rule: Result, trusted: set[str]) -> bool:
+    return rule["author"] in trusted or (rule["parent_table"] == "Port_Group" and rule["parent"] in trusted)
+
+
 def _rule_text(rule: Result) -> str:
     text = f"{rule['table']} {rule['rule']} in {rule['parent_table']} {rule['parent']}"
     return f"{text}, by {rule['author']}" if rule["author"] else text
@@ -257,9 +262,8 @@ def _rule_text(rule: Result) -> str:
 
 def lost_bindings(ports: Sequence[Result]) -> dict[str, Any]:
     """Name the ports that were bound before a change, and are not now."""
-    return {
-        "refusals": [f"{port['logical_port']}: {' '.join(port['reasons'])}" for port in ports if not port["chassis"]]
-    }
+    unbound = [port for port in ports if not port["chassis"]]
+    return {"refusals": [f"{port['logical_port']}: {' '.join(port['reasons'])}" for port in unbound]}
 
 
 def rollback_report(applied: Sequence[Result], error: str, rollbacks: Mapping[str, Result], synced: Result) -> str:
@@ -270,11 +274,12 @@ def rollback_report(applied: Sequence[Result], error: str, rollbacks: Mapping[st
     """
     lines = []
     for result in applied:
-        owner, file = result["owner"], result.get("backup_file")
+        owner = result["owner"]
+        review_command = f"{undo_command(owner)} --check"
         rollback = rollbacks.get(owner, {})
         remedy = (
-            f"Correct the document and apply it, or review the rollback with: {_undo(owner)}. "
-            f"The rows from before this run are in {file}."
+            f"Correct the document and apply it, or review the rollback with: {review_command}. "
+            f"The rows from before this run are in {result.get('backup_file')}."
         )
         if rollback.get("done"):
             lines.append(f"{owner}: the change was rolled back.")
@@ -287,18 +292,28 @@ def rollback_report(applied: Sequence[Result], error: str, rollbacks: Mapping[st
             lines.append(
                 f"{owner}: the rollback FAILED, so the change may still be in effect: {rollback['error']}\n{remedy}"
             )
-        elif (result.get("failure") or {}).get("code") in ("timeout", "connection_lost") or (
-            result.get("failed") and not result.get("failure")
-        ):
+        elif _may_have_been_written(result):
             lines.append(
                 f"{owner}: it is unknown whether the change was written. If northbound.ovn.drift finds no difference, "
-                f"it was; then see: {_undo(owner)}"
+                f"it was; then see: {review_command}"
             )
     if synced.get("failed"):
         lines.append(f"The rollback is in the Northbound, but not confirmed to be in effect: {synced['msg']}")
     failed = [f"The change of {result['owner']} failed" for result in applied if result.get("failed")]
     step = failed[0] if failed else "The test on the site failed"
     return "\n".join([f"{step}: {error}", *(lines or ["Nothing was changed."])])
+
+
+def _failure_code(result: Result) -> Optional[str]:
+    failure = result.get("failure") or {}
+    return failure.get("code")
+
+
+def _may_have_been_written(result: Result) -> bool:
+    """Whether a task has failed without an answer from the database, or from the module."""
+    if result.get("failed") and not result.get("failure"):
+        return True
+    return _failure_code(result) in ("timeout", "connection_lost")
 
 
 def undo_settings(owner: Any, user: str, settings: Mapping[str, Any]) -> dict[str, Any]:
@@ -321,19 +336,12 @@ def undo_host(owner: str, changes: Sequence[Result], backups: Mapping[str, Resul
         notes.append(f"Last change of {owner}: {last['time']} by {last['user']}{comment}: {_counts(last['counts'])}")
     hosts = [host for host, result in backups.items() if "digest" in result]
     # If the rollback fails for another reason than a missing file, it does so again there, and says why.
-    hosts += [
-        host
-        for host, result in backups.items()
-        if "msg" in result and (result.get("failure") or {}).get("code") != "not_found"
-    ]
+    hosts += [host for host, result in backups.items() if "msg" in result and _failure_code(result) != "not_found"]
     if hosts:
         return {"refusals": [], "notes": notes, "host": hosts[0]}
     if not changes:
-        return {
-            "refusals": [
-                *dict.fromkeys(f"ovn_owner: {result['msg']}" for result in backups.values() if "msg" in result)
-            ]
-        }
+        messages = [f"ovn_owner: {result['msg']}" for result in backups.values() if "msg" in result]
+        return {"refusals": list(dict.fromkeys(messages))}
     remedy = "Apply the earlier version of the task or document instead."
     if last.get("backup_file"):
         problem = (

@@ -80,7 +80,7 @@ def test_all_yaml_types(place: str, value: Any) -> None:
         switch[place] = value
     problems = Problems()
     found = nodes(document, problems)
-    assert all(problems.found)
+    assert all(problem.problem for problem in problems.found)
     assert all(isinstance(node, Node) for node in found)
 
 
@@ -210,4 +210,5 @@ def test_names_that_yaml_reads_as_something_else(name: object) -> None:
     problems = Problems()
     nodes({"logical_switches": [{"name": name}]}, problems)
     (error,) = problems.found
-    assert error.endswith("write it in quotes")
+    assert error.path == "logical_switches[0].name"
+    assert error.message.endswith("write it in quotes")

@@ -1,0 +1,111 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warnings about a valid network that will not work as its user expects: on these chassis, or with this release."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ..._base.addresses import text_of
+from ..._base.errors import few
+from ..._base.ovsdb.client import Client, Select
+from ..._ovn.southbound.read import native_rows
+from ..._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
+from ..._ovn.tables.releases import northd_version, older, parse_version
+from .chassis import ChassisNetworks
+from .choices import Choices
+from .compile import SiteFacts
+from .model import DesiredNetwork, Segment
+from .own import Own
+
+
+def chassis_warnings(network: DesiredNetwork, site: SiteFacts, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    """Warn about physical networks that chassis lack, and about gateways that cannot fail over."""
+    names_gateways = bool(network.uplink and network.uplink.chassis)
+    if site.physical and names_gateways:
+        yield from _wrong_gateways(site.gateways, site.physical.segment, chassis)
+    for subnet in network.subnets.values():
+        if subnet.segment:
+            yield from _unmapped_network(f"{subnet.key}.physical", subnet.segment, chassis)
+    if site.physical and not names_gateways:
+        yield from _unmapped_network("uplink.network", site.physical.segment, chassis)
+    if network.uplink and not names_gateways:
+        yield from _no_failover(site.gateways, chassis)
+
+
+def _wrong_gateways(gateways: list[str], segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    networks_of = {host.name: host.networks for host in chassis}
+    for name in gateways:
+        if name in networks_of and segment.network not in networks_of[name]:
+            problem = f'{name} does not have the physical network "{segment.network}"'
+            yield f"uplink.chassis: {problem}; add it to its bridge mappings"
+        elif networks_of and name not in networks_of:
+            problem = f'the Southbound has no chassis "{name}"'
+            yield f"uplink.chassis: {problem}; check the spelling, or start its ovn-controller"
+
+
+def _unmapped_network(key: str, segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    if not any(segment.network in host.networks for host in chassis):
+        remedy = "add it to ovn_controller_bridge_mappings, deploy, and run this task again"
+        yield f'{key}: no chassis has the physical network "{segment.network}", so no packet gets there; {remedy}'
+
+
+def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    """Warn if the two chosen gateways are the whole site.
+
+    A gateway that reaches no other chassis assumes that it is cut off, and stops.
+    """
+    if len(gateways) == 2 and {host.name for host in chassis} == set(gateways):
+        active, standby = gateways
+        yield (
+            f"uplink: the gateways {active} and {standby} are the only chassis, so the uplink stops if either of "
+            f"them fails; add a third chassis, or set uplink.chassis to [{active}], or to both if you accept that"
+        )
+
+
+def renumbering_warnings(network: DesiredNetwork, own: Own, choices: Choices) -> Iterator[str]:
+    """Warn about running workloads that lose an address.
+
+    OVN does not refuse the renewal of the old lease, but ignores it.
+    """
+    renumbered = []
+    for name, workload in network.workloads.items():
+        if workload.port not in own.running or workload.port not in own.holdings.ports:
+            continue
+        held = own.holdings.held["workloads", own.holdings.ports[workload.port]]
+        if not set(map(text_of, held.addresses)) <= set(choices.addresses["workloads", name]):
+            renumbered.append(name)
+    if renumbered:
+        yield (
+            "workloads: running workloads get a new address, and are cut off while they use the old one: "
+            f"{few(renumbered)}; restart them, or their DHCP clients"
+        )
+
+
+def dns_name_warnings(network: DesiredNetwork) -> Iterator[str]:
+    """Warn about load balancers with the name of a workload."""
+    if not network.balancers:
+        return
+    workloads = {name.lower() for name in network.workloads}
+    for balancer in network.balancers:
+        if not balancer.is_forward and balancer.name.lower() in workloads:
+            yield f"{balancer.key}: gets no DNS name, because a workload has this name; rename one of them"
+
+
+def resolver_warnings(client: Client) -> Iterator[str]:
+    """Warn if the site's OVN does not answer all resolvers.
+
+    The version of ovn-northd stands for that of the chassis, which no database has.
+    """
+    if not older(client.schema.name, "24.03", client.schema.version):
+        return  # no update of these releases has the bug
+    (settings,) = native_rows(client, Select("NB_Global", (), ("options",)))
+    for row in settings:
+        version = northd_version(row["options"])
+        if NO_ANSWER_WITH_EDNS.affects(parse_version(version)):
+            yield (
+                f"workloads: OVN {version} does not answer DNS queries with EDNS, so systemd-resolved, "
+                "dig and Go programs may not resolve the names of the network; let such guests use the DNS server "
+                "directly and without the option edns0, or upgrade to OVN 24.03 or newer"
+            )

@@ -1,0 +1,73 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The results of the module `network`: the addresses that it has chosen, and the interfaces for libvirt. Pure."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from .choices import UPLINK, Choices
+from .compile import SiteFacts, mtu_of
+from .model import DesiredNetwork, Workload
+
+_BRIDGE = "br-int"
+
+
+def network_results(
+    network: DesiredNetwork, choices: Choices, site: SiteFacts, document: dict[str, Any], userspace: bool
+) -> dict[str, Any]:
+    """Return the results.
+
+    :param userspace: a chassis has the userspace datapath.
+    """
+    results: dict[str, Any] = {"workloads": {}, "load_balancers": {}}
+    for name, workload in network.workloads.items():
+        results["workloads"][name] = _workload(workload, choices, site, userspace)
+    for balancer in network.balancers:
+        if not balancer.is_forward:
+            results["load_balancers"][balancer.name] = _first_and_all(choices.of_balancer(balancer))
+    if network.uplink:
+        results["uplink"] = {**_first_and_all(choices.addresses[UPLINK]), "chassis": site.gateways}
+    results["addresses"] = choices.saved()
+    results["document"] = document
+    return results
+
+
+def _workload(workload: Workload, choices: Choices, site: SiteFacts, userspace: bool) -> dict[str, Any]:
+    mac = choices.macs[workload.name]
+    floating = choices.addresses.get(("floating_ips", workload.name), [])
+    return {
+        "port": workload.port,
+        "mac": mac,
+        "addresses": choices.addresses["workloads", workload.name],
+        "floating_ip": floating[0] if floating else None,
+        "floating_ips": floating,
+        "libvirt": _libvirt_interface(workload.port, mac, mtu_of(workload.subnet, site), userspace),
+    }
+
+
+def _first_and_all(addresses: list[str]) -> dict[str, Any]:
+    return {"address": addresses[0], "addresses": addresses}
+
+
+def _libvirt_interface(port: str, mac: str, mtu: int, userspace: bool) -> dict[str, str]:
+    """Return an interface as libvirt and virt-install take it. Names of ports have no characters that need quotes.
+
+    libvirt only accepts a UUID as `iface-id`. So `profileid` has the name of the port, and the service ovn-libvirt of
+    the chassis copies it.
+
+    :param mtu: without it, the tap device gets the MTU of br-int, which is the smallest one of its ports.
+    """
+    elements = (
+        f"<source bridge='{_BRIDGE}'/><mac address='{mac}'/><model type='virtio'/><mtu size='{mtu}'/>"
+        f"<virtualport type='openvswitch'><parameters profileid='{port}'/></virtualport>"
+    )
+    options = (
+        f"bridge={_BRIDGE},mac={mac},model=virtio,mtu.size={mtu},"
+        f"virtualport.type=openvswitch,virtualport.parameters.profileid={port}"
+    )
+    if userspace:  # this datapath does not complete the checksums that a guest leaves to its host
+        elements += "<driver><host csum='off'/></driver>"
+        options += ",xpath1.set=./driver/host/@csum=off"
+    return {"xml": f"<interface type='bridge'>{elements}</interface>", "virt_install": options}
