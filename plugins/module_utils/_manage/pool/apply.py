@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from ipaddress import ip_address
+from itertools import chain
 from typing import Optional
 
 from ..._base.addresses import ips_of
@@ -35,10 +36,10 @@ from ..rows.operations import Operation, mutate, update_references
 from .groups import PoolGroups
 from .plan import Address, PoolPlan, PoolPort, PortPool, plan
 
-POOL_KEY = (
-    "pool"  # in the external_ids of a port that workloads can take; a drained port has the pool in DRAIN_KEY instead
-)
-TABLE, SWITCH = "Logical_Switch_Port", "Logical_Switch"
+# in the external_ids of a port that workloads can take; a drained port has the pool in DRAIN_KEY instead
+POOL_KEY = "pool"
+TABLE = "Logical_Switch_Port"
+SWITCH = "Logical_Switch"
 _COLUMNS = ("_uuid", "name", "addresses", "options", "external_ids")
 _NAMES = Select(TABLE, (), ("name", "external_ids"))
 _NEIGHBORS = Select(TABLE, (), ("name", "addresses", "dynamic_addresses", "options", "external_ids"))
@@ -119,16 +120,10 @@ class PoolManager:
 
         Ports leave the pool first, and are removed when the Southbound shows this.
         """
-        wanted = [(Ref(SWITCH), self.pool.switch, "switch")] if self.pool.switch else []
-        switch = next(iter(lookup(self.northbound, wanted, self.expected).values()), "")
-        selects = [Select(TABLE, members, _COLUMNS) for members in self._members]
-        results = self.northbound.select(*selects)
-        guards = [guard(select, rows) for select, rows in zip(selects, results)]
-        found = [row for rows in results for row in native_of(self.northbound.schema, selects[0], rows)]
-        # Somebody else can have given a drained port to another pool.
-        own = {row["_uuid"]: row for row in found if row["external_ids"].get(POOL_KEY, self.pool.key) == self.pool.key}
-        groups = PoolGroups(self.northbound, self.pool.groups, own.values(), self.expected)
-        ports = self._ports(own, switch, groups)
+        switch = self._switch_uuid()
+        rows, guards = self._read_ports()
+        groups = PoolGroups(self.northbound, self.pool.groups, rows.values(), self.expected)
+        ports = self._ports(rows, switch, groups)
         planned = plan(self.pool, ports)
         if planned.leaving:
             planned = plan(self.pool, self._with_workloads(ports))
@@ -144,6 +139,24 @@ class PoolManager:
             operations += groups.operations(planned.kept, _references(planned))
         return _Attempt(planned, [*guards, *operations] if operations else [])
 
+    def _switch_uuid(self) -> str:
+        """Return the uuid of the pool's switch; empty if the task removes the pool."""
+        wanted = [(Ref(SWITCH), self.pool.switch, "switch")] if self.pool.switch else []
+        return lookup(self.northbound, wanted, self.expected).get((SWITCH, self.pool.switch), "")
+
+    def _read_ports(self) -> tuple[dict[str, Row], list[Operation]]:
+        """Return the rows of the pool's ports by uuid, and the guards against concurrent changes."""
+        selects = [Select(TABLE, members, _COLUMNS) for members in self._members]
+        rows = {}
+        guards = []
+        for select, wires in zip(selects, self.northbound.select(*selects)):
+            guards.append(guard(select, wires))
+            for row in native_of(self.northbound.schema, select, wires):
+                # Somebody else can have given a drained port to another pool.
+                if row["external_ids"].get(POOL_KEY, self.pool.key) == self.pool.key:
+                    rows[row["_uuid"]] = row
+        return rows, guards
+
     def _mark(self, port: PoolPort, key: str) -> Operation:
         """Return the operation that moves a port into the pool or out of it."""
         return mutate(
@@ -155,24 +168,29 @@ class PoolManager:
 
     def _ports(self, rows: dict[str, Row], switch: str, groups: PoolGroups) -> list[PoolPort]:
         """Return the ports of the pool, from their rows by uuid."""
-        places = [
-            Select(SWITCH, (("_uuid", "==", ["uuid", switch]), ("ports", "includes", ["uuid", uuid])), ("_uuid",))
-            for uuid in rows
-            if switch
-        ]
-        inside = [bool(found) for found in self.northbound.select(*places)] or [False] * len(rows)
-        return [
-            PoolPort(
-                row["name"],
-                next(_addresses(row["addresses"]), None),
-                row["options"].get("requested-chassis", ""),
-                row["_uuid"],
-                here,
-                row["external_ids"].get(POOL_KEY) == self.pool.key,
-                groups=groups.of(row),
+        in_switch = self._in_switch(list(rows), switch)
+        ports = []
+        for uuid, row in rows.items():
+            ports.append(
+                PoolPort(
+                    name=row["name"],
+                    address=next(_addresses(row["addresses"]), None),
+                    chassis=row["options"].get("requested-chassis", ""),
+                    uuid=uuid,
+                    inside=uuid in in_switch,
+                    pooled=row["external_ids"].get(POOL_KEY) == self.pool.key,
+                    groups=groups.of(row),
+                )
             )
-            for row, here in zip(rows.values(), inside)
-        ]
+        return ports
+
+    def _in_switch(self, ports: list[str], switch: str) -> set[str]:
+        """Return those of some ports that a switch has."""
+        if not switch:
+            return set()
+        is_switch = ("_uuid", "==", ["uuid", switch])
+        selects = [Select(SWITCH, (is_switch, ("ports", "includes", ["uuid", port])), ("_uuid",)) for port in ports]
+        return {port for port, switches in zip(ports, self.northbound.select(*selects)) if switches}
 
     # -- workloads -----------------------------------------------------------------------
 
@@ -180,12 +198,10 @@ class PoolManager:
         selects = [
             Select("Port_Binding", members, ("logical_port", "chassis", "external_ids")) for members in self._members
         ]
-        return [row for rows in native_rows(self.southbound, *selects) for row in rows]
+        return list(chain.from_iterable(native_rows(self.southbound, *selects)))
 
     def _with_workloads(self, ports: list[PoolPort]) -> list[PoolPort]:
-        """Return the ports with their use, from a state of the Southbound that no longer offers those which have left
-        the pool.
-        """
+        """Return the ports with their use, once the Southbound no longer offers those that have left the pool."""
         left = {port.name for port in ports if not port.pooled}
         used: set[str] = set()
 
@@ -195,11 +211,14 @@ class PoolManager:
             used.update(_used(rows))
             return not any(row["logical_port"] in left and POOL_KEY in row["external_ids"] for row in rows)
 
-        text = (
-            "ovn-northd did not update the Southbound in time; "
-            "check that one is active (ovn-appctl -t ovn-northd status)"
-        )
-        wait_until(self.southbound, settled, lambda: Timeout(f"pool {self.pool.key}: {text}", table="Port_Binding"))
+        def timed_out() -> Timeout:
+            return Timeout(
+                f"pool {self.pool.key}: ovn-northd did not update the Southbound in time",
+                remedy="check that one is active (ovn-appctl -t ovn-northd status)",
+                table="Port_Binding",
+            )
+
+        wait_until(self.southbound, settled, timed_out)
         return [port._replace(used=port.name in used) for port in ports]
 
     def _wait_for_workloads(self, leaving: list[PoolPort]) -> None:
@@ -207,50 +226,44 @@ class PoolManager:
         names = {port.name for port in leaving}
 
         def timed_out() -> Timeout:
-            text = f"workloads still use {listed(names)}; stop them, or increase the timeout"
-            return Timeout(f"pool {self.pool.key}: {text}", table=TABLE, details=", ".join(sorted(names)))
+            return Timeout(
+                f"pool {self.pool.key}: workloads still use {listed(names)}",
+                remedy="stop them, or increase the timeout",
+                table=TABLE,
+                details=", ".join(sorted(names)),
+            )
 
         wait_until(self.southbound, lambda: not names <= _used(self._bindings()), timed_out)
 
     # -- new ports -----------------------------------------------------------------------
 
-    def _additions(self, found: PoolPlan, switch: str, groups: PoolGroups) -> Iterator[Operation]:
+    def _additions(self, planned: PoolPlan, switch: str, groups: PoolGroups) -> Iterator[Operation]:
         """Return the operations for the ports that return to the pool, and for new ones."""
-        yield from (self._mark(port, POOL_KEY) for port in found.kept if not port.pooled)
-        if not found.new:
+        yield from (self._mark(port, POOL_KEY) for port in planned.kept if not port.pooled)
+        if not planned.new:
             return
         self._refuse_taken_addresses(switch)
-        yield from self._guard_names([port.name for port in found.new])
+        yield from self._guard_names([port.name for port in planned.new])
         if self.expected is None:
             yield guard_existence(SWITCH, switch)
-        for number, port in enumerate(found.new):
-            both = [f"{port.mac} {port.address}"]
-            settings = {
+        for number, port in enumerate(planned.new):
+            addresses = [f"{port.mac} {port.address}"]
+            row = {
+                "name": port.name,
+                "addresses": addresses,
+                "port_security": addresses,
                 "options": {"requested-chassis": port.chassis},
                 "external_ids": {POOL_KEY: self.pool.key, **groups.record},
             }
-            row = {"name": port.name, "addresses": both, "port_security": both, **settings}
             wire = {name: self.northbound.schema.column(TABLE, name).to_wire(value) for name, value in row.items()}
             yield {"op": "insert", "table": TABLE, "row": wire, "uuid-name": f"port{number}"}
-        yield from update_references(SWITCH, switch, "ports", _references(found), [])
+        yield from update_references(SWITCH, switch, "ports", _references(planned), [])
 
     def _refuse_taken_addresses(self, switch: str) -> None:
         """Refuse a range with addresses of other ports of the switch, or of its routers."""
-        (held,) = native_rows(self.northbound, Select(SWITCH, (("_uuid", "==", ["uuid", switch]),), ("ports",)))
-        others = self._others(rows_of(self.northbound, _NEIGHBORS, {uuid for row in held for uuid in row["ports"]}))
-        routers = [
-            where(_ROUTER_PORTS, "name", row["options"]["router-port"])
-            for row in others
-            if "router-port" in row["options"]
-        ]
-        holders = [(row["name"], [*row["addresses"], row["dynamic_addresses"] or ""]) for row in others]
-        holders += [(row["name"], row["networks"]) for rows in native_rows(self.northbound, *routers) for row in rows]
-        taken = [
-            f"{address} ({name})"
-            for name, texts in holders
-            for address in _addresses(texts)
-            if address in self.pool.addresses
-        ]
+        taken = []
+        for name, texts in self._neighbors(switch):
+            taken += [f"{address} ({name})" for address in _addresses(texts) if address in self.pool.addresses]
         if taken:
             raise Conflict(
                 f"{self.pool.addresses} contains addresses of other ports: {listed(taken)}",
@@ -259,10 +272,22 @@ class PoolManager:
                 table=TABLE,
             )
 
+    def _neighbors(self, switch: str) -> Iterator[tuple[str, list[str]]]:
+        """Return the other ports of a switch and the ports of its routers, each with the texts of its addresses."""
+        (switches,) = native_rows(self.northbound, Select(SWITCH, (("_uuid", "==", ["uuid", switch]),), ("ports",)))
+        uuids = set(switches[0]["ports"]) if switches else set()
+        router_ports = []
+        for port in self._others(rows_of(self.northbound, _NEIGHBORS, uuids)):
+            yield port["name"], [*port["addresses"], port["dynamic_addresses"] or ""]
+            if "router-port" in port["options"]:
+                router_ports.append(where(_ROUTER_PORTS, "name", port["options"]["router-port"]))
+        for port in chain.from_iterable(native_rows(self.northbound, *router_ports)):
+            yield port["name"], port["networks"]
+
     def _guard_names(self, names: list[str]) -> list[Operation]:
         """Refuse names that other rows have; return the guards against concurrent changes."""
         selects = [where(_NAMES, "name", name) for name in names] if len(names) <= MANY else [_NAMES]
-        existing = self._others(row for rows in native_rows(self.northbound, *selects) for row in rows)
+        existing = self._others(chain.from_iterable(native_rows(self.northbound, *selects)))
         taken = {row["name"] for row in existing}.intersection(names)
         if taken:
             raise Conflict(
@@ -280,28 +305,28 @@ class PoolManager:
 
     def _others(self, rows: Iterable[Row]) -> list[Row]:
         """Return the ports that do not belong to the pool. A concurrent task can have created others that do."""
-        return [
-            row
-            for row in rows
-            if self.pool.key not in (row["external_ids"].get(POOL_KEY), row["external_ids"].get(DRAIN_KEY))
-        ]
+        others = []
+        for row in rows:
+            if self.pool.key not in (row["external_ids"].get(POOL_KEY), row["external_ids"].get(DRAIN_KEY)):
+                others.append(row)
+        return others
 
 
-def _references(found: PoolPlan) -> list[list[str]]:
+def _references(planned: PoolPlan) -> list[list[str]]:
     """Return the references to the new ports, within their transaction."""
-    return [["named-uuid", f"port{number}"] for number in range(len(found.new))]
+    return [["named-uuid", f"port{number}"] for number in range(len(planned.new))]
 
 
 def _removals(ports: Iterable[PoolPort]) -> Iterator[Operation]:
     """Return the operations that remove ports which no workload uses."""
     for port in ports:
-        this = ["uuid", port.uuid]
-        yield guard(Select(TABLE, (("_uuid", "==", this), ("up", "==", True)), ("_uuid",)), [])
+        reference = ["uuid", port.uuid]
+        yield guard(Select(TABLE, (("_uuid", "==", reference), ("up", "==", True)), ("_uuid",)), [])
         yield {
             "op": "mutate",
             "table": SWITCH,
-            "where": [["ports", "includes", this]],
-            "mutations": [["ports", "delete", this]],
+            "where": [["ports", "includes", reference]],
+            "mutations": [["ports", "delete", reference]],
         }
 
 

@@ -9,6 +9,7 @@ A port records the groups that the pool has put it in, so it only leaves these.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain
 from typing import Optional
 
 from ..._base.ovsdb.client import Client, Select, guard_existence
@@ -44,9 +45,9 @@ class PoolGroups:
         self._uuids.update({row["name"]: row["_uuid"] for row in _named(client, _NAMES, _dropping(rows))})
         self.wanted = None if given is None else tuple(sorted(self._uuids))
         recorded = {name for row in ports for name in _recorded(row)}
-        found = _named(client, _MEMBERS, recorded)
-        self._uuids.update({row["name"]: row["_uuid"] for row in found})
-        self._members = {row["name"]: set(row["ports"]) for row in found}
+        recorded_groups = _named(client, _MEMBERS, recorded)
+        self._uuids.update({row["name"]: row["_uuid"] for row in recorded_groups})
+        self._members = {row["name"]: set(row["ports"]) for row in recorded_groups}
 
     def of(self, row: Row) -> tuple[str, ...]:
         """Return the groups that the pool has put a port in, and that still have it."""
@@ -75,18 +76,17 @@ class PoolGroups:
             )
         for name, uuid in self._uuids.items():
             if name not in self.wanted:
-                yield from update_references(
-                    TABLE, uuid, "ports", [], [["uuid", port.uuid] for port in changed if name in port.groups]
-                )
+                leaving = [["uuid", port.uuid] for port in changed if name in port.groups]
+                yield from update_references(TABLE, uuid, "ports", [], leaving)
             elif changed or new:
                 yield guard_existence(TABLE, uuid)
-                yield from update_references(
-                    TABLE, uuid, "ports", [*new, *(["uuid", port.uuid] for port in changed)], []
-                )
+                joining = new + [["uuid", port.uuid] for port in changed]
+                yield from update_references(TABLE, uuid, "ports", joining, [])
 
 
 def _named(client: Client, select: Select, names: Iterable[str]) -> list[Row]:
-    return [row for rows in native_rows(client, *(where(select, "name", name) for name in names)) for row in rows]
+    selects = [where(select, "name", name) for name in names]
+    return list(chain.from_iterable(native_rows(client, *selects)))
 
 
 def _dropping(groups: Iterable[Row]) -> Iterator[str]:

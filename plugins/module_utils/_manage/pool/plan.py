@@ -40,8 +40,9 @@ class Addresses:
                 f'"{text}" must be a range such as 10.1.0.100-10.1.0.199, or a network such as 10.1.0.128/25',
                 option="addresses",
             ) from None
-        unusable = network.num_addresses > 2
-        return cls(network[1 if unusable else 0], network[-2 if unusable and network.version == 4 else -1])
+        if network.num_addresses <= 2:
+            return cls(network[0], network[-1])
+        return cls(network[1], network[-2] if network.version == 4 else network[-1])
 
     def __contains__(self, address: object) -> bool:
         return isinstance(address, type(self.first)) and int(self.first) <= int(address) <= int(self.last)
@@ -83,9 +84,8 @@ class PoolPort(NamedTuple):
 
         So neighbors need not learn another one if the port is removed and created again.
         """
-        number = (
-            int(self.address or 0) % _MAC_REST + _MAC_START[self.address.version if self.address else 4] * _MAC_REST
-        )
+        version = self.address.version if self.address else 4
+        number = _MAC_START[version] * _MAC_REST + int(self.address or 0) % _MAC_REST
         return ":".join(f"{byte:02x}" for byte in number.to_bytes(6, "big"))
 
 
@@ -157,10 +157,9 @@ class PoolPlan:
     def after(self) -> list[PoolPort]:
         """The ports when the plan has been carried out."""
         draining = [port._replace(pooled=False) for port in self.leaving if port.used]
-        pooled = [
-            port._replace(pooled=True, groups=port.groups if self.groups is None else self.groups)
-            for port in (*self.kept, *self.new)
-        ]
+        pooled = [port._replace(pooled=True) for port in (*self.kept, *self.new)]
+        if self.groups is not None:
+            pooled = [port._replace(groups=self.groups) for port in pooled]
         return [*pooled, *draining]
 
 
@@ -169,33 +168,32 @@ def plan(pool: PortPool, ports: Iterable[PoolPort]) -> PoolPlan:
 
     :raises InvalidValue: the range has too few addresses.
     """
-    found = PoolPlan(list(ports))
-    counts = {}
+    planned = PoolPlan(list(ports))
+    missing_ports = {}
     for chassis in pool.chassis:
         fitting = [
-            port for port in found.before if port.inside and port.chassis == chassis and port.address in pool.addresses
+            port
+            for port in planned.before
+            if port.inside and port.chassis == chassis and port.address in pool.addresses
         ]
         fitting.sort(key=lambda port: (not port.pooled, not port.used, int(port.address or 0)))
-        found.kept += fitting[: pool.size]
-        counts[chassis] = pool.size - len(fitting[: pool.size])
-    kept = set(found.kept)
-    found.leaving = [port for port in found.before if port not in kept]
-    taken = {port.address for port in found.after if port.address}
+        planned.kept += fitting[: pool.size]
+        missing_ports[chassis] = pool.size - len(fitting[: pool.size])
+    kept = set(planned.kept)
+    planned.leaving = [port for port in planned.before if port not in kept]
+    taken = {port.address for port in planned.after if port.address}
     free = pool.addresses.without(taken)
-    for chassis, missing in counts.items():
+    for chassis, missing in missing_ports.items():
         for _number in range(missing):
             address = next(free, None)
             if address is None:
-                raise InvalidValue(_too_small(pool, found))
-            found.new.append(PoolPort(f"{pool.key}-{address}", address, chassis))
-    return found
+                raise InvalidValue(_too_small(pool, planned), option="addresses")
+            planned.new.append(PoolPort(f"{pool.key}-{address}", address, chassis))
+    return planned
 
 
-def _too_small(pool: PortPool, found: PoolPlan) -> str:
-    draining = sum(port.used and port.address in pool.addresses for port in found.leaving)
+def _too_small(pool: PortPool, planned: PoolPlan) -> str:
+    draining = sum(port.used and port.address in pool.addresses for port in planned.leaving)
     and_used = f", and {draining} more that workloads still use" if draining else ""
     needed = f"{pool.size} for each of {len(pool.chassis)} chassis{and_used}"
-    return (
-        f"addresses: {pool.addresses} has too few addresses; the pool needs {needed}. Choose a larger range, "
-        "or a smaller size"
-    )
+    return f"{pool.addresses} has too few addresses; the pool needs {needed}. Choose a larger range, or a smaller size"
