@@ -52,7 +52,7 @@
     - name: Test the tunnels of the chassis that forward packets
       when:
         - __ovn_health_controller.chassis.peers | default(0) > 0
-        - "'flows of OVN' in __ovn_health_controller.checked"
+        - __ovn_health_controller.chassis.forwards
       module_defaults:
         northbound.ovn.tunnel_test:
           number: "{{ __ovn_health_number }}"
@@ -324,6 +324,7 @@
   become: false
   gather_facts: false
   tasks:
+    # CheckedSite in plugins/plugin_utils/_diagnose/health/site.py reads each registered result by its name.
     - name: Evaluate the results
       ansible.builtin.set_fact:
         __ovn_health: >-
@@ -362,7 +363,7 @@
       ansible.builtin.assert:
         that: __ovn_health.healthy
         fail_msg: >-
-          {{ __ovn_health.problems | length }} {{ 'problems' if __ovn_health.problems[1:] else 'problem' }} with:
+          {{ __ovn_health.problems | length }} {{ 'problems' if __ovn_health.problems | length > 1 else 'problem' }} with:
           {{ __ovn_health.problems | map(attribute='about') | unique | join(', ') }}
         quiet: true
       run_once: true

@@ -98,6 +98,9 @@ chassis:
     flows:
       description: Number of flows in the integration bridge.
       type: int
+    forwards:
+      description: Whether Open vSwitch runs, and the integration bridge has the flows of OVN.
+      type: bool
     registered:
       description: Whether the Southbound contains this chassis.
       type: bool
@@ -109,6 +112,13 @@ chassis:
     hostname:
       description: Name of the host in the Southbound.
       type: str
+    wrong_hostname:
+      description: Whether the Southbound has this chassis with its tunnel address, but with another hostname.
+      type: bool
+    bfd_down:
+      description: Chassis to which a tunnel exists, but BFD is down.
+      type: list
+      elements: str
     peers:
       description: Number of chassis to which this one has tunnels.
       type: int
@@ -235,8 +245,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import PATIENCE
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import controller_state
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import controller_status, finding, tunnels
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import controller_state, examination
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.controller_state import ControllerState
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import finding, tunnels
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import integration_bridge
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, running_release
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
@@ -244,28 +256,56 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 PAUSE = 0.25  # seconds between two checks
 
 
-def silent(module: AnsibleModule, status: dict[str, Any], began: float) -> list[str]:
-    """The chassis from which no packet arrived.
+def read_state(module: AnsibleModule) -> ControllerState:
+    """Return the state of the chassis; with `wait`, the first one without problems, or else the last one."""
+    params = module.params
+    deadline = time.monotonic() + params["timeout"]
+    while True:
+        state = controller_state.read(module.run_command, params, tls(params))
+        if not params["wait"] or not examination.problems(state) or time.monotonic() + PAUSE > deadline:
+            return state
+        time.sleep(PAUSE)
+
+
+def silent_peers(module: AnsibleModule, state: ControllerState, began: float) -> list[str]:
+    """Return the chassis from which no packet arrived.
 
     :param began: `time.monotonic()` when the module began. The packets are older by now, which counts where many
         chassis are checked.
     """
-    command = [
-        "ovs-ofctl",
-        PATIENCE,
-        "--no-names",
-        "dump-flows",
-        status["external_ids"].get("ovn-bridge", "br-int"),
-        "table=0",
-    ]
+    if not state.flows.total:
+        return []
+    bridge = integration_bridge(state.local.external_ids)
     for dummy in range(2):
-        found = tunnels.silent(
-            module.run_command(command)[1], status["interfaces"], module.params["probed"] + time.monotonic() - began
-        )
-        if not found:
+        flows = module.run_command(["ovs-ofctl", PATIENCE, "--no-names", "dump-flows", bridge, "table=0"])[1]
+        age = module.params["probed"] + time.monotonic() - began
+        silent = tunnels.silent(flows, state.local.interfaces, age)
+        if not silent:
             break
         module.run_command(["ovs-appctl", PATIENCE, "revalidator/wait"])  # until the last packets are counted
-    return found
+    return silent
+
+
+def work(module: AnsibleModule, release: str, began: float) -> dict[str, Any]:
+    """Examine the chassis."""
+    params = module.params
+    state = read_state(module)
+    result: dict[str, Any] = {"changed": False}
+    if params["probed"] is not None:
+        result["silent"] = silent_peers(module, state, began)
+    needed = examination.Needed(
+        ports=dict.fromkeys(params["ports"]),
+        peers=dict.fromkeys(params["peers"]),
+        networks=dict.fromkeys(params["networks"]),
+    )
+    examined = examination.examine(module.run_command, state, needed, result.get("silent", ()))
+    result["chassis"] = examination.describe_chassis(module.run_command, examined, release)
+    result["findings"] = [finding.to_finding(fault) for fault in examined.faults]
+    result["checked"] = examined.checked
+    result["problems"] = finding.problems(examined.faults)
+    if result["problems"]:
+        result["msg"] = " ".join(result["problems"])
+    return result
 
 
 def main() -> None:
@@ -275,33 +315,8 @@ def main() -> None:
     module = start(
         {**TLS_SPEC, **LOCAL_SPEC, **needed, "wait": {"type": "bool", "default": False}, "probed": {"type": "int"}}
     )
-    params = module.params
-
-    def work() -> dict[str, Any]:
-        deadline = time.monotonic() + params["timeout"]
-        while True:
-            status = controller_state.read(module.run_command, params, tls(params), release)
-            if not params["wait"] or not controller_state.problems(status) or time.monotonic() + PAUSE > deadline:
-                break
-            time.sleep(PAUSE)
-        result: dict[str, Any] = {"changed": False}
-        if params["probed"] is not None:
-            result["silent"] = silent(module, status, began) if status["flows"] else []
-        findings, checked = controller_state.examine(
-            module.run_command, status, {name: dict.fromkeys(params[name]) for name in needed}, result.get("silent", ())
-        )
-        problems = finding.problems(findings)
-        chassis = {**controller_status.to_result(status), "mtu": controller_state.mtu(module.run_command, status)}
-        result.update(
-            chassis=chassis,
-            findings=[finding.to_finding(fault) for fault in findings],
-            checked=checked,
-            problems=problems,
-        )
-        return {**result, "msg": " ".join(problems)} if problems else result
-
     release = running_release(module.run_command)
-    guarded(module, work)
+    guarded(module, lambda: work(module, release, began))
 
 
 if __name__ == "__main__":

@@ -113,30 +113,29 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.tunnel_te
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
+def check_range(option: str, value: int, least: int, most: int) -> None:
+    """Refuse a number outside its range."""
+    if not least <= value <= most:
+        raise InvalidValue(f"{value} must be between {least} and {most}", option=option)
+
+
 def work(module: AnsibleModule) -> dict[str, Any]:
     """Run one step."""
     params = module.params
-    ranges = [
-        ("number", params["number"], 0, 2**32 - 1),
-        ("seconds", params["seconds"], 1, 65535),
-        *(("mtus", mtu, 68, 65000) for mtu in params["mtus"]),
-    ]
-    for option, value, least, most in ranges:
-        if not least <= value <= most:
-            raise InvalidValue(f"{value} must be between {least} and {most}", option=option)
+    check_range("number", params["number"], 0, 2**32 - 1)
+    check_range("seconds", params["seconds"], 1, 65535)
+    for mtu in params["mtus"]:
+        check_range("mtus", mtu, 68, 65000)
     if len(params["mtus"]) > SIZES:
         raise InvalidValue(f"{params['mtus']} must have at most {SIZES} values", option="mtus")
     test = TunnelTest(module.run_command, params["db"], params["number"])
-    if params["step"] == "read":
-        return {"changed": False, **test.read()}
-    return {
-        "changed": False,
-        **(
-            test.listen(params["seconds"])
-            if params["step"] == "listen"
-            else test.send(params["mtus"], params["seconds"])
-        ),
-    }
+    if params["step"] == "listen":
+        result = test.listen(params["seconds"])
+    elif params["step"] == "send":
+        result = test.send(params["mtus"], params["seconds"])
+    else:
+        result = test.read()
+    return {"changed": False, **result}
 
 
 def main() -> None:

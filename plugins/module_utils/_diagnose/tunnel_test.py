@@ -15,7 +15,8 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._base.errors import OvsdbError
@@ -23,16 +24,26 @@ from .._base.program.run import PATIENCE, Run, run_checked
 from .._deploy.ovs.tunnels import peer
 
 NEIGHBORS = 4  # on each side, in a ring of all chassis by name
-ROUNDS, BURST = 20, 5  # a round has one packet of each large size, and a burst of small ones
+ROUNDS = 20  # a round has one packet of each large size, and a burst of small ones
+BURST = 5
 SIZES = 2  # large ones
 _HELLOS = 5  # packets through every tunnel
 _ECHOES = 5  # packets that each neighbor returns
-# the last byte of the source MAC address
-_HELLO, _SMALL, _LARGE, _REQUEST, _REPLY, _STAMP, _UNCOUNTED = (0, 1, 2, 252, 253, 254, 255)
+# The kind of a packet is the last byte of its source MAC address.
+_HELLO = 0
+_SMALL = 1
+_LARGE = 2  # and the next numbers for the other sizes
+_REQUEST = 252
+_REPLY = 253
+_STAMP = 254
+_UNCOUNTED = 255
+_ETHERNET_HEADER = 14
+_GENEVE_OPTION = 8  # bytes that OVN adds, and the test packets lack
 _AT_ONCE = 200  # tunnels for one command: the kernel limits the size of a list of actions
 _TYPE = "88b5"  # an EtherType for local experiments
 _COOKIE = 0x6E6F7274 << 32  # the cookies of OVN have only 32 bits
 _STAMPED = re.compile(r"duration=([\d.]+)s,.*\breg0=(\w+),.*\bdl_dst=([\w:]+)")
+_COUNTED = re.compile(r"n_packets=(\d+),.*\bin_port=(\d+),dl_src=(?:\w\w:){5}(\w\w)")
 _OFCTL = ["ovs-ofctl", "--timeout=20", "--no-names"]
 
 
@@ -51,6 +62,30 @@ def neighbors(own: str, peers: Iterable[str]) -> set[str]:
     return {ring[(place + step) % len(ring)] for step in range(-NEIGHBORS, NEIGHBORS + 1)} - {own}
 
 
+def _read_database(run: Run, db: str) -> tuple[dict[str, str], list[Tunnel]]:
+    """Return the keys that configure ovn-controller, and the tunnels that Open vSwitch can use."""
+    command = ["ovs-vsctl", PATIENCE, f"--db={db}", "--format=json"]
+    command += ["--", "--columns=external_ids", "list", "Open_vSwitch"]
+    command += ["--", "--columns=name,external_ids", "list", "Port"]
+    command += ["--", "--columns=name,ofport,type", "list", "Interface"]
+    roots, ports, interfaces = (json.loads(line)["data"] for line in run_checked(run, command, OvsdbError).splitlines())
+    keys = {}
+    for (external_ids,) in roots:
+        keys = _map(external_ids)
+    peers = {name: peer(_map(external_ids)) for name, external_ids in ports}
+    tunnels = []
+    for name, ofport, tunnel_type in interfaces:
+        if peers.get(name) and isinstance(ofport, int) and ofport > 0:
+            tunnels.append(Tunnel(peers[name], ofport, tunnel_type))
+    return keys, tunnels
+
+
+def _map(value: list[Any]) -> dict[str, str]:
+    """Return a map in the notation of OVSDB as a dictionary."""
+    _tag, pairs = value
+    return dict(pairs)
+
+
 class TunnelTest:
     """The part of this chassis in one test.
 
@@ -58,31 +93,26 @@ class TunnelTest:
     """
 
     def __init__(self, run: Run, db: str, number: int) -> None:
-        self._run, self._number = run, number
-        tables = {"Open_vSwitch": "external_ids", "Port": "name,external_ids", "Interface": "name,ofport,type"}
-        command = ["ovs-vsctl", PATIENCE, f"--db={db}", "--format=json"]
-        command += [word for table, columns in tables.items() for word in ("--", f"--columns={columns}", "list", table)]
-        root, ports, interfaces = (
-            json.loads(line)["data"] for line in run_checked(run, command, OvsdbError).splitlines()
-        )
-        keys = {key: value for row in root for key, value in row[0][1]}
-        peers = {name: peer(dict(ids[1])) for name, ids in ports}
+        keys, self._tunnels = _read_database(run, db)
+        self._run = run
+        self._number = number
         self._bridge = keys.get("ovn-bridge", "br-int")
         self._cookie = f"cookie={_COOKIE + number:#x}"
-        self._tunnels = [
-            Tunnel(peers[name], port, kind)
-            for name, port, kind in interfaces
-            if peers.get(name) and isinstance(port, int) and port > 0
-        ]
-        chosen = neighbors(keys.get("system-id", ""), (one.peer for one in self._tunnels))
-        self._measured = [one for one in self._tunnels if one.peer in chosen]
+        chosen = neighbors(keys.get("system-id", ""), (tunnel.peer for tunnel in self._tunnels))
+        self._measured = [tunnel for tunnel in self._tunnels if tunnel.peer in chosen]
+
+    def _ofctl(self, command: str, argument: str) -> str:
+        return run_checked(self._run, [*_OFCTL, command, self._bridge, argument], OvsdbError)
 
     def _source(self, kind: int) -> str:
         return (b"\x02" + self._number.to_bytes(4, "big") + bytes([kind])).hex(":")
 
     def _stamp(self, ofport: int, seconds: int) -> str:
         """Return the action that records when a packet has come from a tunnel; with the port 0, when it has left."""
-        return f"learn(table=0,priority=1,{self._cookie},hard_timeout={seconds},reg0={ofport},dl_src={self._source(_STAMP)},NXM_OF_ETH_DST[])"
+        return (
+            f"learn(table=0,priority=1,{self._cookie},hard_timeout={seconds},"
+            f"reg0={ofport},dl_src={self._source(_STAMP)},NXM_OF_ETH_DST[])"
+        )
 
     def _send(
         self, tunnels: Sequence[Tunnel], kind: int, turn: int = 0, size: int = 60, before: Sequence[str] = ()
@@ -90,28 +120,28 @@ class TunnelTest:
         # the destination varies the path in the underlay
         frame = f"0200000000{turn:02x}{self._source(kind).replace(':', '')}{_TYPE}".ljust(2 * size, "0")
         for start in range(0, len(tunnels), _AT_ONCE):
-            actions = ",".join([*before, *(f"output:{one.ofport}" for one in tunnels[start : start + _AT_ONCE])])
-            run_checked(
-                self._run,
-                [*_OFCTL, "packet-out", self._bridge, f"in_port=LOCAL,packet={frame},actions={actions}"],
-                OvsdbError,
-            )
+            outputs = [f"output:{tunnel.ofport}" for tunnel in tunnels[start : start + _AT_ONCE]]
+            self._ofctl("packet-out", f"in_port=LOCAL,packet={frame},actions={','.join([*before, *outputs])}")
+
+    def _flows(self, seconds: int) -> Iterator[str]:
+        """Yield the flows that count, return and stamp the packets of this test."""
+        # no logical network has the key 0
+        common = f"{self._cookie},hard_timeout={seconds},priority=65535,tun_id=0,dl_type=0x{_TYPE}"
+
+        def flow(tunnel: Tunnel, kind: int, action: str) -> str:
+            return f"{common},in_port={tunnel.ofport},dl_src={self._source(kind)},actions={action}"
+
+        for tunnel in self._tunnels:
+            yield flow(tunnel, _HELLO, "drop")
+        for tunnel in self._measured:
+            for kind in range(_SMALL, _LARGE + SIZES):
+                yield flow(tunnel, kind, "drop")
+            yield flow(tunnel, _REQUEST, f"mod_dl_src:{self._source(_REPLY)},in_port")
+            yield flow(tunnel, _REPLY, self._stamp(tunnel.ofport, seconds))
 
     def listen(self, seconds: int) -> dict[str, Any]:
         """Add the flows. Open vSwitch removes them after these seconds, if the test is interrupted."""
-        actions = {(one, _HELLO): "drop" for one in self._tunnels}
-        for one in self._measured:
-            actions |= {(one, kind): "drop" for kind in range(_SMALL, _LARGE + SIZES)}
-            actions |= {
-                (one, _REQUEST): f"mod_dl_src:{self._source(_REPLY)},in_port",
-                (one, _REPLY): self._stamp(one.ofport, seconds),
-            }
-        # no logical network has the key 0
-        common = f"{self._cookie},hard_timeout={seconds},priority=65535,tun_id=0,dl_type=0x{_TYPE}"
-        flows = "\n".join(
-            f"{common},in_port={one.ofport},dl_src={self._source(kind)},actions={action}"
-            for (one, kind), action in actions.items()
-        )
+        flows = "\n".join(self._flows(seconds))
         if flows:
             run_checked(
                 lambda command: self._run(command, data=flows), [*_OFCTL, "add-flows", self._bridge, "-"], OvsdbError
@@ -128,23 +158,16 @@ class TunnelTest:
             self._send(self._tunnels, _HELLO, turn)
         for turn in range(ROUNDS):
             self._send(self._measured * BURST, _SMALL, turn)
+        geneve = [tunnel for tunnel in self._measured if tunnel.type == "geneve"]
+        others = [tunnel for tunnel in self._measured if tunnel.type != "geneve"]
         for kind, mtu in enumerate(mtus, _LARGE):
             for turn in range(ROUNDS):
-                for geneve in (True, False):  # the test packets lack OVN's Geneve option of 8 bytes
-                    self._send(
-                        [one for one in self._measured if (one.type == "geneve") == geneve],
-                        kind,
-                        turn,
-                        14 + mtu + 8 * geneve,
-                    )
-        peers = [one.peer for one in self._measured]
-        return {
-            "sent": {
-                name: {"small": peers.count(name) * ROUNDS * BURST, "large": peers.count(name) * ROUNDS}
-                for name in peers
-            },
-            "mtus": list(mtus),
-        }
+                self._send(geneve, kind, turn, _ETHERNET_HEADER + mtu + _GENEVE_OPTION)
+                self._send(others, kind, turn, _ETHERNET_HEADER + mtu)
+        sent = {}
+        for name, tunnels in Counter(tunnel.peer for tunnel in self._measured).items():
+            sent[name] = {"small": tunnels * ROUNDS * BURST, "large": tunnels * ROUNDS}
+        return {"sent": sent, "mtus": list(mtus)}
 
     def read(self) -> dict[str, Any]:
         """Return what has arrived, and remove the flows."""
@@ -152,27 +175,34 @@ class TunnelTest:
             # the first pass over the counters of the datapath may have begun before the last packet
             for dummy in range(2):
                 run_checked(self._run, ["ovs-appctl", "--timeout=20", "revalidator/wait"], OvsdbError)
-            flows = run_checked(
-                self._run, [*_OFCTL, "dump-flows", self._bridge, f"table=0,{self._cookie}/-1"], OvsdbError
-            )
+            flows = self._ofctl("dump-flows", f"table=0,{self._cookie}/-1")
         finally:
-            run_checked(self._run, [*_OFCTL, "del-flows", self._bridge, f"table=0,{self._cookie}/-1"], OvsdbError)
-        peers = {one.ofport: one.peer for one in self._tunnels}
-        counts: dict[str, dict[int, int]] = {}
-        for packets, port, kind in re.findall(r"n_packets=(\d+),.*\bin_port=(\d+),dl_src=(?:\w\w:){5}(\w\w)", flows):
-            if int(port) in peers:
-                own = counts.setdefault(peers[int(port)], {})
-                own[int(kind, 16)] = own.get(int(kind, 16), 0) + int(packets)
+            self._ofctl("del-flows", f"table=0,{self._cookie}/-1")
+        peers = {tunnel.ofport: tunnel.peer for tunnel in self._tunnels}
+        counts = _count_packets(flows, peers)
+        arrived = {}
+        for name, by_kind in counts.items():
+            if _SMALL in by_kind:  # only neighbors have this flow
+                arrived[name] = {"small": by_kind[_SMALL], "large": [by_kind[_LARGE + size] for size in range(SIZES)]}
         return {
             "counted": len(counts),
-            "silent": sorted(name for name, own in counts.items() if not any(own.values())),
-            "arrived": {
-                name: {"small": own[_SMALL], "large": [own.get(_LARGE + size, 0) for size in range(SIZES)]}
-                for name, own in counts.items()
-                if _SMALL in own
-            },
+            "silent": sorted(name for name, by_kind in counts.items() if not any(by_kind.values())),
+            "arrived": arrived,
             "round_trip_ms": _round_trips(flows, peers),
         }
+
+
+def _count_packets(flows: str, peers: Mapping[int, str]) -> dict[str, Counter[int]]:
+    """Return how many packets of each kind have arrived from each peer.
+
+    :param peers: by OpenFlow port.
+    """
+    counts: dict[str, Counter[int]] = {}
+    for packets, port, kind in _COUNTED.findall(flows):
+        if int(port) in peers:
+            by_kind = counts.setdefault(peers[int(port)], Counter())
+            by_kind[int(kind, 16)] += int(packets)
+    return counts
 
 
 def _round_trips(flows: str, peers: Mapping[int, str]) -> dict[str, int]:
@@ -185,4 +215,4 @@ def _round_trips(flows: str, peers: Mapping[int, str]) -> dict[str, int]:
     for (port, packet), age in ages.items():
         if port in peers and (0, packet) in ages:
             times.setdefault(peers[port], []).append(ages[0, packet] - age)
-    return {name: max(round(1000 * min(own)), 0) for name, own in times.items()}
+    return {name: max(round(1000 * min(seconds)), 0) for name, seconds in times.items()}

@@ -15,7 +15,7 @@
       ansible.builtin.assert:
         that:
           - __ovn_controller_info.problems | default([]) | length == 1
-          - __ovn_controller_info.problems[0] is search('ovn-sbctl --no-leader-only set Chassis')
+          - __ovn_controller_info.chassis.wrong_hostname
           - groups['ovn_central'] | default([]) | length > 0
         fail_msg: "{{ __ovn_controller_info.msg }}"
         quiet: true

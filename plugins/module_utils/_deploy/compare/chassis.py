@@ -15,7 +15,7 @@ from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import Run
 from ..chassis import bridge_ports, bridges, controller_config, controller_options, ct_zone_range, offload, uplinks
 from ..difference import Difference, DifferenceKind
-from ..faults import controller_state, uplink_findings
+from ..faults import controller_state, examination, uplink_findings
 from ..ovs import interfaces, snapshot
 from ..ovs.host import open_vswitch, running_version
 
@@ -73,11 +73,11 @@ def compare(
             offload_change = offload.plan(params["settings"], _other_config(client))
         differences += offload_change.differences()
         warnings += offload.warnings(params["settings"], offload_change)
-        status = controller_state.read(run, params, tls, version.rpartition(".")[0])
-        for problem in controller_state.problems(status):
+        state = controller_state.read(run, params, tls)
+        for problem in examination.problems(state):
             differences.append(Difference(DifferenceKind.FAULT, "ovn-controller", problem))
         warnings += controller_config.overrides(
-            controller_options.desired(wanted, wanted["system_id"]), status["external_ids"]
+            controller_options.desired(wanted, wanted["system_id"]), state.local.external_ids
         )
     except Conflict as e:
         problems.append(e.message)

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 from ..._base.program.run import PATIENCE, Run
 from ..._ovn.fault import Code, Fault, Stops
-from ..ovs.conntrack import fill
-from ..ovs.controller_status import Status, integration_bridge
+from ..ovs.conntrack import fill, is_zone_of_port
+from ..ovs.controller_status import LocalStatus, integration_bridge
 from ..ovs.finding import Results
 
 _ZONE = re.compile(r"^zone=(\d+),limit=(\d+),count=(\d+)", re.MULTILINE)
@@ -19,67 +19,56 @@ _NAME = re.compile(r"^ct-zone-(.*)=(\d+)$", re.MULTILINE)
 _FULL = 0.99
 
 
-def check(run: Run, status: Status) -> Results:
+def check(run: Run, local: LocalStatus) -> Results:
     """Yield the limits that are reached, or that none is."""
-    is_userspace = status["datapath"] == "netdev"
+    is_userspace = local.datapath == "netdev"
+    datapath = "netdev@ovs-netdev" if is_userspace else "system@ovs-system"
     table = fill(run, is_userspace)
-    found = [
-        *_zones(
-            run,
-            "netdev@ovs-netdev" if is_userspace else "system@ovs-system",
-            integration_bridge(status["external_ids"]),
-        )
-    ]
-    if table and table["count"] >= _FULL * table["limit"] > 0:
-        text = (
-            "The connection tracking table is full, so new connections through stateful ACLs, "
-            "NAT and load balancers can fail."
-        )
-        larger = "ovs-appctl dpctl/ct-set-maxconns" if is_userspace else "sysctl net.netfilter.nf_conntrack_max"
-        remedy = (
-            f"Raise the limit with {larger}, or find the workload with the most connections: "
-            "northbound.ovn.conntrack_info."
-        )
-        found.insert(
-            0,
-            Fault(
-                Code.CONNTRACK_FULL,
-                text,
-                f"It has {table['count']} of {table['limit']} entries.",
-                remedy,
-                stops=Stops.SOME,
-            ),
-        )
-    yield from found
-    if table and table["limit"] and not found:
+    faults = []
+    if table and _is_full(table["count"], table["limit"]):
+        faults.append(_full_table(table["count"], table["limit"], is_userspace))
+    faults += _full_zones(run, datapath, integration_bridge(local.external_ids))
+    yield from faults
+    if table and table["limit"] and not faults:
         yield "connection tracking"
 
 
-def _zones(run: Run, datapath: str, bridge: str) -> Iterator[Fault]:
+def _is_full(count: int, limit: int) -> bool:
+    return limit > 0 and count >= _FULL * limit
+
+
+def _full_table(count: int, limit: int, is_userspace: bool) -> Fault:
+    text = (
+        "The connection tracking table is full, so new connections through stateful ACLs, "
+        "NAT and load balancers can fail."
+    )
+    command = "ovs-appctl dpctl/ct-set-maxconns" if is_userspace else "sysctl net.netfilter.nf_conntrack_max"
+    remedy = (
+        f"Raise the limit with {command}, or find the workload with the most connections: "
+        "northbound.ovn.conntrack_info."
+    )
+    return Fault(Code.CONNTRACK_FULL, text, f"It has {count} of {limit} entries.", remedy, stops=Stops.SOME)
+
+
+def _full_zones(run: Run, datapath: str, bridge: str) -> Iterator[Fault]:
     """Yield the ports, switches and routers whose zones are full."""
-    command = ["ovs-appctl", PATIENCE, "dpctl/ct-get-limits", datapath]
-    limits = run(command)[1]
-    if not re.search(r"limit=[1-9]", limits):
+    get_limits = ["ovs-appctl", PATIENCE, "dpctl/ct-get-limits", datapath]
+    if not re.search(r"limit=[1-9]", run(get_limits)[1]):
         return
-    names = {
-        number: name
-        for name, number in _NAME.findall(run(["ovs-vsctl", PATIENCE, "--", "br-get-external-id", bridge])[1])
-    }
-    # now also those with the default limit
-    for number, most, used in _ZONE.findall(run([*command, f"zone={','.join(names)}"])[1]) if names else ():
-        if int(used) >= _FULL * int(most) > 0:
-            name = names[number]
-            text = f"The connection tracking zone of {name} is full, so its new connections fail."
-            remedy = (
-                "Raise ct-zone-limit of the port, switch or router. If it has none, run: "
-                f"ovs-appctl dpctl/ct-set-limits zone={number},limit=NUMBER"
-            )
-            port = None if name.endswith(("_dnat", "_snat")) else name
-            yield Fault(
-                Code.CONNTRACK_FULL,
-                text,
-                f"Zone {number} has {used} of {most} entries.",
-                remedy,
-                stops=Stops.SOME,
-                port=port,
-            )
+    bridge_ids = run(["ovs-vsctl", PATIENCE, "--", "br-get-external-id", bridge])[1]
+    names = {zone: name for name, zone in _NAME.findall(bridge_ids)}
+    if not names:
+        return
+    limits = run([*get_limits, f"zone={','.join(names)}"])[1]  # now also of the zones with the default limit
+    for zone, limit, count in _ZONE.findall(limits):
+        if not _is_full(int(count), int(limit)):
+            continue
+        name = names[zone]
+        text = f"The connection tracking zone of {name} is full, so its new connections fail."
+        seen = f"Zone {zone} has {count} of {limit} entries."
+        remedy = (
+            "Raise ct-zone-limit of the port, switch or router. If it has none, run: "
+            f"ovs-appctl dpctl/ct-set-limits zone={zone},limit=NUMBER"
+        )
+        port = name if is_zone_of_port(name) else None
+        yield Fault(Code.CONNTRACK_FULL, text, seen, remedy, stops=Stops.SOME, port=port)

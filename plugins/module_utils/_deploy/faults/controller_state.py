@@ -1,203 +1,217 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read what the databases and the daemons of this host say about its chassis, and find its faults."""
+"""Read what the databases and the daemons of this host say about its chassis."""
 
 from __future__ import annotations
 
-import json
+import errno
+import os
 import re
 import time
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from contextlib import closing
-from typing import Any
+from dataclasses import dataclass
+from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import ConnectFailed, InvalidValue, Timeout, TlsFailed
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import PATIENCE, Run
-from ..._ovn import mtu as _mtu
-from ..._ovn.fault import Code, Fault
-from ..ovs import controller_status, finding, liveness, tunnels
-from ..ovs.controller_status import Status, number
+from ..._ovn.mtu import limits
+from ..ovs import liveness, tunnels
+from ..ovs.controller_status import (
+    LocalStatus,
+    Registration,
+    configured_encaps,
+    integration_bridge,
+    is_installed,
+    local_status,
+    read_registration,
+    southbound_remotes,
+)
 from ..ovs.host import open_vswitch
-from . import conntrack_limits, daemon_findings, interface_findings, openflow_settings, port_moves, uplink_findings
+from ..ovs.liveness import DaemonReply
 
-_CERTIFICATE = re.compile(r"\[SSL: \w*(?:CERTIFICATE|UNKNOWN_CA|DECRYPT_ERROR)\w*\] [^(;]*[^(; ]")
+# in the words of OpenSSL
+_CERTIFICATE_ALERT = re.compile(r"\[SSL: \w*(?:CERTIFICATE|UNKNOWN_CA|DECRYPT_ERROR)\w*\] [^(;]*[^(; ]")
 
 
-def read(run: Run, params: Mapping[str, Any], tls: Tls | None, release: str) -> Status:
-    """Return the state of the chassis. A daemon that does not reply is part of the state.
+class BridgeFlows(NamedTuple):
+    """The flows of the integration bridge.
 
-    :param release: the OVN release on this host.
+    :param error: why they cannot be read.
+    :param ports_without: the number of tunnels and workloads without a flow, if that is most of them.
     """
-    status: Status = {"external_ids": {}, "bridges": [], "interfaces": [], "ssl": [], "release": release}
 
-    def database(seconds: int) -> liveness.DaemonReply:
+    total: int = 0
+    error: str = ""
+    ports_without: int = 0
+
+
+class SouthboundAccess(NamedTuple):
+    """The outcome of a new connection to the Southbound.
+
+    :param registration: only if ovn-controller is connected too.
+    :param refused: whether a certificate is the reason of the error.
+    """
+
+    registration: Optional[Registration] = None
+    error: str = ""
+    refused: bool = False
+
+
+@dataclass(frozen=True)
+class ControllerState:
+    """The state of a chassis. A daemon that does not reply is part of it.
+
+    :param vswitchd: the reply to `memory/show`.
+    :param controller: the reply to `connection-status`.
+    """
+
+    local: LocalStatus
+    ovsdb: DaemonReply
+    vswitchd: DaemonReply
+    controller: DaemonReply
+    paused: bool
+    flows: BridgeFlows
+    southbound: SouthboundAccess
+
+    @property
+    def is_connected(self) -> bool:
+        """Whether ovn-controller reports a connection to the Southbound."""
+        return _is_connected(self.controller)
+
+    @property
+    def knows_interfaces(self) -> bool:
+        """Whether the state of the interfaces is known: ovs-vswitchd writes it to the database."""
+        return not self.vswitchd.fault and not self.ovsdb.fault
+
+    @property
+    def openflow_connections(self) -> int:
+        """The number of OpenFlow connections of Open vSwitch."""
+        return _number_after("ofconns:", self.vswitchd.text)
+
+
+def read(run: Run, params: Mapping[str, Any], tls: Tls | None) -> ControllerState:
+    """Ask the daemons of this host, and the Southbound."""
+    ovsdb, local = _ask_ovsdb(params)
+    vswitchd = liveness.control(run, "ovs-vswitchd", "memory/show")
+    controller = liveness.control(run, "ovn-controller", "connection-status")
+    paused = not controller.fault and liveness.control(run, "ovn-controller", "debug/status").text == "paused"
+    flows = BridgeFlows() if vswitchd.fault else _read_flows(run, local)
+    southbound = _try_southbound(local, controller, params["timeout"], tls)
+    return ControllerState(local, ovsdb, vswitchd, controller, paused, flows, southbound)
+
+
+def _is_connected(controller: DaemonReply) -> bool:
+    return not controller.fault and controller.text == "connected"
+
+
+def _number_after(label: str, output: str) -> int:
+    """Return the number after a label in the output of a tool, or 0 if the label is missing."""
+    match = re.search(rf"{re.escape(label)}(\d+)", output)
+    return int(match[1]) if match else 0
+
+
+def _ask_ovsdb(params: Mapping[str, Any]) -> tuple[DaemonReply, LocalStatus]:
+    """Return whether the ovsdb-server of Open vSwitch replies, and what it contains."""
+    local = LocalStatus()
+
+    def question(seconds: int) -> DaemonReply:
+        nonlocal local
         try:
             with open_vswitch({**params, "timeout": seconds}) as client:
                 client.select(Select("Open_vSwitch", (), ("cur_cfg",)))  # all interfaces may take longer
                 client.deadline = time.monotonic() + params["timeout"]
-                status.update(controller_status.local_status(client))
+                local = local_status(client)
         except (ConnectFailed, Timeout) as e:
-            if e.details == "Permission denied":
+            if e.details == os.strerror(errno.EACCES):
                 raise
-            return liveness.DaemonReply(liveness.STOPPED, e.message.partition(";")[0])
-        return liveness.DaemonReply("", "")
+            return DaemonReply(liveness.STOPPED, e.message.partition(";")[0])
+        return DaemonReply("", "")
 
-    ovsdb = liveness.ask(f"{liveness.directory('ovsdb-server')}/ovsdb-server.pid", database)
-    vswitchd, controller = (
-        liveness.control(run, "ovs-vswitchd", "memory/show"),
-        liveness.control(run, "ovn-controller", "connection-status"),
-    )
-    status["daemons"] = {"ovsdb-server": ovsdb, "ovs-vswitchd": vswitchd, "ovn-controller": controller}
-    status["connection"] = (
-        f"ovn-controller does not respond: {controller.text}" if controller.fault else controller.text
-    )
-    status["paused"] = not controller.fault and liveness.control(run, "ovn-controller", "debug/status").text == "paused"
-    status.update(controllers=number("ofconns:", vswitchd.text), flows=0, bridge_error="", without_flows=0)
-    if not vswitchd.fault:
-        status.update(_flows(run, status))
-    return {**status, **_southbound(status, params, tls)}
+    reply = liveness.ask(f"{liveness.directory('ovsdb-server')}/ovsdb-server.pid", question)
+    return reply, local
 
 
-def _flows(run: Run, status: Status) -> Status:
-    """Count the flows, and the ports without one in table 0, where all packets begin.
-
-    New ports can lack theirs for a moment.
-    """
-    bridge = controller_status.integration_bridge(status["external_ids"])
-    code, total, error = run(["ovs-ofctl", PATIENCE, "dump-aggregate", bridge])
+def _read_flows(run: Run, local: LocalStatus) -> BridgeFlows:
+    """Count the flows, and the ports without one in table 0, where all packets begin."""
+    bridge = integration_bridge(local.external_ids)
+    code, aggregate, error = run(["ovs-ofctl", PATIENCE, "dump-aggregate", bridge])
     if code:
-        return {"bridge_error": error.strip().rpartition("\n")[2] or "ovs-ofctl got no reply"}
-    own = [one for one in status["interfaces"] if one["bridge"] == bridge and (one["ofport"] or 0) > 0]
-    ports = {
-        one["ofport"] for one in own if tunnels.peer(one["port"]) or one["external_ids"].get("ovn-installed") == "true"
-    }
-    flows, missing = number("flow_count=", total), 0
-    for pause in (0, 1) if flows and ports else ():
-        time.sleep(pause)  # before the second look, so that ovn-controller can install the flows of new ports
-        code, first, _err = run(["ovs-ofctl", PATIENCE, "--no-names", "--no-stats", "dump-flows", bridge, "table=0"])
-        missing = len(ports - {int(port) for port in re.findall(r"\bin_port=(\d+)\S* actions=(?!drop)", first)})
-        if code or 2 * missing <= len(ports):
-            return {"flows": flows}
-    return {"flows": flows, "without_flows": missing}
+        return BridgeFlows(error=error.strip().rpartition("\n")[2] or "ovs-ofctl got no reply")
+    total = _number_after("flow_count=", aggregate)
+    ports = _ports_that_need_flows(local, bridge)
+    if not total or not ports:
+        return BridgeFlows(total)
+    without_flows = _count_ports_without_flows(run, bridge, ports)
+    if without_flows:
+        time.sleep(1)  # so that ovn-controller can install the flows of new ports
+        without_flows = _count_ports_without_flows(run, bridge, ports)
+    return BridgeFlows(total, ports_without=without_flows)
 
 
-def _southbound(status: Status, params: Mapping[str, Any], tls: Tls | None) -> Status:
-    """Return the rows of this chassis. If ovn-controller is not connected, a short attempt shows the reason."""
-    keys, connected = status["external_ids"], status["connection"] == "connected"
-    found: Status = {"encaps_by_ip": [], "southbound_error": "", "refused": False}
-    remotes = controller_status.southbound_remotes(keys)
-    if not remotes or status["daemons"]["ovn-controller"].fault:
-        return found
+def _ports_that_need_flows(local: LocalStatus, bridge: str) -> set[int]:
+    """Return the OpenFlow ports of the tunnels and of the connected workloads."""
+    ports = set()
+    for interface in local.interfaces:
+        is_usable = interface["bridge"] == bridge and (interface["ofport"] or 0) > 0
+        if is_usable and (tunnels.peer(interface["port"]) or is_installed(interface)):
+            ports.add(interface["ofport"])
+    return ports
+
+
+def _count_ports_without_flows(run: Run, bridge: str, ports: set[int]) -> int:
+    """Return how many ports have no flow in table 0; 0 unless that is most of them."""
+    code, flows, _error = run(["ovs-ofctl", PATIENCE, "--no-names", "--no-stats", "dump-flows", bridge, "table=0"])
+    if code:
+        return 0
+    with_flows = {int(port) for port in re.findall(r"\bin_port=(\d+)\S* actions=(?!drop)", flows)}
+    missing = len(ports - with_flows)
+    return missing if 2 * missing > len(ports) else 0
+
+
+def _try_southbound(local: LocalStatus, controller: DaemonReply, timeout: int, tls: Tls | None) -> SouthboundAccess:
+    """Read the rows of this chassis. If ovn-controller is not connected, a short attempt shows the reason."""
+    remotes = southbound_remotes(local.external_ids)
+    if not remotes or controller.fault:
+        return SouthboundAccess()
+    is_connected = _is_connected(controller)
+    seconds = min(timeout, 10 if is_connected else liveness.SHORT)
     try:
-        with closing(
-            Client(
-                "OVN_Southbound",
-                remotes,
-                tls,
-                min(params["timeout"], 10 if connected else liveness.SHORT),
-                leader_only=False,
-            )
-        ) as client:
-            rows = controller_status.southbound_status(client, keys)
-        return {**found, **rows} if connected else found
+        with closing(Client("OVN_Southbound", remotes, tls, seconds, leader_only=False)) as client:
+            registration = read_registration(client, local.external_ids)
     except InvalidValue:
-        if connected:
+        if is_connected:
             raise
-        return found
+        return SouthboundAccess()
     except (ConnectFailed, Timeout) as e:
-        alert = _CERTIFICATE.search(e.message)
-        bad_file = isinstance(e, TlsFailed) and not e.remote
-        return {
-            **found,
-            "southbound_error": alert[0] if alert else e.message.removeprefix("remotes: "),
-            "refused": bool(alert or bad_file),
-        }
+        return _failed_access(e)
+    return SouthboundAccess(registration if is_connected else None)
 
 
-def _underlay(run: Run, status: Status) -> Status:
-    """Return the tunnel addresses if the host has none of them, and the interfaces of the underlay if none works."""
-    ips = {encap["ip"] for encap in controller_status.configured_encaps(status["external_ids"])}
-    links = json.loads(run(["ip", "-json", "address", "show"])[1] or "[]")
-    own = [link for link in links if link and any(entry.get("local") in ips for entry in link.get("addr_info", []))]
-    down = []
-    for link in own:  # with the userspace datapath, a bridge has the address
-        wires = [
-            one
-            for one in status["interfaces"]
-            if one["bridge"] == link["ifname"] and one["type"] not in ("internal", "patch")
-        ]
-        if "UP" not in link["flags"] or "NO-CARRIER" in link["flags"]:
-            down.append(link["ifname"])
-        elif wires and all("down" in (one["admin_state"], one["link_state"]) for one in wires):
-            down.append(wires[0]["name"])
+def _failed_access(error: ConnectFailed | Timeout) -> SouthboundAccess:
+    alert = _CERTIFICATE_ALERT.search(error.message)
+    if alert:
+        return SouthboundAccess(error=alert[0], refused=True)
+    has_bad_file = isinstance(error, TlsFailed) and not error.remote
+    # The module has no option `remotes`: the addresses are those of ovn-remote.
+    text = error.explanation if error.option == "remotes" else error.message
+    return SouthboundAccess(error=text, refused=has_bad_file)
+
+
+def mtu(run: Run, local: LocalStatus) -> dict[str, Any] | None:
+    """Return the MTU of the underlay and of workloads; `None` if no interface has a tunnel address."""
+    encaps = configured_encaps(local.external_ids)
+    _code, addresses, _error = run(["ip", "-json", "address", "show"])
+    types = [encap.type for encap in encaps]
+    possible = limits(addresses, types, {encap.ip for encap in encaps}, tunnels.encrypted(local.interfaces))
+    if possible is None:
+        return None
+    actual = {interface["name"]: interface["mtu"] for interface in local.workloads if interface["mtu"]}
     return {
-        "missing_addresses": sorted(ips) if links and not own else [],
-        "underlay_down": down if len(down) == len(own) else [],
-    }
-
-
-def _connected(status: Status) -> dict[str, bool]:
-    """Return the logical ports that have an interface here, and whether ovn-controller has connected one of them."""
-    ids = [one["external_ids"] for one in status["interfaces"] if "iface-id" in one["external_ids"]]
-    connected = {one["iface-id"] for one in ids if one.get("ovn-installed") == "true"}
-    return {one["iface-id"]: one["iface-id"] in connected for one in ids}
-
-
-def _forwards(status: Status) -> bool:
-    """Return whether the state of the interfaces is known: ovs-vswitchd writes it to the database."""
-    return not (status["daemons"]["ovs-vswitchd"].fault or status["daemons"]["ovsdb-server"].fault)
-
-
-def problems(status: Status) -> list[str]:
-    """Return the faults of the daemons and of the configuration as texts."""
-    results = [*daemon_findings.check(status), *(interface_findings.networks(status, ()) if _forwards(status) else ())]
-    return finding.problems(one for one in results if isinstance(one, Fault))
-
-
-def examine(
-    run: Run, status: Status, needed: Mapping[str, Collection[str]], silent: Collection[str]
-) -> tuple[list[Fault], list[str]]:
-    """Return all faults, and what was checked and is fine.
-
-    Adds the state of the underlay and the physical bridges to `status`.
-
-    :param needed: the `ports`, `peers` and `networks` that a packet needs.
-    :param silent: the chassis whose test packets did not arrive.
-    """
-    status.update(_underlay(run, status))
-    results = list(daemon_findings.check(status))
-    if _forwards(status):
-        updated = "Southbound connection" in results  # otherwise a missing tunnel only follows from that
-        results += [
-            one
-            for one in interface_findings.tunnels(status, needed["peers"], silent)
-            if updated or getattr(one, "code", None) is not Code.NO_TUNNEL
-        ]
-        results += interface_findings.networks(status, needed["networks"])
-        results += uplink_findings.check(run, status, needed["networks"])
-        results += interface_findings.workloads(status, needed["ports"])
-        results += openflow_settings.blocked_ports(run, status)
-        results += openflow_settings.physical_flows(run, status)
-        results += port_moves.check(_connected(status))
-        results += conntrack_limits.check(run, status)
-    return [one for one in results if isinstance(one, Fault)], list(
-        dict.fromkeys(one for one in results if isinstance(one, str))
-    )
-
-
-def mtu(run: Run, status: Mapping[str, Any]) -> dict[str, Any] | None:
-    """Return the MTU of the underlay and of workloads."""
-    encaps = controller_status.configured_encaps(status["external_ids"])
-    _rc, addresses, _err = run(["ip", "-json", "address", "show"])
-    ips = {encap["ip"] for encap in encaps}
-    found = _mtu.limits(addresses, [encap["type"] for encap in encaps], ips, tunnels.encrypted(status["interfaces"]))
-    workloads = [one for one in status["interfaces"] if "iface-id" in one["external_ids"] and one["mtu"]]
-    largest = max((one["mtu"] for one in workloads), default=None)
-    return found and {
-        **found,
-        "largest": largest,
-        "too_large": sorted(one["name"] for one in workloads if one["mtu"] > found["workloads"]),
+        **possible,
+        "largest": max(actual.values(), default=None),
+        "too_large": sorted(name for name, size in actual.items() if size > possible["workloads"]),
     }

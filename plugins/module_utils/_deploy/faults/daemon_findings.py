@@ -5,39 +5,49 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._ovn.fault import Code, Fault, Stops
 from ..ovs import liveness
-from ..ovs.controller_status import Status, configured_encaps, integration_bridge
+from ..ovs.controller_status import Registration, configured_encaps, configured_hostname, integration_bridge
 from ..ovs.finding import DEPLOY, Results
+from .controller_state import ControllerState
 
-FLOWS = "flows of OVN"  # among what was checked: the chassis forwards packets
 _LOG = "/var/log/ovn/ovn-controller.log"
 _NEW_CERTIFICATE = (
     f"Run {DEPLOY}, which replaces a wrong or expired certificate. If the certificate is valid, check the clocks."
 )
+_OWN_ADDRESS = (
+    "Give each host its own tunnel address. If the other chassis is gone, "
+    "run the playbook northbound.ovn.remove_chassis."
+)
 
 
-def silent(name: str, fault: str, unit: str = "") -> tuple[str, str]:
-    """Return what is wrong with a daemon that does not reply, and the remedy."""
+class Silence(NamedTuple):
+    """What is wrong with a daemon that does not reply, and the remedy, both without a period."""
+
+    text: str
+    remedy: str
+
+
+def describe_silence(name: str, fault: str, unit: str = "") -> Silence:
+    """Describe a fault of `liveness`.
+
+    :param unit: that of systemd, if it does not have the name of the daemon.
+    """
     unit = unit or name
-    return {
-        liveness.STOPPED: (f"{name} is not running", f"Start it: systemctl start {unit}"),
-        liveness.SUSPENDED: (f"{name} is frozen", f"Let it continue: systemctl kill --signal=CONT {unit}"),
-        liveness.FROZEN: (
-            f"{name} is frozen",
-            (
-                f"If systemd has frozen its unit, run systemctl thaw {unit}. Otherwise restart it: "
-                f"systemctl restart {unit}"
-            ),
-        ),
-        liveness.BUSY: (
-            f"{name} is too busy to respond",
-            f"Check the CPU load and its log. If it does not recover, restart it: systemctl restart {unit}",
-        ),
-    }[fault]
+    restart = f"restart it: systemctl restart {unit}"
+    if fault == liveness.STOPPED:
+        return Silence(f"{name} is not running", f"Start it: systemctl start {unit}")
+    if fault == liveness.SUSPENDED:
+        return Silence(f"{name} is frozen", f"Let it continue: systemctl kill --signal=CONT {unit}")
+    if fault == liveness.FROZEN:
+        remedy = f"If systemd has frozen its unit, run systemctl thaw {unit}. Otherwise {restart}"
+        return Silence(f"{name} is frozen", remedy)
+    remedy = f"Check the CPU load and its log. If it does not recover, {restart}"
+    return Silence(f"{name} is too busy to respond", remedy)
 
 
 def lacks_southbound(fault: Fault, connection: Optional[str]) -> bool:
@@ -50,203 +60,224 @@ def lacks_southbound(fault: Fault, connection: Optional[str]) -> bool:
     return fault.code in (Code.CERTIFICATE_REFUSED, Code.SOUTHBOUND_SILENT)
 
 
-def check(status: Status) -> Results:
+def forwards_packets(state: ControllerState) -> bool:
+    """Return whether Open vSwitch runs, and has the flows of OVN."""
+    return state.knows_interfaces and not _fault_of_flows(state)
+
+
+def receives_changes(state: ControllerState) -> bool:
+    """Return whether ovn-controller follows the Southbound."""
+    return not state.ovsdb.fault and not _fault_of_controller(state)
+
+
+def check(state: ControllerState) -> Results:
     """Yield the faults, the most fundamental first, and what is fine."""
-    vswitchd, ovsdb, controller = (
-        status["daemons"][name] for name in ("ovs-vswitchd", "ovsdb-server", "ovn-controller")
-    )
-    if vswitchd.fault:
-        text, remedy = silent("ovs-vswitchd", vswitchd.fault)
-        yield Fault(
-            Code.VSWITCHD_OFF,
-            f"{text}, so the chassis forwards no new connections.",
-            vswitchd.text,
-            remedy,
-            stops=Stops.PACKETS,
-        )
-    else:
-        yield "ovs-vswitchd"
-    if ovsdb.fault and not ovsdb.fault == vswitchd.fault == liveness.STOPPED:  # the unit of ovs-vswitchd starts both
-        text, remedy = silent("The ovsdb-server of Open vSwitch", ovsdb.fault, "ovsdb-server")
-        yield Fault(
-            Code.OVSDB_OFF,
-            f"{text}, so the chassis cannot connect new workloads.",
-            ovsdb.text,
-            remedy,
-            stops=Stops.CHANGES,
-        )
-    off = _controller(status) if controller.fault or not ovsdb.fault else None
-    lost = None if vswitchd.fault or ovsdb.fault else _flows(status)
-    if off and lost:
-        yield replace(off, seen=f"{off.seen} {lost.seen}", stops=Stops.PACKETS)
-    else:
-        yield from filter(None, (lost, off))
-    if not (vswitchd.fault or ovsdb.fault or lost):
-        yield FLOWS
-    if not (ovsdb.fault or off):
+    yield from _check_open_vswitch(state)
+    of_controller = _fault_of_controller(state)
+    of_flows = _fault_of_flows(state)
+    if of_controller and of_flows:  # the flows are missing because of ovn-controller
+        yield replace(of_controller, seen=f"{of_controller.seen} {of_flows.seen}", stops=Stops.PACKETS)
+    elif of_controller:
+        yield of_controller
+    elif of_flows:
+        yield of_flows
+    if forwards_packets(state):
+        yield "flows of OVN"
+    if receives_changes(state):
         yield "Southbound connection"
 
 
-def _flows(status: Status) -> Optional[Fault]:
-    bridge = integration_bridge(status["external_ids"])
+def _check_open_vswitch(state: ControllerState) -> Results:
+    if state.vswitchd.fault:
+        silence = describe_silence("ovs-vswitchd", state.vswitchd.fault)
+        text = f"{silence.text}, so the chassis forwards no new connections."
+        yield Fault(Code.VSWITCHD_OFF, text, state.vswitchd.text, silence.remedy, stops=Stops.PACKETS)
+    else:
+        yield "ovs-vswitchd"
+    are_both_stopped = state.ovsdb.fault == state.vswitchd.fault == liveness.STOPPED
+    if state.ovsdb.fault and not are_both_stopped:  # the unit of ovs-vswitchd starts both
+        silence = describe_silence("The ovsdb-server of Open vSwitch", state.ovsdb.fault, "ovsdb-server")
+        text = f"{silence.text}, so the chassis cannot connect new workloads."
+        yield Fault(Code.OVSDB_OFF, text, state.ovsdb.text, silence.remedy, stops=Stops.CHANGES)
+
+
+def _fault_of_flows(state: ControllerState) -> Optional[Fault]:
+    if not state.knows_interfaces:
+        return None
+    bridge = integration_bridge(state.local.external_ids)
     restart = "Restart ovn-controller, which installs all flows again: systemctl restart ovn-controller"
-    if status["bridge_error"]:
+    if state.flows.error:
+        text = f"Open vSwitch does not run the bridge {bridge}."
         remedy = (
             f"Read the reason in /var/log/openvswitch/ovs-vswitchd.log, and check the datapath type. Then run {DEPLOY}."
         )
-        return Fault(
-            Code.NO_FLOWS,
-            f"Open vSwitch does not run the bridge {bridge}.",
-            f"{status['bridge_error']}.",
-            remedy,
-            stops=Stops.PACKETS,
-        )
+        return Fault(Code.NO_FLOWS, text, f"{state.flows.error}.", remedy, stops=Stops.PACKETS)
     # the key only acts from the start of the daemon
-    if status["restore_wait"] and "revalidators:" not in status["daemons"]["ovs-vswitchd"].text:
+    if state.local.restore_wait and "revalidators:" not in state.vswitchd.text:
         text = "ovs-vswitchd waits for its flows to be restored, so the chassis forwards no new connections."
+        seen = "It has started with other_config:flow-restore-wait."
         remedy = "Unless a restart is in progress, run: ovs-vsctl remove Open_vSwitch . other_config flow-restore-wait"
-        return Fault(
-            Code.VSWITCHD_OFF, text, "It has started with other_config:flow-restore-wait.", remedy, stops=Stops.PACKETS
-        )
-    if not status["flows"]:
-        return Fault(
-            Code.NO_FLOWS,
-            f"Bridge {bridge} has no flows, so it drops all packets.",
-            "Open vSwitch counts 0 flows.",
-            restart,
-            stops=Stops.PACKETS,
-        )
-    if status["without_flows"]:
-        seen = f"Table 0 has no flow for {status['without_flows']} of its tunnels and workloads."
-        return Fault(
-            Code.NO_FLOWS, f"Bridge {bridge} has lost flows, so it drops packets.", seen, restart, stops=Stops.PACKETS
-        )
-    if not status["controllers"] and status["connection"] == "connected":
-        return Fault(
-            Code.NO_FLOWS,
-            f"ovn-controller does not update the flows of {bridge}.",
-            "Open vSwitch has no OpenFlow connection.",
-            restart,
-            stops=Stops.CHANGES,
-        )
+        return Fault(Code.VSWITCHD_OFF, text, seen, remedy, stops=Stops.PACKETS)
+    if not state.flows.total:
+        text = f"Bridge {bridge} has no flows, so it drops all packets."
+        return Fault(Code.NO_FLOWS, text, "Open vSwitch counts 0 flows.", restart, stops=Stops.PACKETS)
+    if state.flows.ports_without:
+        text = f"Bridge {bridge} has lost flows, so it drops packets."
+        seen = f"Table 0 has no flow for {state.flows.ports_without} of its tunnels and workloads."
+        return Fault(Code.NO_FLOWS, text, seen, restart, stops=Stops.PACKETS)
+    if state.is_connected and not state.openflow_connections:
+        text = f"ovn-controller does not update the flows of {bridge}."
+        return Fault(Code.NO_FLOWS, text, "Open vSwitch has no OpenFlow connection.", restart, stops=Stops.CHANGES)
     return None
 
 
-def _off(text: str, seen: str, remedy: str) -> Fault:
+def _controller_off(text: str, seen: str, remedy: str) -> Fault:
     return Fault(Code.CONTROLLER_OFF, text, seen, remedy, stops=Stops.CHANGES)
 
 
-def _controller(status: Status) -> Optional[Fault]:
-    answer, error = status["daemons"]["ovn-controller"], status["southbound_error"]
-    if answer.fault:
-        text, remedy = silent("ovn-controller", answer.fault)
-        return _off(f"{text}, so the chassis receives no changes.", answer.text, remedy)
-    registration = _registration(status) if "registered" in status else None
-    if status["paused"] and not registration:
-        return _off(
-            "ovn-controller is paused, so the chassis receives no changes.",
-            "Its debug/status is paused.",
-            "Run: ovn-appctl -t ovn-controller debug/resume",
-        )
-    if status["connection"] != "connected":
-        return _disconnected(status)
-    if status["refused"]:
+def _fault_of_controller(state: ControllerState) -> Optional[Fault]:
+    southbound = state.southbound
+    if state.controller.fault:
+        silence = describe_silence("ovn-controller", state.controller.fault)
+        text = f"{silence.text}, so the chassis receives no changes."
+        return _controller_off(text, state.controller.text, silence.remedy)
+    if state.ovsdb.fault:  # its configuration is unknown
+        return None
+    if southbound.registration and (fault := _fault_of_registration(state.local.external_ids, southbound.registration)):
+        return fault
+    if state.paused:
+        text = "ovn-controller is paused, so the chassis receives no changes."
+        return _controller_off(text, "Its debug/status is paused.", "Run: ovn-appctl -t ovn-controller debug/resume")
+    if not state.is_connected:
+        return _disconnected(state)
+    if southbound.refused:
         text = (
             "TLS with the Southbound fails because of a certificate, "
             "so ovn-controller cannot connect again when its connection ends."
         )
-        return Fault(Code.CERTIFICATE_REFUSED, text, f"{error}.", _NEW_CERTIFICATE, stops=Stops.CHANGES)
-    if error:
+        return Fault(Code.CERTIFICATE_REFUSED, text, f"{southbound.error}.", _NEW_CERTIFICATE, stops=Stops.CHANGES)
+    if southbound.error:
         text = "The Southbound does not answer this host, although ovn-controller reports a connection."
-        return Fault(
-            Code.SOUTHBOUND_SILENT,
-            text,
-            f"{error}.",
-            "Check the Southbound servers with the playbook northbound.ovn.health.",
-            stops=Stops.CHANGES,
-        )
-    return registration
+        remedy = "Check the Southbound servers with the playbook northbound.ovn.health."
+        return Fault(Code.SOUTHBOUND_SILENT, text, f"{southbound.error}.", remedy, stops=Stops.CHANGES)
+    return None
 
 
-def _disconnected(status: Status) -> Fault:
-    remote, error = status["external_ids"].get("ovn-remote"), status["southbound_error"]
+def _disconnected(state: ControllerState) -> Fault:
+    """Return the fault of an ovn-controller without a connection, with the most likely reason."""
+    remote = state.local.external_ids.get("ovn-remote")
+    error = state.southbound.error
+    files = state.local.ssl
     text = (
         f"ovn-controller is not connected to the Southbound ({remote or 'no ovn-remote'}), "
         "so the chassis receives no changes."
     )
     if not remote:
-        return _off(text, "Open vSwitch has no external_ids:ovn-remote.", f"Run {DEPLOY}.")
-    for row in status["ssl"] if "ssl:" in remote else ():
+        return _controller_off(text, "Open vSwitch has no external_ids:ovn-remote.", f"Run {DEPLOY}.")
+    if files and "ssl:" in remote:
         seen = (
-            f"It uses {row['private_key']}, {row['certificate']} and {row['ca_cert']}, "
+            f"It uses {files['private_key']}, {files['certificate']} and {files['ca_cert']}, "
             "since the Open vSwitch table SSL has these files."
         )
+        if error:
+            seen += f" {error}."
         remedy = f"Check the address and {_LOG}. If the files are wrong, remove them there: ovs-vsctl del-ssl"
-        return _off(text, f"{seen} {error}." if error else seen, remedy)
-    if status["refused"]:
-        return _off(text, f"TLS fails because of a certificate: {error}.", _NEW_CERTIFICATE)
+        return _controller_off(text, seen, remedy)
+    if state.southbound.refused:
+        return _controller_off(text, f"TLS fails because of a certificate: {error}.", _NEW_CERTIFICATE)
     if error:
         remedy = (
             "Check the Southbound servers with the playbook northbound.ovn.health, and the firewalls. "
             f"If the address is wrong, run {DEPLOY}."
         )
-        return _off(text, f"A test connection fails too: {error}.", remedy)
-    return _off(text, f"It reports: {status['connection']}.", f"Read the reason in {_LOG}.")
+        return _controller_off(text, f"A test connection fails too: {error}.", remedy)
+    return _controller_off(text, f"It reports: {state.controller.text}.", f"Read the reason in {_LOG}.")
 
 
-def _registration(status: Status) -> Optional[Fault]:
-    keys = status["external_ids"]
-    name, wanted = keys.get("system-id", ""), configured_encaps(keys)
-    others = sorted({(row["ip"], row["chassis_name"]) for row in status["encaps_by_ip"] if row["chassis_name"] != name})
-    taken = " ".join(f"The address {ip} is registered by chassis {other}." for ip, other in others)
-    free = (
-        "Give each host its own tunnel address. If the other chassis is gone, "
-        "run the playbook northbound.ovn.remove_chassis."
+def has_wrong_hostname(state: ControllerState) -> bool:
+    """Return whether the Southbound has the chassis of this host, but with another hostname."""
+    keys = state.local.external_ids
+    registration = state.southbound.registration
+    if not registration or not registration.exists:
+        return False
+    return _hostnames_differ(keys, registration) and _has_own_address(keys, registration)
+
+
+def _hostnames_differ(keys: Mapping[str, str], registration: Registration) -> bool:
+    hostname = configured_hostname(keys)
+    return bool(hostname) and hostname != registration.hostname
+
+
+def _has_own_address(keys: Mapping[str, str], registration: Registration) -> bool:
+    """Return whether the registered chassis has a tunnel address of this host."""
+    registered = {encap.ip for encap in registration.encaps}
+    return any(encap.ip in registered for encap in configured_encaps(keys))
+
+
+def _fault_of_registration(keys: Mapping[str, str], registration: Registration) -> Optional[Fault]:
+    if not registration.exists:
+        return _unregistered(keys, registration)
+    if not _hostnames_differ(keys, registration):
+        return _missing_endpoints(keys, registration)
+    if _has_own_address(keys, registration):
+        return _wrong_hostname(keys, registration)
+    return _system_id_of_another_host(keys, registration)
+
+
+def _describe_rivals(registration: Registration) -> str:
+    return " ".join(
+        f"The address {rival.ip} is registered by chassis {rival.chassis}." for rival in registration.rivals
     )
-    if not status["registered"]:
-        text = f"The Southbound has no chassis {name}, although ovn-controller is connected."
-        if not wanted:
-            return _off(text, "ovn-encap-type and ovn-encap-ip are not both set.", f"Run {DEPLOY}.")
-        remedy = (
-            f"Read the reason in {_LOG}. With role-based access control, "
-            f"the CN of this host's certificate must be {name}; {DEPLOY} sets both."
-        )
-        return _off(text, taken or "No other chassis has its tunnel address.", free if taken else remedy)
-    hostname = keys.get(f"hostname-{name}", keys.get("hostname"))
-    renamed = hostname and hostname != status["hostname"]
-    addresses = sorted({row["ip"] for row in status["encaps"]})
-    if renamed and not any(one["ip"] in addresses for one in wanted):
-        seen = (
-            f"The Southbound has the chassis {name} on the host {status['hostname']}, "
-            f"with the address {', '.join(addresses)}."
-        )
-        remedy = (
-            "Give the host its name of the inventory, and restart ovn-controller: ovs-vsctl set Open_vSwitch . "
-            "external_ids:system-id=NAME"
-        )
-        return _off(f"ovn-controller uses the system-id {name}, which another host has.", seen, remedy)
-    if renamed:  # the role ovn_controller recognizes this command
-        return _off(
-            (
-                f"The Southbound has the hostname {status['hostname']} for chassis {name}, "
-                f"but external_ids:hostname is {hostname}."
-            ),
-            (
-                "With role-based access control, ovn-controller may not change it, "
-                "and the Southbound rejects all its writes."
-            ),
-            f"Run {DEPLOY}, or on a central host: ovn-sbctl --no-leader-only set Chassis {name} hostname={hostname}",
-        )
-    missing = [
-        f"{one['type']} {one['ip']}"
-        for one in wanted
-        if not any(row["type"] == one["type"] and row["ip"] == one["ip"] for row in status["encaps"])
-    ]
-    if missing:
-        remedy = free if taken else f"This OVN release may not support the tunnel type. Read the reason in {_LOG}."
-        return _off(
-            f"Chassis {name} is registered without {', '.join(missing)}.",
-            taken or "Open vSwitch has this tunnel endpoint.",
-            remedy,
-        )
-    return None
+
+
+def _unregistered(keys: Mapping[str, str], registration: Registration) -> Fault:
+    name = keys.get("system-id", "")
+    text = f"The Southbound has no chassis {name}, although ovn-controller is connected."
+    if not configured_encaps(keys):
+        return _controller_off(text, "ovn-encap-type and ovn-encap-ip are not both set.", f"Run {DEPLOY}.")
+    if registration.rivals:
+        return _controller_off(text, _describe_rivals(registration), _OWN_ADDRESS)
+    remedy = (
+        f"Read the reason in {_LOG}. With role-based access control, "
+        f"the CN of this host's certificate must be {name}; {DEPLOY} sets both."
+    )
+    return _controller_off(text, "No other chassis has its tunnel address.", remedy)
+
+
+def _missing_endpoints(keys: Mapping[str, str], registration: Registration) -> Optional[Fault]:
+    missing = [f"{encap.type} {encap.ip}" for encap in configured_encaps(keys) if encap not in registration.encaps]
+    if not missing:
+        return None
+    text = f"Chassis {keys.get('system-id', '')} is registered without {', '.join(missing)}."
+    if registration.rivals:
+        return _controller_off(text, _describe_rivals(registration), _OWN_ADDRESS)
+    remedy = f"This OVN release may not support the tunnel type. Read the reason in {_LOG}."
+    return _controller_off(text, "Open vSwitch has this tunnel endpoint.", remedy)
+
+
+def _wrong_hostname(keys: Mapping[str, str], registration: Registration) -> Fault:
+    name = keys.get("system-id", "")
+    hostname = configured_hostname(keys)
+    text = (
+        f"The Southbound has the hostname {registration.hostname} for chassis {name}, "
+        f"but external_ids:hostname is {hostname}."
+    )
+    seen = (
+        "With role-based access control, ovn-controller may not change it, and the Southbound rejects all its writes."
+    )
+    remedy = f"Run {DEPLOY}, or on a central host: ovn-sbctl --no-leader-only set Chassis {name} hostname={hostname}"
+    return _controller_off(text, seen, remedy)
+
+
+def _system_id_of_another_host(keys: Mapping[str, str], registration: Registration) -> Fault:
+    name = keys.get("system-id", "")
+    addresses = sorted({encap.ip for encap in registration.encaps})
+    seen = (
+        f"The Southbound has the chassis {name} on the host {registration.hostname}, "
+        f"with the address {', '.join(addresses)}."
+    )
+    remedy = (
+        "Give the host its name of the inventory, and restart ovn-controller: ovs-vsctl set Open_vSwitch . "
+        "external_ids:system-id=NAME"
+    )
+    return _controller_off(f"ovn-controller uses the system-id {name}, which another host has.", seen, remedy)

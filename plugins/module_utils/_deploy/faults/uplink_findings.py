@@ -8,18 +8,19 @@ from __future__ import annotations
 import json
 import os
 import sys
-from collections.abc import Collection
-from typing import Any
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
 
 from ..._base.program.run import Run
 from ..._ovn.fault import Code, Fault, Stops
 from ..chassis.uplinks import DIRECTORY
 from ..ovs import host_ports, vlans
-from ..ovs.controller_status import mappings
+from ..ovs.controller_status import LocalStatus, Row, mappings
 from ..ovs.finding import DEPLOY, Results
 
 _PROGRAM = f"{DIRECTORY}/uplinks.py"
-_LOG = "journalctl -u ovn-uplinks"
+_RESTART = "Run: systemctl restart ovn-uplinks. If the fault stays, read: journalctl -u ovn-uplinks"
 
 
 def read(run: Run) -> dict[str, Any]:
@@ -28,20 +29,19 @@ def read(run: Run) -> dict[str, Any]:
     if not os.path.exists(_PROGRAM) or os.geteuid():
         return nothing
     code, output, error = run([sys.executable, "-B", _PROGRAM, "check"])
-    return (
-        {**nothing, "error": error.strip().rpartition("\n")[2] or f"exit code {code}"}
-        if code
-        else {**nothing, **json.loads(output)}
-    )
+    if code:
+        return {**nothing, "error": error.strip().rpartition("\n")[2] or f"exit code {code}"}
+    return {**nothing, **json.loads(output)}
 
 
 def forwarded(uplinks: list[dict[str, Any]]) -> dict[str, list[str]]:
     """Return the forwarded ports of each uplink through the host, such as 2222/tcp."""
-    return {
-        one["network"]: sorted({f"{entry['port']}/{entry['protocol']}" for entry in one["host"]["forward"]})
-        for one in uplinks
-        if "host" in one
-    }
+    ports = {}
+    for uplink in uplinks:
+        if "host" in uplink:
+            forwards = uplink["host"]["forward"]
+            ports[uplink["network"]] = sorted({f"{forward['port']}/{forward['protocol']}" for forward in forwards})
+    return ports
 
 
 def vlan_devices(run: Run, uplinks: list[dict[str, Any]]) -> list[vlans.VlanDevice]:
@@ -56,55 +56,98 @@ def vlan_devices(run: Run, uplinks: list[dict[str, Any]]) -> list[vlans.VlanDevi
     return devices
 
 
-def check(run: Run, status: dict[str, Any], needed: Collection[str]) -> Results:
-    """Check the uplinks, and add their forwarded ports, VLAN devices and the service's state to `status`.
+@dataclass(frozen=True)
+class UplinkService:
+    """The state of ovn-uplinks. The first three fields are those of `read`.
 
-    Harmless differences are left to the service.
+    :param shadowed: the forwarded ports that a program or another NAT rule of the host has too.
+    :param is_stopped: whether the host needs the service, and it is not running.
     """
-    found = read(run)
-    status["forwarded"] = forwarded(found["uplinks"])
-    ports = set().union(*status["forwarded"].values())
-    used, rules = (host_ports.listening(run), host_ports.translated(run)) if ports else (set(), [])
-    status["shadowed"] = sorted(port for port in ports if port in used or host_ports.rule_for(rules, port))
-    status["vlan_devices"] = [device._asdict() for device in vlan_devices(run, found["uplinks"])]
-    status["uplinks_stopped"] = (
-        bool(found["uplinks"]) and run(["systemctl", "is-active", "--quiet", "ovn-uplinks"])[0] != 0
+
+    uplinks: Sequence[Row] = ()
+    differences: Sequence[Row] = ()
+    error: str = ""
+    forwarded: dict[str, list[str]] = field(default_factory=dict)
+    shadowed: list[str] = field(default_factory=list)
+    vlan_devices: Sequence[vlans.VlanDevice] = ()
+    is_stopped: bool = False
+
+
+def inspect(run: Run) -> UplinkService:
+    """Read the uplinks, and what interferes with them on this host."""
+    comparison = read(run)
+    uplinks = comparison["uplinks"]
+    ports = forwarded(uplinks)
+    return UplinkService(
+        uplinks=uplinks,
+        differences=comparison["differences"],
+        error=comparison["error"],
+        forwarded=ports,
+        shadowed=_shadowed(run, set().union(*ports.values())),
+        vlan_devices=vlan_devices(run, uplinks),
+        is_stopped=bool(uplinks) and run(["systemctl", "is-active", "--quiet", "ovn-uplinks"])[0] != 0,
     )
-    if found["error"]:
-        yield Fault(
-            Code.UPLINK_UNKNOWN,
-            "The uplinks of ovn-uplinks cannot be checked.",
-            f"{found['error']}.",
-            f"Run {DEPLOY}.",
-            stops=Stops.SOME,
-        )
-    for uplink in found["uplinks"]:
+
+
+def _shadowed(run: Run, ports: Collection[str]) -> list[str]:
+    if not ports:
+        return []
+    listening = host_ports.listening(run)
+    translated = host_ports.translated(run)
+    return sorted(port for port in ports if port in listening or host_ports.rule_for(translated, port))
+
+
+class _Defect(NamedTuple):
+    """Something that stops an uplink.
+
+    :param can_be_repaired: whether the collection can do that, unlike with a cable.
+    """
+
+    text: str
+    remedy: str
+    can_be_repaired: bool
+
+
+def check(service: UplinkService, local: LocalStatus, needed: Collection[str]) -> Results:
+    """Check each uplink. If some physical networks are needed, the others are only named for their faults."""
+    if service.error:
+        text = "The uplinks of ovn-uplinks cannot be checked."
+        yield Fault(Code.UPLINK_UNKNOWN, text, f"{service.error}.", f"Run {DEPLOY}.", stops=Stops.SOME)
+    for uplink in service.uplinks:
         network = uplink["network"]
-        own = [
-            one
-            for one in found["differences"]
-            if not one["harmless"] and one["network"] in (network, "" if "host" in uplink else network)
-        ]
-        way = "this host" if "host" in uplink else f"the Linux bridge {uplink['linux_bridge']}"
-        bridge = mappings(status["external_ids"]).get(network)
-        if bridge and not any((one["name"], one["bridge"]) == (uplink["port"], bridge) for one in status["interfaces"]):
-            own.append(
-                {"text": f"{uplink['port']} is not a port of {bridge}", "action": True, "remedy": f"Run {DEPLOY}."}
-            )
-        if own:
-            *first, last = dict.fromkeys(
-                one["remedy"] or f"Run: systemctl restart ovn-uplinks. If the fault stays, read: {_LOG}" for one in own
-            )
-            remedy = ". ".join([*(one.removesuffix(".") for one in first), last])
-            text = f'The uplink of the physical network "{network}" through {way} does not work.'
-            seen = f"Found: {'; '.join(dict.fromkeys(one['text'] for one in own))}."
-            yield Fault(
-                Code.UPLINK_DOWN if own[0]["action"] else Code.NO_LINK,
-                text,
-                seen,
-                remedy,
-                stops=Stops.SOME,
-                network=network,
-            )
+        through = "this host" if "host" in uplink else f"the Linux bridge {uplink['linux_bridge']}"
+        defects = _defects_of_host(service, uplink) + _defects_of_bridge(local, uplink)
+        if defects:
+            code = Code.UPLINK_DOWN if defects[0].can_be_repaired else Code.NO_LINK
+            text = f'The uplink of the physical network "{network}" through {through} does not work.'
+            seen = f"Found: {'; '.join(dict.fromkeys(defect.text for defect in defects))}."
+            yield Fault(code, text, seen, _join_remedies(defects), stops=Stops.SOME, network=network)
         elif network in needed or not needed:
-            yield f"settings of the uplink through {way}"
+            yield f"settings of the uplink through {through}"
+
+
+def _defects_of_host(service: UplinkService, uplink: Row) -> list[_Defect]:
+    """Return the differences that stop an uplink. Harmless ones are left to the service."""
+    networks = {uplink["network"]}
+    if "host" in uplink:
+        networks.add("")  # the settings that all uplinks through the host share
+    defects = []
+    for difference in service.differences:
+        if difference["network"] in networks and not difference["harmless"]:
+            defects.append(_Defect(difference["text"], difference["remedy"] or _RESTART, bool(difference["action"])))
+    return defects
+
+
+def _defects_of_bridge(local: LocalStatus, uplink: Row) -> list[_Defect]:
+    bridge = mappings(local.external_ids).get(uplink["network"])
+    if not bridge:
+        return []
+    if any(interface["name"] == uplink["port"] and interface["bridge"] == bridge for interface in local.interfaces):
+        return []
+    return [_Defect(f"{uplink['port']} is not a port of {bridge}", f"Run {DEPLOY}.", can_be_repaired=True)]
+
+
+def _join_remedies(defects: Sequence[_Defect]) -> str:
+    """Return each remedy once. One that ends with a command gets a period only if another follows."""
+    *earlier, last = dict.fromkeys(defect.remedy for defect in defects)
+    return "".join(f"{remedy.removesuffix('.')}. " for remedy in earlier) + last

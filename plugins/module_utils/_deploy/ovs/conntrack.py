@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 import time
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from datetime import datetime, timezone
 from itertools import islice
 from typing import Any, NamedTuple, Optional
@@ -24,7 +24,10 @@ _IDLE = 9  # parts of the time without work for each part with it
 _EPHEMERAL = 32768  # the first port that Linux uses for clients
 _ENTRY = re.compile(
     r"^(?P<protocol>\w+),"
-    r"orig=\(src=(?P<source>[^,]+),dst=(?P<destination>[^,)]+)(?:,sport=(?P<from>\d+),dport=(?P<port>\d+)|,id=\d+,type=(?P<type>\d+),code=\d+)?\),reply=\(src=(?P<server>[^,]+),dst=[^,)]+(?:,sport=(?P<served>\d+),dport=\d+)?[^)]*\)(?:,\w+=[^,]+)*?,zone=(?P<zone>\d+)(?:.*\bstate=(?P<state>\w+))?",
+    r"orig=\(src=(?P<source>[^,]+),dst=(?P<destination>[^,)]+)"
+    r"(?:,sport=(?P<from>\d+),dport=(?P<port>\d+)|,id=\d+,type=(?P<type>\d+),code=\d+)?\),"
+    r"reply=\(src=(?P<server>[^,]+),dst=[^,)]+(?:,sport=(?P<served>\d+),dport=\d+)?[^)]*\)"
+    r"(?:,\w+=[^,]+)*?,zone=(?P<zone>\d+)(?:.*\bstate=(?P<state>\w+))?",
     re.MULTILINE,
 )
 
@@ -61,11 +64,12 @@ class TrackedConnections(dict[TrackedConnection, Times]):
         """Remove the newest connections of workloads that have very many, such as those of a port scan."""
         counts: Counter[Any] = Counter()
         # those that stand for many come first
-        for one in sorted(self, key=lambda one: bool(one.source and one.destination)):
-            limits = {one[:4]: NUMBERS, one.port: _MOST_OF_PORT, None: _MOST}
+        for connection in sorted(self, key=lambda connection: bool(connection.source and connection.destination)):
+            between_two_addresses = (connection.port, connection.protocol, connection.source, connection.destination)
+            limits = {between_two_addresses: NUMBERS, connection.port: _MOST_OF_PORT, None: _MOST}
             if any(counts[group] >= most for group, most in limits.items()):
-                del self[one]
-                self.left_out.add(one.port)
+                del self[connection]
+                self.left_out.add(connection.port)
             else:
                 counts.update(limits.keys())
 
@@ -76,22 +80,30 @@ class UnreadableConntrack(Exception):
 
 def record(run: Run, seconds: float, interval: float) -> tuple[TrackedConnections, float]:
     """Read the connections until the time is over, and return them with the longest pause between two readings."""
-    end, longest = time.monotonic() + seconds, 0.0
-    found = TrackedConnections()
+    end = time.monotonic() + seconds
+    longest = 0.0
+    recorded = TrackedConnections()
     while True:
-        began, now = time.monotonic(), datetime.now(timezone.utc).isoformat(timespec="seconds")
+        began = time.monotonic()
+        now = datetime.now(timezone.utc).isoformat(timespec="seconds")
         tracked = _tracked(run)
-        while some := list(islice(tracked, _MOST)):
-            for one in some:
-                found[one] = (found.get(one, (now, now))[0], now)
-            condensed(found)
-            found.limit()
+        while batch := list(islice(tracked, _MOST)):
+            for connection in batch:
+                first, _last = recorded.get(connection, (now, now))
+                recorded[connection] = (first, now)
+            condensed(recorded)
+            recorded.limit()
         done = time.monotonic()
         pause = min(max(interval, _IDLE * (done - began)), end - done)
         if pause <= 0:
-            return found, longest
+            return recorded, longest
         longest = max(longest, pause)
         time.sleep(pause)
+
+
+def is_zone_of_port(name: str) -> bool:
+    """Return whether ovn-controller's name of a zone is that of a logical port, and not of a router or switch."""
+    return not name.endswith(("_dnat", "_snat"))
 
 
 def _tracked(run: Run) -> Iterator[TrackedConnection]:
@@ -99,7 +111,7 @@ def _tracked(run: Run) -> Iterator[TrackedConnection]:
     zones = {}
     for line in _output(run, ["ovn-appctl", "-T", "10", "-t", "ovn-controller", "ct-zone-list"]).splitlines():
         name, _space, number = line.rpartition(" ")
-        if not name.endswith(("_dnat", "_snat")):  # the zones of routers and switches
+        if is_zone_of_port(name):
             zones[number] = name
     for datapath in _output(run, ["ovs-appctl", "-T", "10", "dpctl/dump-dps"]).split():
         yield from connections(_output(run, ["ovs-appctl", "-T", "60", "dpctl/dump-conntrack", datapath]), zones)
@@ -112,13 +124,12 @@ def fill(run: Run, is_userspace: bool) -> Optional[dict[str, int]]:
     """
     try:
         if is_userspace:
-            values = [
-                _output(run, ["ovs-appctl", PATIENCE, f"dpctl/ct-get-{key}", "netdev@ovs-netdev"])
-                for key in ("nconns", "maxconns")
-            ]
+            count = _output(run, ["ovs-appctl", PATIENCE, "dpctl/ct-get-nconns", "netdev@ovs-netdev"])
+            limit = _output(run, ["ovs-appctl", PATIENCE, "dpctl/ct-get-maxconns", "netdev@ovs-netdev"])
         else:
-            values = [read_text(f"/proc/sys/net/netfilter/nf_conntrack_{key}") for key in ("count", "max")]
-        return dict(zip(("count", "limit"), map(int, values)))
+            count = read_text("/proc/sys/net/netfilter/nf_conntrack_count")
+            limit = read_text("/proc/sys/net/netfilter/nf_conntrack_max")
+        return {"count": int(count), "limit": int(limit)}
     except (UnreadableConntrack, OSError, ValueError):
         return None
 
@@ -152,19 +163,28 @@ def connections(text: str, zones: Mapping[str, str]) -> Iterator[TrackedConnecti
             yield TrackedConnection(port, entry["protocol"], entry["destination"], entry["source"], int(entry["from"]))
 
 
-def condensed(found: dict[TrackedConnection, Times]) -> dict[TrackedConnection, Times]:
+def condensed(recorded: dict[TrackedConnection, Times]) -> dict[TrackedConnection, Times]:
     """Join the connections that differ only in one of their addresses, if there are many."""
-    for source in (True, False):
-        alike: dict[TrackedConnection, list[TrackedConnection]] = {}
-        for one in found:
-            alike.setdefault(one._replace(source="") if source else one._replace(destination=""), []).append(one)
-        for joined, some in alike.items():
-            if len(some) > (1 if joined in found else PEERS):
-                times = [found.pop(one) for one in some]
-                found[joined] = min(first for first, _last in times), max(last for _first, last in times)
-    return found
+    _join(recorded, lambda connection: connection._replace(source=""))
+    _join(recorded, lambda connection: connection._replace(destination=""))
+    return recorded
 
 
-def to_result(found: Mapping[TrackedConnection, Times]) -> list[dict[str, Any]]:
+def _join(
+    recorded: dict[TrackedConnection, Times], without_address: Callable[[TrackedConnection], TrackedConnection]
+) -> None:
+    alike: dict[TrackedConnection, list[TrackedConnection]] = {}
+    for connection in recorded:
+        alike.setdefault(without_address(connection), []).append(connection)
+    for joined, members in alike.items():
+        most = 1 if joined in recorded else PEERS  # once they are joined, each new one joins them
+        if len(members) > most:
+            times = [recorded.pop(connection) for connection in members]
+            recorded[joined] = min(first for first, _last in times), max(last for _first, last in times)
+
+
+def to_result(recorded: Mapping[TrackedConnection, Times]) -> list[dict[str, Any]]:
     """Return the connections as a module result."""
-    return [{**one._asdict(), "first": first, "last": last} for one, (first, last) in sorted(found.items())]
+    return [
+        {**connection._asdict(), "first": first, "last": last} for connection, (first, last) in sorted(recorded.items())
+    ]

@@ -10,7 +10,7 @@ import glob
 import os
 import re
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, Optional
 
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_process, read_text
@@ -19,13 +19,15 @@ from . import liveness
 
 def daemons(run: Run, directories: Iterable[str]) -> dict[str, dict[str, Any]]:
     """Return the running daemons that have a pidfile in these directories, by the name of the pidfile."""
-    found = {}
+    states = {}
     for directory in directories:
-        for file in sorted(os.listdir(directory)) if os.path.isdir(directory) else []:
+        if not os.path.isdir(directory):
+            continue
+        for file in sorted(os.listdir(directory)):
             name, extension = os.path.splitext(file)
             if extension == ".pid":
-                found[name] = daemon(run, directory, name)
-    return {name: state for name, state in found.items() if state}
+                states[name] = daemon(run, directory, name)
+    return {name: state for name, state in states.items() if state}
 
 
 def daemon(run: Run, directory: str, name: str) -> dict[str, Any]:
@@ -39,22 +41,21 @@ def daemon(run: Run, directory: str, name: str) -> dict[str, Any]:
         program = os.readlink(f"/proc/{pid}/exe")
     except (OSError, ValueError):
         return {}  # the daemon has exited without removing its pidfile
-    # The socket names of the OVN database servers have no process id, all others do.
-    control = next(
-        (path for path in (f"{directory}/{name}.ctl", f"{directory}/{name}.{pid}.ctl") if os.path.exists(path)), ""
-    )
-    answer = (
-        liveness.at_socket(run, f"{directory}/{name}.pid", control)
-        if control
-        else liveness.DaemonReply(liveness.STOPPED, "")
-    )
-    release = None if answer.fault else re.search(r"\d+\.\d+(\.\d+)*", answer.text)
     # After a package upgrade, a daemon that has not been restarted runs a program file that has been deleted.
-    return {
-        "release": release[0] if release else None,
-        "replaced": program.endswith(" (deleted)"),
-        **({"fault": answer.fault} if answer.fault else {}),
-    }
+    replaced = program.endswith(" (deleted)")
+    reply = _ask_for_version(run, directory, name, pid)
+    if reply.fault:
+        return {"release": None, "replaced": replaced, "fault": reply.fault}
+    release = re.search(r"\d+\.\d+(\.\d+)*", reply.text)
+    return {"release": release[0] if release else None, "replaced": replaced}
+
+
+def _ask_for_version(run: Run, directory: str, name: str, pid: int) -> liveness.DaemonReply:
+    # The socket names of the OVN database servers have no process id, all others do.
+    for socket in (f"{directory}/{name}.ctl", f"{directory}/{name}.{pid}.ctl"):
+        if os.path.exists(socket):
+            return liveness.at_socket(run, f"{directory}/{name}.pid", socket)
+    return liveness.DaemonReply(liveness.STOPPED, "")
 
 
 def other_options(pidfile: str, wanted: Iterable[str], pattern: str = "") -> list[str]:
@@ -71,8 +72,11 @@ def other_options(pidfile: str, wanted: Iterable[str], pattern: str = "") -> lis
 
 def waiting(run: Run, directories: Iterable[str]) -> dict[str, dict[str, list[str]]]:
     """Return the daemons whose systemd unit has had other settings since their start, by the name of the unit."""
-    found = {}
-    for pidfile in (path for directory in directories for path in sorted(glob.glob(f"{directory}/*.pid"))):
+    pidfiles = []
+    for directory in directories:
+        pidfiles += sorted(glob.glob(f"{directory}/*.pid"))
+    differences = {}
+    for pidfile in pidfiles:
         try:
             process = read_process(int(read_text(pidfile)))
             limits = read_text(f"/proc/{process.pid}/limits")
@@ -81,13 +85,13 @@ def waiting(run: Run, directories: Iterable[str]) -> dict[str, dict[str, list[st
         if process.unit:
             settings = run(["systemctl", "show", "--property=ExecStart,LimitNOFILE", process.unit])[1]
             difference = compare(process.argv, limits, settings, read_text("/proc/1/limits"))
-            found.update({process.unit.removesuffix(".service"): difference} if difference else {})
-    return found
+            if difference:
+                differences[process.unit.removesuffix(".service")] = difference
+    return differences
 
 
 def compare(running: list[str], limits: str, settings: str, possible: str) -> dict[str, list[str]]:
-    """Return the options and the file limit in which a process and the settings of its unit differ; empty if there is
-    no difference.
+    """Return the options and the file limit in which a process and its unit differ; empty if there are none.
 
     A unit that starts its daemon through another program, as those of the packages do, is not compared.
 
@@ -100,16 +104,21 @@ def compare(running: list[str], limits: str, settings: str, possible: str) -> di
     configured = start[1].split(" ") if start else []
     if running[:1] != configured[:1]:
         return {}
-    wanted = re.search(r"^LimitNOFILE=(\d+)$", settings, re.MULTILINE)
-    now, most = (
-        int(found[1]) if (found := re.search(r"^Max open files +\d+ +(\d+)", text, re.MULTILINE)) else None
-        for text in (limits, possible)
-    )
-    if wanted and now is not None:
-        running = [*running, f"LimitNOFILE={now}"]
-        configured.append(f"LimitNOFILE={min(int(wanted[1]), most or int(wanted[1]))}")
+    limit_of_unit = re.search(r"^LimitNOFILE=(\d+)$", settings, re.MULTILINE)
+    limit_of_process = _max_open_files(limits)
+    if limit_of_unit and limit_of_process is not None:
+        wanted = int(limit_of_unit[1])
+        granted = min(wanted, _max_open_files(possible) or wanted)
+        running = [*running, f"LimitNOFILE={limit_of_process}"]
+        configured.append(f"LimitNOFILE={granted}")
     result = {
         "running": [option for option in running if option not in configured],
         "configured": [option for option in configured if option not in running],
     }
     return result if any(result.values()) else {}
+
+
+def _max_open_files(limits: str) -> Optional[int]:
+    """Return the hard limit in `/proc/PID/limits`; `None` if there is none."""
+    line = re.search(r"^Max open files +\d+ +(\d+)", limits, re.MULTILINE)
+    return int(line[1]) if line else None

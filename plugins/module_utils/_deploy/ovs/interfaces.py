@@ -8,6 +8,7 @@ from __future__ import annotations
 import socket
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from itertools import chain
 from typing import Any
 
 from ..._base.errors import OvsdbError
@@ -26,25 +27,25 @@ _COLUMNS = {
 def everything(client: Client) -> list[dict[str, Any]]:
     """Return all interfaces with native values, their bridge, and the `external_ids` and VLANs of their port."""
     results = client.select(*(Select(table, (), columns) for table, columns in _COLUMNS.items()))
-    bridges, ports, interfaces = (
-        [
-            {column: client.schema.column(table, column).to_native(value) for column, value in row.items()}
-            for row in rows
-        ]
-        for table, rows in zip(_COLUMNS, results)
-    )
-    place = {uuid: {"bridge": bridge["name"]} for bridge in bridges for uuid in bridge["ports"]}
-    owners = {uuid: port for port in ports for uuid in port["interfaces"]}
-    return [
-        {
-            **row,
-            **place[port["_uuid"]],
-            "port": port["external_ids"],
-            "vlans": carried(port),
-            "standby": _is_standby(row, port),
-        }
-        for row, port in ((row, owners[row["_uuid"]]) for row in interfaces)
-    ]
+    tables = {table: [native(client, table, row) for row in rows] for table, rows in zip(_COLUMNS, results)}
+    bridge_of_port: dict[str, str] = {}
+    for bridge in tables["Bridge"]:
+        bridge_of_port.update(dict.fromkeys(bridge["ports"], bridge["name"]))
+    port_of_interface: dict[str, dict[str, Any]] = {}
+    for port in tables["Port"]:
+        port_of_interface.update(dict.fromkeys(port["interfaces"], port))
+    for interface in tables["Interface"]:
+        port = port_of_interface[interface["_uuid"]]
+        interface["bridge"] = bridge_of_port[port["_uuid"]]
+        interface["port"] = port["external_ids"]
+        interface["vlans"] = carried(port)
+        interface["standby"] = _is_standby(interface, port)
+    return tables["Interface"]
+
+
+def native(client: Client, table: str, row: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a row with native values."""
+    return {column: client.schema.column(table, column).to_native(value) for column, value in row.items()}
 
 
 def _is_standby(row: Mapping[str, Any], port: Mapping[str, Any]) -> bool:
@@ -80,7 +81,7 @@ def replaced(rows: Iterable[Mapping[str, Any]]) -> set[str]:
 def read(client: Client, names: Iterable[str]) -> list[dict[str, Any]]:
     """Return the existing interfaces of these names."""
     selects = [Select("Interface", (("name", "==", name),), ("name", "error", "admin_state")) for name in names]
-    return [row for rows in client.select(*selects) for row in rows]
+    return list(chain.from_iterable(client.select(*selects)))
 
 
 def down(rows: Iterable[Mapping[str, Any]]) -> list[str]:
@@ -92,5 +93,11 @@ def refuse_broken(rows: Iterable[Mapping[str, Any]], option: str) -> None:
     """Fail if Open vSwitch cannot use one of the interfaces, which `option` of the module names."""
     for row in rows:
         if isinstance(row["error"], str) and row["error"]:
-            message = f"{option}: Open vSwitch cannot use {row['name']}: {row['error']}"
-            raise OvsdbError(message, table="Interface", column="error", object=row["name"], details=row["error"])
+            raise OvsdbError(
+                f"Open vSwitch cannot use {row['name']}: {row['error']}",
+                option=option,
+                table="Interface",
+                column="error",
+                object=row["name"],
+                details=row["error"],
+            )

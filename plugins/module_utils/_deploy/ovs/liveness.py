@@ -14,8 +14,13 @@ from typing import NamedTuple, Optional
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
 
-SHORT, LONG = 2, 10  # seconds for the first question, and for the second one to a daemon that is working
-STOPPED, SUSPENDED, FROZEN, BUSY = "stopped", "suspended", "frozen", "busy"
+SHORT = 2  # seconds for the first question
+LONG = 10  # seconds for the second one, to a daemon that is working
+# Why a daemon does not reply. These values are part of the results of modules.
+STOPPED = "stopped"
+SUSPENDED = "suspended"
+FROZEN = "frozen"
+BUSY = "busy"
 
 
 class DaemonReply(NamedTuple):
@@ -37,26 +42,24 @@ class _Process(NamedTuple):
 
 def directory(name: str) -> str:
     """Return the directory with the pidfile of a daemon."""
-    return (
-        os.environ.get("OVN_RUNDIR", "/var/run/ovn")
-        if name.startswith("ovn")
-        else os.environ.get("OVS_RUNDIR", "/var/run/openvswitch")
-    )
+    if name.startswith("ovn"):
+        return os.environ.get("OVN_RUNDIR", "/var/run/ovn")
+    return os.environ.get("OVS_RUNDIR", "/var/run/openvswitch")
 
 
 def _process(pidfile: str) -> Optional[_Process]:
     try:
         pid = int(read_text(pidfile))
-        status, stat = (
-            read_text(f"/proc/{pid}/status"),
-            read_text(f"/proc/{pid}/task/{pid}/stat").rpartition(") ")[2].split(),
-        )
+        status = read_text(f"/proc/{pid}/status")
+        after_name = read_text(f"/proc/{pid}/task/{pid}/stat").rpartition(") ")[2].split()
     except (OSError, ValueError):
         return None
     # another program has the ID of a daemon that has left its pidfile
-    if not re.match(r"Name:\tov[ns]", status) or stat[0] == "Z":
+    if not re.match(r"Name:\tov[ns]", status) or after_name[0] == "Z":
         return None
-    return _Process(pid, stat[0], (*stat[11:13], *re.findall(r"ctxt_switches:\t(\d+)", status)))
+    cpu_times = after_name[11:13]
+    context_switches = re.findall(r"ctxt_switches:\t(\d+)", status)
+    return _Process(pid, state=after_name[0], progress=(*cpu_times, *context_switches))
 
 
 def ask(pidfile: str, question: Callable[[int], DaemonReply], long: int = LONG) -> DaemonReply:
@@ -74,43 +77,42 @@ def ask(pidfile: str, question: Callable[[int], DaemonReply], long: int = LONG) 
             return answer
         after = _process(pidfile)
         if time.monotonic() - began < seconds / 2:
-            return DaemonReply(
-                STOPPED, f"It accepts no connection: {answer.text}." if after else f"It has no process: {answer.text}."
-            )
-        waits_for_disk = after and after.state == "D" and seconds == SHORT
-        if after and before and after.state != "R" and not waits_for_disk and after.progress == before.progress:
-            return DaemonReply(
-                FROZEN,
-                (
-                    f"It did not reply in {seconds} seconds, "
-                    f"and its process {after.pid} did not run in this time (state {after.state})."
-                ),
-            )
+            evidence = "It accepts no connection" if after else "It has no process"
+            return DaemonReply(STOPPED, f"{evidence}: {answer.text}.")
         if not after:
             return DaemonReply(FROZEN, f"It accepts connections, but did not reply in {seconds} seconds.")
+        if before and _has_not_run(before, after, seconds):
+            evidence = (
+                f"It did not reply in {seconds} seconds, "
+                f"and its process {after.pid} did not run in this time (state {after.state})."
+            )
+            return DaemonReply(FROZEN, evidence)
         before = after
     return DaemonReply(BUSY, f"It did not reply in {SHORT + long} seconds, although its process was running.")
+
+
+def _has_not_run(before: _Process, after: _Process, seconds: int) -> bool:
+    """Return whether a process made no progress, although it waits neither for the CPU nor briefly for a disk."""
+    if after.state == "R" or (after.state == "D" and seconds == SHORT):
+        return False
+    return after.progress == before.progress
 
 
 def _appctl(run: Run, program: str, target: str, command: str) -> Callable[[int], DaemonReply]:
     def question(seconds: int) -> DaemonReply:
         code, out, error = run([program, f"--timeout={seconds}", "-t", target, command])
         refused = "server returned an error" in error  # an older release does not have every command
-        return (
-            DaemonReply("", out.strip())
-            if code == 0 or refused
-            else DaemonReply(STOPPED, error.strip().rpartition("\n")[2])
-        )
+        if code == 0 or refused:
+            return DaemonReply("", out.strip())
+        return DaemonReply(STOPPED, error.strip().rpartition("\n")[2])
 
     return question
 
 
 def control(run: Run, name: str, command: str) -> DaemonReply:
     """Send a command to the control socket of a daemon."""
-    return ask(
-        f"{directory(name)}/{name}.pid",
-        _appctl(run, "ovn-appctl" if name.startswith("ovn") else "ovs-appctl", name, command),
-    )
+    program = "ovn-appctl" if name.startswith("ovn") else "ovs-appctl"
+    return ask(f"{directory(name)}/{name}.pid", _appctl(run, program, name, command))
 
 
 def at_socket(run: Run, pidfile: str, socket: str, long: int = LONG) -> DaemonReply:

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read and change bridges, ports and interfaces of the local Open vSwitch, and wait until ovs-vswitchd has applied the
-changes.
-"""
+"""Read and change bridges, ports and interfaces of the local Open vSwitch, and wait for ovs-vswitchd."""
 
 from __future__ import annotations
 
@@ -15,8 +13,7 @@ from ..._base.errors import NotFound, OvsdbError, Timeout
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.ovsdb.commit import commit
 from ..._base.ovsdb.poll import wait_until
-
-DATABASE = "Open_vSwitch"
+from .interfaces import native
 
 _COLUMNS = {
     "Bridge": ("_uuid", "name", "datapath_type", "fail_mode", "other_config"),
@@ -43,21 +40,22 @@ class OvsSnapshot:
 def read(client: Client, bridges: Iterable[str] = (), ports: Iterable[str] = ()) -> OvsSnapshot:
     """Read the root row and the existing bridges, ports and interfaces with these names."""
     root = Select("Open_vSwitch", (), ("_uuid", "external_ids"))
-    names = [("Bridge", b) for b in sorted(set(bridges))]
-    names += [(table, p) for p in sorted(set(ports)) for table in ("Port", "Interface")]
-    selects = [root, *(Select(table, (("name", "==", name),), _COLUMNS[table]) for table, name in names)]
-    found = client.select(*selects)
-    if not found[0]:
+    names = [("Bridge", bridge) for bridge in sorted(set(bridges))]
+    for port in sorted(set(ports)):
+        names += [("Port", port), ("Interface", port)]
+    selects = [Select(table, (("name", "==", name),), _COLUMNS[table]) for table, name in names]
+    roots, *results = client.select(root, *selects)
+    if not roots:
         raise NotFound(
             "the database Open_vSwitch is empty",
             remedy="start Open vSwitch, or run ovs-vsctl init",
             table="Open_vSwitch",
         )
-    snapshot = OvsSnapshot(_native(client, "Open_vSwitch", found[0][0]))
-    snapshot.guards = [guard(select, rows) for select, rows in zip(selects, found)]
-    for (table, name), rows in zip(names, found[1:]):
+    snapshot = OvsSnapshot(native(client, "Open_vSwitch", roots[0]), guards=[guard(root, roots)])
+    for (table, name), select, rows in zip(names, selects, results):
+        snapshot.guards.append(guard(select, rows))
         if rows:
-            snapshot.rows[table][name] = _native(client, table, rows[0])
+            snapshot.rows[table][name] = native(client, table, rows[0])
     _find_bridges(client, snapshot)
     return snapshot
 
@@ -74,32 +72,40 @@ def _find_bridges(client: Client, snapshot: OvsSnapshot) -> None:
 
 def read_ports(client: Client, snapshot: OvsSnapshot, bridges: Iterable[str]) -> None:
     """Add all ports of these bridges to the snapshot."""
-
-    def rows(table: str, key: str, values: Iterable[Any], columns: tuple[str, ...]) -> list[Row]:
-        selects = [
-            Select(table, ((key, "==", ["uuid", value] if key == "_uuid" else value),), columns) for value in values
-        ]
-        found = client.select(*selects) if selects else []
-        snapshot.guards += [guard(select, some) for select, some in zip(selects, found)]
-        return [_native(client, table, row) for some in found for row in some]
-
-    for bridge in rows("Bridge", "name", bridges, ("name", "ports")):
-        ports = sorted(rows("Port", "_uuid", bridge["ports"], _PORT), key=lambda port: str(port["name"]))
-        found = rows(
-            "Interface",
-            "_uuid",
-            [uuid for port in ports for uuid in port["interfaces"]],
-            ("_uuid", "name", "type", "options"),
-        )
-        found.sort(key=lambda one: str(one["name"]))
-        snapshot.ports_of[bridge["name"]] = [
-            {**port, "members": {one["name"]: one for one in found if one["_uuid"] in port["interfaces"]}}
-            for port in ports
-        ]
+    for bridge in _read_guarded(client, snapshot, "Bridge", "name", list(bridges), ("name", "ports")):
+        ports = _read_by_uuid(client, snapshot, "Port", bridge["ports"], _PORT)
+        uuids = []
+        for port in ports:
+            uuids += port["interfaces"]
+        interfaces = _read_by_uuid(client, snapshot, "Interface", uuids, ("_uuid", "name", "type", "options"))
+        snapshot.ports_of[bridge["name"]] = [_with_members(port, interfaces) for port in ports]
 
 
-def _native(client: Client, table: str, row: Row) -> Row:
-    return {column: client.schema.column(table, column).to_native(value) for column, value in row.items()}
+def _with_members(port: Row, interfaces: Iterable[Row]) -> Row:
+    members = {interface["name"]: interface for interface in interfaces if interface["_uuid"] in port["interfaces"]}
+    return {**port, "members": members}
+
+
+def _read_by_uuid(
+    client: Client, snapshot: OvsSnapshot, table: str, uuids: Iterable[str], columns: tuple[str, ...]
+) -> list[Row]:
+    """Return these rows, sorted by name."""
+    rows = _read_guarded(client, snapshot, table, "_uuid", [["uuid", uuid] for uuid in uuids], columns)
+    return sorted(rows, key=lambda row: str(row["name"]))
+
+
+def _read_guarded(
+    client: Client, snapshot: OvsSnapshot, table: str, key: str, values: list[Any], columns: tuple[str, ...]
+) -> list[Row]:
+    """Return the rows that have one of these values in the column `key`, and add their guards to the snapshot."""
+    if not values:
+        return []
+    selects = [Select(table, ((key, "==", value),), columns) for value in values]
+    native_rows: list[Row] = []
+    for select, rows in zip(selects, client.select(*selects)):
+        snapshot.guards.append(guard(select, rows))
+        native_rows += [native(client, table, row) for row in rows]
+    return native_rows
 
 
 @dataclass(frozen=True)
@@ -123,7 +129,9 @@ def change(client: Client, attempt: Callable[[], Attempt], what: str, check: boo
     """
 
     def request(now: Attempt) -> list[dict[str, Any]]:
-        return [*now.operations, {"op": "comment", "comment": what}] if now.operations and not check else []
+        if check or not now.operations:
+            return []
+        return [*now.operations, {"op": "comment", "comment": what}]
 
     done = commit(client, attempt, request, what)
     report = done.lost or done.last

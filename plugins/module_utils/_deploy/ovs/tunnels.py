@@ -13,26 +13,62 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.program.run import PATIENCE, Run
 
 _FRAME = "ffffffffffff02000000000188b5".ljust(120, "0")  # the EtherType is one for local experiments
+_FLOW = re.compile(
+    r"duration=(?P<age>[\d.]+)s,.* n_packets=(?P<packets>\d+),.* idle_age=(?P<idle>\d+),.*\bin_port=(?P<port>\d+)"
+)
 _PAUSE = 0.5  # seconds in which another host answers an ARP request
 _AT_ONCE = 200  # tunnels for one command: the kernel limits the size of a list of actions
 
 
 def peer(port_ids: Mapping[str, str]) -> str:
-    """Return the chassis at the other end of the tunnel with these `external_ids` of its port; empty for other
-    ports.
+    """Return the chassis at the other end of a tunnel; empty for other ports.
+
+    :param port_ids: the `external_ids` of the port.
     """
-    chassis, at, dummy = port_ids.get("ovn-chassis-id", "").partition("@")
+    chassis, at, _address = port_ids.get("ovn-chassis-id", "").partition("@")
     return chassis if at else ""
+
+
+class PeerTunnels(NamedTuple):
+    """The tunnels to one chassis."""
+
+    interfaces: list[Mapping[str, Any]]
+
+    @property
+    def monitored(self) -> list[Mapping[str, Any]]:
+        """Those with BFD."""
+        return [tunnel for tunnel in self.interfaces if tunnel["bfd"].get("enable") == "true"]
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether Open vSwitch could create none of them."""
+        return all(tunnel["error"] for tunnel in self.interfaces)
+
+    @property
+    def is_bfd_down(self) -> bool:
+        """Whether BFD monitors some, and none of those is up."""
+        states = {tunnel["bfd_status"].get("state") for tunnel in self.monitored}
+        return bool(states) and "up" not in states
+
+
+def by_peer(interfaces: Iterable[Mapping[str, Any]]) -> dict[str, PeerTunnels]:
+    """Return the tunnels among the interfaces, by the chassis at their other end."""
+    peers: dict[str, PeerTunnels] = {}
+    for interface in interfaces:
+        name = peer(interface["port"])
+        if name:
+            peers.setdefault(name, PeerTunnels([])).interfaces.append(interface)
+    return peers
 
 
 def encrypted(interfaces: Iterable[Mapping[str, Any]]) -> bool:
     """Return whether ovn-controller tells the IPsec daemon to encrypt the tunnels."""
-    return any("remote_name" in one["options"] for one in interfaces if peer(one["port"]))
+    return any("remote_name" in interface["options"] for interface in interfaces if peer(interface["port"]))
 
 
 def probe(run: Run, bridge: str, ports: Sequence[str]) -> bool:
@@ -47,10 +83,12 @@ def probe(run: Run, bridge: str, ports: Sequence[str]) -> bool:
         commands.append(
             ["ovs-ofctl", PATIENCE, "packet-out", bridge, f"in_port=LOCAL,packet={_FRAME},actions={outputs}"]
         )
-    first = [run(command)[0] for command in commands]
-    if commands:
-        time.sleep(_PAUSE)  # the answers reach Open vSwitch only, so there is nothing to wait for
-    return not any([*first, *(run(command)[0] for command in commands)])
+    if not commands:
+        return True
+    exit_codes = [run(command)[0] for command in commands]
+    time.sleep(_PAUSE)  # the answers reach Open vSwitch only, so there is nothing to wait for
+    exit_codes += [run(command)[0] for command in commands]
+    return not any(exit_codes)
 
 
 def silent(flows: str, interfaces: Iterable[Mapping[str, Any]], seconds: float) -> list[str]:
@@ -61,12 +99,16 @@ def silent(flows: str, interfaces: Iterable[Mapping[str, Any]], seconds: float) 
 
     :param flows: the output of `ovs-ofctl --no-names dump-flows BRIDGE table=0`.
     """
-    found = (
-        re.search(r"duration=([\d.]+)s,.* n_packets=(\d+),.* idle_age=(\d+),.*\bin_port=(\d+)", line)
-        for line in flows.splitlines()
-    )
-    known = [flow for flow in found if flow and float(flow[1]) > seconds]
-    counted = {int(flow[4]) for flow in known}
-    heard = {int(flow[4]) for flow in known if int(flow[2]) and int(flow[3]) <= seconds}
-    tunnels = [(peer(one["port"]), one["ofport"]) for one in interfaces if one["ofport"] in counted]
-    return sorted({name for name, _port in tunnels if name} - {name for name, port in tunnels if port in heard})
+    counting_ports = set()
+    active_ports = set()
+    for flow in _FLOW.finditer(flows):
+        if float(flow["age"]) > seconds:
+            counting_ports.add(int(flow["port"]))
+            if int(flow["packets"]) and int(flow["idle"]) <= seconds:
+                active_ports.add(int(flow["port"]))
+    silent_peers = []
+    for name, tunnels in by_peer(interfaces).items():
+        ports = {tunnel["ofport"] for tunnel in tunnels.interfaces}
+        if ports & counting_ports and not ports & active_ports:
+            silent_peers.append(name)
+    return sorted(silent_peers)

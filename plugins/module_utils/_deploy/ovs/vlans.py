@@ -67,42 +67,54 @@ def devices(links: Sequence[Row], network: str, linux_bridge: str) -> Iterator[V
 
 def carried(port: Row) -> Optional[list[int]]:
     """Return the VLANs of a row of the table Port; `None` for all."""
-    own = [] if port["tag"] is None else [port["tag"]]
-    mode = port["vlan_mode"] or ("access" if own else "trunk")
+    native = [] if port["tag"] is None else [port["tag"]]
+    mode = port["vlan_mode"] or ("access" if native else "trunk")
     if mode in ("access", "dot1q-tunnel"):
-        return own or [0]
-    return sorted({*port["trunks"], *(own if mode != "trunk" else ())}) if port["trunks"] else None
+        return native or [0]
+    if not port["trunks"]:
+        return None
+    if mode == "trunk":
+        return sorted(port["trunks"])
+    return sorted({*port["trunks"], *native})
 
 
-def missing(chassis: Row, network: str, localnet: str, vlan: Optional[int]) -> Iterator[Fault]:
-    """Yield the reasons why a chassis does not get the VLAN of a port of type localnet.
+class UplinkVlans(NamedTuple):
+    """What limits the VLANs of the physical networks on one chassis.
 
-    :param chassis: the result `chassis` of controller_info.
+    :param carried: the VLANs of the networks whose interfaces do not transport all.
     """
-    yield from _excluded(chassis["vlans"], network, localnet, vlan)
-    for row in chassis.get("vlan_devices", ()):
-        device = VlanDevice(**row)
-        if device.network == network and device.vlan == vlan:
-            text = f'The uplink of the physical network "{network}" does not receive VLAN {vlan}, which {localnet} has.'
-            yield Fault(Code.WRONG_VLAN, text, device.effect, device.remedy, stops=Stops.SOME, network=network)
+
+    carried: Mapping[str, Sequence[int]]
+    devices: Sequence[VlanDevice]
+
+    @classmethod
+    def parse(cls, chassis: Row) -> UplinkVlans:
+        """Read the result `chassis` of controller_info."""
+        return cls(chassis["vlans"], [VlanDevice(**device) for device in chassis.get("vlan_devices", ())])
+
+    def faults(self, network: str, localnet: str, vlan: Optional[int]) -> list[Fault]:
+        """Return the reasons why the chassis does not get the VLAN of a port of type localnet."""
+        faults = []
+        if network in self.carried and (vlan or 0) not in self.carried[network]:
+            packets = f"VLAN {vlan}" if vlan else "untagged packets"
+            text = (
+                f'The interfaces of the physical network "{network}" do not transport {packets}, which {localnet} has.'
+            )
+            seen = f"Their ports in Open vSwitch only have VLAN {', '.join(map(str, self.carried[network][:10]))}."
+            remedy = f"Correct tag and trunks of these ports (ovs-vsctl list Port), or the tag of {localnet}."
+            faults.append(Fault(Code.WRONG_VLAN, text, seen, remedy, stops=Stops.SOME, network=network))
+        for device in self.devices:
+            if device.network == network and device.vlan == vlan:
+                text = (
+                    f'The uplink of the physical network "{network}" does not receive VLAN {vlan}, '
+                    f"which {localnet} has."
+                )
+                faults.append(
+                    Fault(Code.WRONG_VLAN, text, device.effect, device.remedy, stops=Stops.SOME, network=network)
+                )
+        return faults
 
 
-def _excluded(vlans: Mapping[str, Sequence[int]], network: str, localnet: str, vlan: Optional[int]) -> Iterator[Fault]:
-    """Yield a finding if no interface of a physical network transports the VLAN of a port of type localnet.
-
-    :param vlans: those of the networks that do not transport all.
-    """
-    if network in vlans and (vlan or 0) not in vlans[network]:
-        text = (
-            f'The interfaces of the physical network "{network}" do not transport '
-            f"{f'VLAN {vlan}' if vlan else 'untagged packets'}, which {localnet} has."
-        )
-        seen = f"Their ports in Open vSwitch only have VLAN {', '.join(map(str, vlans[network][:10]))}."
-        yield Fault(
-            Code.WRONG_VLAN,
-            text,
-            seen,
-            f"Correct tag and trunks of these ports (ovs-vsctl list Port), or the tag of {localnet}.",
-            stops=Stops.SOME,
-            network=network,
-        )
+def missing(chassis: Row, network: str, localnet: str, vlan: Optional[int]) -> list[Fault]:
+    """Return `UplinkVlans.faults` for the result `chassis` of controller_info."""
+    return UplinkVlans.parse(chassis).faults(network, localnet, vlan)

@@ -21,7 +21,7 @@ from ..._base.program.run import Run
 from ..._base.untrusted_files import read_process
 from ..._ovn import mtu
 from ..faults import controller_state
-from ..ovs import controller_status
+from ..ovs.controller_status import LocalStatus, southbound_remotes
 from .link import Device
 from .port_settings import TLS_OPTIONS, Port, Problem, Row, Wanted, choose_addresses, plain, read_port, with_gateway
 
@@ -54,14 +54,13 @@ def with_names(params: Mapping[str, Any]) -> dict[str, Any]:
     return {**params, **{option: value for option, value in names.items() if params[option] is None}}
 
 
-def find_port(run: Run, status: Mapping[str, Any], name: str, tls: Optional[Tls], timeout: float, wait: bool) -> Port:
+def find_port(run: Run, status: LocalStatus, name: str, tls: Optional[Tls], timeout: float, wait: bool) -> Port:
     """Read a port in the Southbound of this chassis. Without an MTU of its own, it has that of the tunnels.
 
-    :param status: see `controller_status.local_status`.
     :param wait: whether to wait for the port, which ovn-northd may not have written yet.
     :raises NotFound: the port does not exist.
     """
-    remotes = controller_status.southbound_remotes(status["external_ids"])
+    remotes = southbound_remotes(status.external_ids)
     if not remotes:
         raise InvalidValue(
             "this host has no Southbound (external_ids:ovn-remote); deploy it as a chassis first",
@@ -122,7 +121,7 @@ def _tls_of_controller(run: Run) -> Tls:
     return Tls(*files)
 
 
-def _tunnel_mtu(run: Run, status: Mapping[str, Any]) -> int:
+def _tunnel_mtu(run: Run, status: LocalStatus) -> int:
     """Return the MTU that fits into the tunnels, and at most that of an ordinary network, which other workloads of the
     switch can have.
     """

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.interface_findings import wrong_address
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.tunnel_findings import wrong_address
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding, to_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import missing
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cause import Cause

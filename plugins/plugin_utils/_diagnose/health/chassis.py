@@ -1,179 +1,173 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-
-"""Report the faults that chassis find themselves, and the size of packets."""
+"""Report the faults that chassis find themselves, and the MTU of workloads."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
-from itertools import chain
-from typing import Any
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import FLOWS
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import missing
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.priorities import GatewayMember
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops
 
-from .report import PROBLEM, WARNING, HealthReport
+from .host_results import ChassisMtu, ChassisState
+from .report import About, HealthReport, Severity
+from .site import CheckedSite
 
-Answers = Mapping[str, Mapping[str, Any]]  # the results of a module, by host
-_SUBJECTS = {
-    "vswitchd_off": "daemons",
-    "ovsdb_off": "daemons",
-    "no_link": "interfaces",
-    "tunnel_address": "tunnels",
-    "port_moves": "ports",
+# All other faults are about the chassis.
+_ABOUT = {
+    Code.VSWITCHD_OFF: About.DAEMONS,
+    Code.OVSDB_OFF: About.DAEMONS,
+    Code.NO_LINK: About.INTERFACES,
+    Code.TUNNEL_ADDRESS: About.TUNNELS,
+    Code.PORT_MOVES: About.PORTS,
 }
 
 
-def findings(
-    report: HealthReport,
-    answers: Answers,
-    gateways: Mapping[str, Sequence[str]],
-    standby: Collection[str],
-    follows: Callable[[str, Mapping[str, Any]], bool],
-) -> set[str]:
-    """Report the findings of controller_info, and return the ports that move between chassis.
+class _Gateways(NamedTuple):
+    """The gateway ports of the site.
 
-    :param gateways: the gateway ports that each host has at the moment.
-    :param standby: those that another host can take over.
-    :param follows: whether a finding of a host only follows from a fault that is reported already.
+    :param active: those that each host carries at the moment.
+    :param with_standby: those that another host can take over.
     """
-    moving: set[str] = set()
-    for host, answer in answers.items():
-        for one in answer["findings"]:
-            code, text = one["code"], from_finding(one).message
-            # both chassis find a port that moves
-            if code == "tunnel_down" or follows(host, one) or one["port"] in moving:
+
+    active: dict[str, list[str]]
+    with_standby: set[str]
+
+
+def _gateways(site: CheckedSite) -> _Gateways:
+    gateways = _Gateways({}, set())
+    if site.registry.value is None:
+        return gateways
+    for chassis in site.registry.value.chassis:
+        gateways.with_standby.update(gateway.port for gateway in chassis.gateways if not gateway.active)
+        host = site.inventory.host_of_chassis.get(chassis.name)
+        if host:
+            gateways.active[host] = [gateway.port for gateway in chassis.gateways if gateway.active]
+    return gateways
+
+
+def check_identities(report: HealthReport, site: CheckedSite) -> None:
+    """Report hosts that use the same chassis name or tunnel address."""
+    for key, shared_values in (("system-id", site.shared_system_ids), ("ovn-encap-ip", site.shared_encap_ips)):
+        for shared in shared_values:
+            text = (
+                f"{few(shared.owners)} have the same {key}, {shared.value}, so the Southbound has only one of them. "
+                "Give each host its own."
+            )
+            report.problem(About.CHASSIS, text)
+
+
+def check_faults_of_each_chassis(report: HealthReport, site: CheckedSite) -> None:
+    """Report what controller_info has found. Tunnels that are down are left to `tunnels.check_bfd`."""
+    gateways = _gateways(site)
+    moving_ports = set()  # both chassis find a port that moves, and one report is enough
+    for host, chassis in site.chassis.ok.items():
+        for fault in chassis.faults:
+            if fault.code is Code.TUNNEL_DOWN or fault.port in moving_ports or _is_consequence(site, host, fault):
                 continue
-            moving.update([one["port"]] if code == "port_moves" else [])
-            ports = gateways.get(host, ()) if code in ("no_link", "uplink_down") and one["network"] else ()
-            # OVN does not notice that the gateway is cut off
-            if movable := few(port for port in ports if port in standby):
-                command = f"ansible-playbook -i INVENTORY northbound.ovn.drain_chassis -e ovn_host={host}"
-                text = f"{text.removesuffix('.')}. Until then, move the gateway {movable}: {command}"
-            severity = WARNING if code == "no_link" and one["network"] and not ports else PROBLEM
-            report.add(severity, _SUBJECTS.get(code, "chassis"), text, host, cause=one["stops"] == "packets")
-        for bridge in answer["chassis"]["dropping"]:
-            report.add(
-                WARNING,
-                "interfaces",
-                (
-                    f"A flow of {bridge} has dropped packets. Check whether this is intended: "
-                    f"ovs-ofctl dump-flows {bridge}"
-                ),
-                host,
-            )
-        for name in (
-            answer["chassis"]["no_link"] if FLOWS in answer["checked"] and not answer["chassis"]["cut_off"] else ()
-        ):
-            report.add(WARNING, "interfaces", f"{name} has no link. Check its cable and the switch port.", host)
-        for name in answer["chassis"].get("no_lacp", ()):
-            report.add(
-                WARNING,
-                "interfaces",
-                f"{name} gets no LACP replies. Configure LACP on its switch port, or set bond: active-backup.",
-                host,
-            )
-        for port in answer["chassis"].get("shadowed", ()):
-            report.add(
-                WARNING,
-                "interfaces",
-                f"A program or NAT rule has {port}, but host.forward leads it to OVN. Give one of them another port.",
-                host,
-            )
-        if answer["chassis"].get("uplinks_stopped"):
-            report.add(
-                WARNING,
-                "daemons",
-                (
-                    "ovn-uplinks is not running, so a reload of the firewall or the network can take the uplinks "
-                    "down. Start it."
-                ),
-                host,
-            )
-    _forwarded(report, answers, gateways)
-    return moving
+            if fault.code is Code.PORT_MOVES:
+                moving_ports.add(fault.port)
+            _report_fault(report, host, fault, gateways)
+        _check_uplinks(report, host, chassis)
 
 
-def _forwarded(report: HealthReport, answers: Answers, gateways: Mapping[str, Sequence[str]]) -> None:
-    """Name the hosts whose forwarded ports lead to no router: a network through the host reaches only the routers that
-    have their gateway there.
+def _is_consequence(site: CheckedSite, host: str, fault: Fault) -> bool:
+    """Return whether a fault only follows from one that an earlier step has reported."""
+    connection = site.chassis.ok[host].connection
+    if lacks_southbound(fault, connection):
+        return host in site.untrusted_hosts or site.all_central_hosts_untrusted or not site.southbound_works
+    is_unregistered = fault.code is Code.CONTROLLER_OFF and connection == "connected"
+    return is_unregistered and host in site.hosts_with_same_identity
+
+
+def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gateways) -> None:
+    severity = Severity.PROBLEM
+    if fault.network and fault.code in (Code.NO_LINK, Code.UPLINK_DOWN):
+        carried = gateways.active.get(host, [])
+        if fault.code is Code.NO_LINK and not carried:
+            severity = Severity.WARNING
+        movable = [port for port in carried if port in gateways.with_standby]
+        if movable:  # OVN does not notice that the gateway is cut off
+            drain = f"ansible-playbook -i INVENTORY northbound.ovn.drain_chassis -e ovn_host={host}"
+            remedy = f"{fault.remedy.removesuffix('.')}. Until then, move the gateway {few(movable)}: {drain}"
+            fault = replace(fault, remedy=remedy)
+    report.add(severity, _ABOUT.get(fault.code, About.CHASSIS), fault, host, cause=fault.stops is Stops.PACKETS)
+
+
+def _check_uplinks(report: HealthReport, host: str, chassis: ChassisState) -> None:
+    """Warn of what does not stop a physical network yet, or may be intended."""
+    for bridge in chassis.dropping:
+        text = f"A flow of {bridge} has dropped packets. Check whether this is intended: ovs-ofctl dump-flows {bridge}"
+        report.warning(About.INTERFACES, text, host)
+    if chassis.forwards and not chassis.cut_off:
+        for interface in chassis.no_link:
+            report.warning(About.INTERFACES, f"{interface} has no link. Check its cable and the switch port.", host)
+    for interface in chassis.no_lacp:
+        text = f"{interface} gets no LACP replies. Configure LACP on its switch port, or set bond: active-backup."
+        report.warning(About.INTERFACES, text, host)
+    for port in chassis.shadowed:
+        text = f"A program or NAT rule has {port}, but host.forward leads it to OVN. Give one of them another port."
+        report.warning(About.INTERFACES, text, host)
+    if chassis.uplinks_stopped:
+        text = (
+            "ovn-uplinks is not running, so a reload of the firewall or the network can take the uplinks down. "
+            "Start it."
+        )
+        report.warning(About.DAEMONS, text, host)
+
+
+def check_forwarded_ports(report: HealthReport, site: CheckedSite) -> None:
+    """Name the hosts whose forwarded ports lead to no router.
+
+    A network through the host reaches only the routers that have their gateway there.
     """
-    for host, answer in answers.items():
-        for network, ports in answer["chassis"].get("forwarded", {}).items():
-            others = [
-                other
-                for other, its in answers.items()
-                if gateways.get(other) and network in its["chassis"].get("forwarded", {})
-            ]
-            if ports and others and not gateways.get(host):
+    active = _gateways(site).active
+    gateway_hosts = {host: chassis for host, chassis in site.chassis.ok.items() if active.get(host)}
+    for host, chassis in site.chassis.ok.items():
+        if host in gateway_hosts:
+            continue
+        for network, ports in chassis.forwarded.items():
+            others = [other for other, gateway in gateway_hosts.items() if network in gateway.forwarded]
+            if ports and others:
                 report.state.append(
                     f"{host} is not an active gateway, so its forwarded ports {few(ports)} reach no router. "
                     f"The active gateway: {few(others)}"
                 )
 
 
-def broken(answers: Answers) -> set[str]:
-    """Return the hosts with a fault of a daemon."""
-    return {host for host, answer in answers.items() if any(one["stops"] != "some" for one in answer["findings"])}
-
-
-def vlans(report: HealthReport, answers: Answers, localnet: Sequence[Mapping[str, Any]]) -> None:
-    """Report VLANs that the interfaces of a physical network do not transport. A chassis need not have all, but some.
-
-    :param localnet: the switch ports of this type.
-    """
-    by_network: dict[str, list[Mapping[str, Any]]] = {}
-    for port in localnet:
-        by_network.setdefault(port["options"].get("network_name", ""), []).append(port)
-    for host, answer in answers.items():
-        for network, ports in by_network.items():
-            faults = [list(missing(answer["chassis"], network, port["name"], port["tag"])) for port in ports]
-            severity = PROBLEM if all(faults) else WARNING
-            for finding in chain.from_iterable(faults):
-                report.add(severity, "interfaces", finding.message, host)
-
-
-def drained(report: HealthReport, rows: Sequence[Mapping[str, Any]]) -> None:
-    """Name the chassis whose gateways were moved away.
-
-    :param rows: those of Gateway_Chassis and HA_Chassis.
-    """
-    names = {
-        row["chassis_name"]
-        for row in rows
-        if GatewayMember("", row["chassis_name"], row["priority"], row["external_ids"]).drained
-    }
-    if names:
-        report.state.append(f"drained: {few(sorted(names))}. northbound.ovn.undrain_chassis returns the gateways")
-
-
-def mtu(report: HealthReport, answers: Answers, dropped: bool) -> None:
-    """Report the largest MTU of workloads, and where interfaces have a larger one.
-
-    :param dropped: whether tunnels drop packets of this size.
-    """
-    found = {host: answer["chassis"]["mtu"] for host, answer in answers.items() if answer["chassis"]["mtu"]}
-    if not found:
+def check_mtu(report: HealthReport, site: CheckedSite) -> None:
+    """Report the largest MTU that workloads can have, and the hosts on which some have a larger one."""
+    mtus = {host: chassis.mtu for host, chassis in site.chassis.ok.items() if chassis.mtu}
+    if not mtus:
         return
-    least = min(found.values(), key=lambda one: int(one["workloads"]))
-    reason = f"the underlay has {least['underlay']}, and the encapsulation adds {least['encapsulation']} bytes"
-    report.state += [] if dropped else [f"workloads can have an MTU of up to {least['workloads']}: {reason}"]
-    for host, one in found.items():
-        if one["encapsulation"] and one["too_large"]:
+    smallest = min(mtus.values(), key=lambda mtu: mtu.workloads)
+    if not site.tunnels.drops_large_packets:
+        report.state.append(
+            f"workloads can have an MTU of up to {smallest.workloads}: "
+            f"the underlay has {smallest.underlay}, and the encapsulation adds {smallest.encapsulation} bytes"
+        )
+    too_large_for_others = _describe_smaller_underlay(mtus, smallest)
+    for host, mtu in mtus.items():
+        if not mtu.encapsulation:
+            continue
+        if mtu.too_large:
             text = (
-                f"interfaces of workloads have an MTU above {one['workloads']}, so large packets to other chassis can "
-                f"be lost. Set the MTU of the workloads to {one['workloads']}, or that of the underlay to "
-                f"{1500 + one['encapsulation']} or more. controller_info lists the interfaces."
+                f"interfaces of workloads have an MTU above {mtu.workloads}, so large packets to other chassis can "
+                f"be lost. Set the MTU of the workloads to {mtu.workloads}, or that of the underlay to "
+                f"{1500 + mtu.encapsulation} or more. controller_info lists the interfaces."
             )
-            report.add(WARNING, "mtu", text, host)
-        elif one["encapsulation"] and (one.get("largest") or 0) > least["workloads"]:
-            small = few(other for other, its in found.items() if its["underlay"] == least["underlay"])
-            text = (
-                f"workloads have an MTU above {least['workloads']}, so large packets to {small} can be lost. "
-                "Give the underlay the same MTU on all chassis."
-            )
-            report.add(WARNING, "mtu", text, host)
+            report.warning(About.MTU, text, host)
+        elif mtu.largest > smallest.workloads:
+            report.warning(About.MTU, too_large_for_others, host)
+
+
+def _describe_smaller_underlay(mtus: Mapping[str, ChassisMtu], smallest: ChassisMtu) -> str:
+    hosts = [host for host, mtu in mtus.items() if mtu.underlay == smallest.underlay]
+    return (
+        f"workloads have an MTU above {smallest.workloads}, so large packets to {few(hosts)} can be lost. "
+        "Give the underlay the same MTU on all chassis."
+    )

@@ -1,13 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-
-"""Check the databases and their clusters."""
+"""Check the databases that clients can use, their backups, and the relays of the Southbound."""
 
 from __future__ import annotations
-
-from collections.abc import Collection, Mapping
-from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import (
     election_timer_problems,
@@ -19,130 +15,152 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.pro
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import ghosts, quorum
 
 from . import pair
-from .members import DatabaseServers
-from .report import PROBLEM, WARNING, HealthReport
+from .report import About, HealthReport
+from .server_results import DatabaseServers, WorkingServer
+from .site import CheckedSite
 
 
-def backups(report: HealthReport, name: str, answers: Mapping[str, Mapping[str, Any]]) -> None:
-    """Report a database that no host has backed up recently.
+def check_databases_and_backups(report: HealthReport, site: CheckedSite) -> None:
+    """Check one database after the other."""
+    for database in site.databases:
+        if database.serves:
+            _check_database(report, site, database)
+        _check_backups(report, site, database)
 
-    :param answers: the recent files of each host: backups, and the timer that makes them.
+
+def _check_database(report: HealthReport, site: CheckedSite, database: DatabaseServers) -> None:
+    name = database.name
+    # The leader knows the state of all members, a follower only that of the leader.
+    witness = max(database.working.values(), key=lambda server: (server.is_leader, server.connected))
+    for host, server in database.working.items():
+        for text in write_problems(name, server.cluster):
+            report.problem(About.DATABASES, text, host)
+    for text in schema_problems(name, witness.cluster):
+        report.warning(About.DATABASES, text)
+
+    if witness.is_clustered:
+        _check_membership(report, site, database, witness)
+        _check_raft_log(report, site, name, witness)
+        report.state.append(_describe_cluster(database, witness))
+    elif len(database.hosts) > 1:
+        replication = {host: server.replication for host, server in database.working.items()}
+        active = pair.check_replication(report, name, replication)
+        report.state.append(
+            f"{name}: {len(database.working)} of {len(database.hosts)} servers respond, active on {active}, "
+            f"schema {witness.schema_version}"
+        )
+    else:
+        report.state.append(f"{name}: standalone, schema {witness.schema_version}")
+
+
+def _check_membership(
+    report: HealthReport, site: CheckedSite, database: DatabaseServers, witness: WorkingServer
+) -> None:
+    """Compare the members that the cluster has with the servers on the hosts.
+
+    :param witness: the server whose view of the cluster counts.
     """
-    recent = [str(file["path"]) for answer in answers.values() for file in answer["files"]]
-    if recent and any(path.endswith(".timer") or f"/{name}-" in path for path in recent):
-        return
+    name = database.name
+    status = witness.cluster["status"]
+    explained = site.unreachable_hosts | site.untrusted_hosts
+    connected = {host: server for host, server in database.working.items() if server.connected}
+    disconnected = [host for host in database.working if host not in connected]
+    for host in disconnected:
+        if host not in explained:
+            text = (
+                "the server is disconnected from its cluster. "
+                "Check that it reaches the other central hosts on the Raft ports, 6643/tcp and 6644/tcp."
+            )
+            report.problem(About.DATABASES, text, host)
+
+    # The cluster misses the servers of hosts that have a finding already.
+    reported_hosts = {*disconnected, *database.faults, *explained}.intersection(database.hosts)
+    missed = [peer.short_id for peer in witness.peers if not peer.alive]
+    misses_working_server = any(server.short_id in missed for server in connected.values())
+    if len(missed) > len(reported_hosts) or misses_working_server or ghosts(status):
+        for text in server_problems(name, status):
+            report.problem(About.DATABASES, text)
+
+    members = {host: _as_member(server) for host, server in connected.items()}
+    for text in member_differences(name, status, members):
+        report.problem(About.DATABASES, text)
+    if len(witness.peers) != len(database.hosts):
+        text = (
+            f"{name}: the cluster has {len(witness.peers)} servers, "
+            f"but the group ovn_central has {len(database.hosts)} hosts."
+        )
+        report.problem(About.DATABASES, text)
+
+
+def _as_member(server: WorkingServer) -> dict[str, object]:
+    """Return a server in the form of `members` in the result of ovsdb_cluster_info."""
+    return {**server.cluster, "error": None, "leader": server.is_leader, "schema_version": server.schema_version}
+
+
+def _check_raft_log(report: HealthReport, site: CheckedSite, name: str, witness: WorkingServer) -> None:
+    """Check the election timer, and that the members commit what the leader writes."""
+    for text in election_timer_problems(name, witness.cluster["status"], site.election_timer):
+        report.warning(About.DATABASES, text)
+    severity = site.thresholds.entries.severity(witness.not_committed)
+    if severity:
+        text = (
+            f"{name}: {witness.not_committed} log entries are not committed. "
+            "Check the disks of the members and the network between them."
+        )
+        report.add(severity, About.DATABASES, text)
+
+
+def _describe_cluster(database: DatabaseServers, witness: WorkingServer) -> str:
+    connected = sum(server.connected for server in database.working.values())
+    leaders = [host for host, server in database.working.items() if server.is_leader]
+    leader = leaders[0] if leaders else "unknown"
     text = (
-        f"{name}: no host has a recent backup. Check on each host: systemctl status 'ovn-backup@*', "
+        f"{database.name}: {connected} of {len(database.hosts)} servers respond, leader {leader}, "
+        f"schema {witness.schema_version}"
+    )
+    alive = sum(peer.alive for peer in witness.peers)
+    if alive < len(witness.peers) and alive == quorum(len(witness.peers)):
+        text += "; if one more stops, nothing can be written"
+    return text
+
+
+def _check_backups(report: HealthReport, site: CheckedSite, database: DatabaseServers) -> None:
+    """Report a database that no host has backed up recently. A new host has only the timer."""
+    for host in database.hosts:
+        if host not in site.backups.ok:  # it may have one
+            return
+        if any(path.endswith(".timer") or f"/{database.name}-" in path for path in site.backups.ok[host]):
+            return
+    text = (
+        f"{database.name}: no host has a recent backup. Check on each host: systemctl status 'ovn-backup@*', "
         "and journalctl -u 'ovn-backup@*'."
     )
-    report.add(WARNING, "databases", text)
+    report.warning(About.DATABASES, text)
 
 
-def check(
-    report: HealthReport, name: str, database: DatabaseServers, election_timer: int, explained: Collection[str]
-) -> None:
-    """Check a database that clients can use.
-
-    :param explained: the hosts whose reported fault keeps their server out of the cluster.
-    """
-    running, servers = database.working, len(database.hosts)
-    # The leader knows the state of all members, a follower only that of the leader.
-    speaker = max(running.values(), key=lambda cluster: (cluster["role"] == "leader", bool(cluster["connected"])))
-    for host, cluster in running.items():
-        for text in write_problems(name, cluster):
-            report.add(PROBLEM, "databases", text, host)
-    for text in schema_problems(name, speaker):
-        report.add(WARNING, "databases", text)
-    status = speaker["status"]
-    if status is None and servers > 1:
-        active = pair.servers(report, name, running)
-        return report.state.append(
-            f"{name}: {len(running)} of {servers} servers respond, active on {active}, "
-            f"schema {speaker['schema']['version']}"
-        )
-    if status is None:
-        return report.state.append(f"{name}: standalone, schema {speaker['schema']['version']}")
-    apart = [host for host, cluster in running.items() if not cluster["connected"]]
-    for host in (host for host in apart if host not in explained):
-        text = (
-            "the server is disconnected from its cluster. "
-            "Check that it reaches the other central hosts on the Raft ports, 6643/tcp and 6644/tcp."
-        )
-        report.add(PROBLEM, "databases", text, host)
-    members = {
-        host: {
-            **cluster,
-            "error": None,
-            "leader": cluster["role"] == "leader",
-            "schema_version": cluster["schema"]["version"],
-        }
-        for host, cluster in running.items()
-        if host not in apart
-    }
-    # The cluster misses the servers of hosts that have a finding already.
-    own = {cluster["sid"][:4] for cluster in members.values()}
-    dead = [server for server in status["servers"] if not server["alive"]]
-    known = len(dead) <= len({*apart, *database.faults, *explained}.intersection(database.hosts)) and not any(
-        server["sid"] in own for server in dead
-    )
-    for text in [
-        *([] if known and not ghosts(status) else server_problems(name, status)),
-        *member_differences(name, status, members),
-    ]:
-        report.add(PROBLEM, "databases", text)
-    if len(status["servers"]) != servers:
-        report.add(
-            PROBLEM,
-            "databases",
-            f"{name}: the cluster has {len(status['servers'])} servers, but the group ovn_central has {servers} hosts.",
-        )
-    for text in election_timer_problems(name, status, election_timer):
-        report.add(WARNING, "databases", text)
-    severity = report.compare("entries", status["not_committed"])
-    if severity:
-        report.add(
-            severity,
-            "databases",
-            (
-                f"{name}: {status['not_committed']} log entries are not committed. "
-                "Check the disks of the members and the network between them."
-            ),
-        )
-    leader = next((host for host, cluster in running.items() if cluster["role"] == "leader"), "unknown")
-    last = (
-        "; if one more stops, nothing can be written"
-        if dead and len(status["servers"]) - len(dead) == quorum(len(status["servers"]))
-        else ""
-    )
-    return report.state.append(
-        f"{name}: {len(members)} of {servers} servers respond, leader {leader}, "
-        f"schema {speaker['schema']['version']}{last}"
-    )
-
-
-def relays(report: HealthReport, answers: Mapping[str, Optional[Mapping[str, Any]]], nb_cfg: int) -> None:
-    """Check the relays of the Southbound.
-
-    :param answers: the results of row_info for SB_Global on each relay.
-    :param nb_cfg: the number of the configuration that the Southbound had before these.
-    """
-    current = 0
-    for host, answer in answers.items():
-        if answer is None or answer.get("skipped"):
-            continue  # the host is unreachable, or not part of this run
-        if "tables" not in answer:
+def check_relays(report: HealthReport, site: CheckedSite) -> None:
+    """Check that each relay has the configuration that the Southbound had before the relays were read."""
+    registry = site.registry.value
+    if registry is None:
+        return
+    up_to_date = 0
+    for host in site.inventory.relays:
+        if host in site.relays.failed:
             text = (
-                f"the relay of the Southbound does not serve: {answer.get('msg')}. Start ovn-ovsdb-server-sb-relay, "
-                "or check its log in /var/log/ovn."
+                f"the relay of the Southbound does not serve: {site.relays.failed[host].message}. "
+                "Start ovn-ovsdb-server-sb-relay, or check its log in /var/log/ovn."
             )
-            report.add(PROBLEM, "databases", text, host)
-        elif any(row["nb_cfg"] < nb_cfg for row in answer["tables"]["SB_Global"]):
+            report.problem(About.DATABASES, text, host)
+        if host not in site.relays.ok:
+            continue
+        nb_cfg = site.relays.ok[host]
+        if nb_cfg is not None and nb_cfg < registry.nb_cfg:
             text = (
                 "the relay has old data of the Southbound. "
                 "Check that a firewall admits it to port 16642 of the central hosts."
             )
-            report.add(PROBLEM, "databases", text, host)
+            report.problem(About.DATABASES, text, host)
         else:
-            current += 1
-    if current:
-        report.state.append(f"{current} of {len(answers)} relays of the Southbound are up to date")
+            up_to_date += 1
+    if up_to_date:
+        report.state.append(f"{up_to_date} of {len(site.inventory.relays)} relays of the Southbound are up to date")

@@ -1,79 +1,149 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-
 """Collect findings, and group them: a thousand chassis with the same problem are one finding."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from enum import Enum
+from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 
-PROBLEM, WARNING = "problem", "warning"
 NAME = "\0"  # in a text: the host or port of the finding, or the word NAME if it has several
 _EXPLAIN = "ansible-playbook -i INVENTORY northbound.ovn.explain -e ovn_explain_from=A -e ovn_explain_to=B"
 _NEXT = f"next     Connections of workloads were not tested. To test one: {_EXPLAIN}"
 
 
-@dataclass
-class HealthReport:
-    """The state of the deployment, its problems and warnings, and what could not be checked.
+class Severity(Enum):
+    """Only problems make the playbook fail."""
 
-    :param limits: by name, the limits of a warning and of a problem.
+    PROBLEM = "problem"
+    WARNING = "warning"
+
+
+class About(Enum):
+    """The subject of a finding. The values are part of the report."""
+
+    ADDRESSES = "addresses"
+    BGP = "bgp"
+    CERTIFICATES = "certificates"
+    CHASSIS = "chassis"
+    CLOCKS = "clocks"
+    DAEMONS = "daemons"
+    DATABASES = "databases"
+    DISKS = "disks"
+    FIREWALLS = "firewalls"
+    HOSTS = "hosts"
+    INTERFACES = "interfaces"
+    KUBERNETES = "kubernetes"
+    MTU = "mtu"
+    OVN_IC = "ovn-ic"
+    OVN_NORTHD = "ovn-northd"
+    PORTS = "ports"
+    RELEASES = "releases"
+    ROUTERS = "routers"
+    TUNNELS = "tunnels"
+
+
+class HealthFinding(NamedTuple):
+    """A problem or warning of one place.
+
+    :param what: a fault with a code, or else a text.
+    :param where: the host, chassis, router or port; `None` for the whole site.
+    :param is_cause: whether other findings can follow from it, so that it comes first.
     """
 
-    limits: dict[str, tuple[float, float]]
+    severity: Severity
+    about: About
+    what: Fault | str
+    where: Optional[str]
+    is_cause: bool
+
+    @property
+    def text(self) -> str:
+        """The sentences for the reader."""
+        return self.what.message if isinstance(self.what, Fault) else self.what
+
+
+class FindingGroup(NamedTuple):
+    """The findings with the same subject and text."""
+
+    about: About
+    where: list[str]
+    text: str
+    is_cause: bool
+
+    @classmethod
+    def of(cls, findings: list[HealthFinding]) -> FindingGroup:
+        """Join findings that differ only in their place."""
+        places = list(dict.fromkeys(finding.where for finding in findings if finding.where is not None))
+        name = places[0] if len(places) == 1 else "NAME"
+        text = printable(findings[0].text.replace(NAME, name))
+        return cls(findings[0].about, places, text, any(finding.is_cause for finding in findings))
+
+    @property
+    def line(self) -> str:
+        """The text after its places."""
+        return f"{few(self.where)}: {self.text}" if self.where else self.text
+
+    def to_result(self) -> dict[str, Any]:
+        """Return the group as an element of `problems` or `warnings`."""
+        return {"about": self.about.value, "where": self.where, "text": self.text}
+
+
+@dataclass
+class HealthReport:
+    """What the steps have found.
+
+    :param state: what works.
+    :param unknown: what could not be checked.
+    :param failed_hosts: the hosts on which a task has failed.
+    """
+
     state: list[str] = field(default_factory=list)
     unknown: list[str] = field(default_factory=list)
-    causes: set[tuple[str, str, str]] = field(default_factory=set)
-    found: dict[tuple[str, str, str], list[str]] = field(default_factory=dict)
+    findings: list[HealthFinding] = field(default_factory=list)
+    failed_hosts: set[str] = field(default_factory=set)
 
-    def add(self, severity: str, about: str, text: str, where: Optional[str] = None, *, cause: bool = False) -> None:
-        """Add a finding, with the host, chassis or port that has it.
+    def add(
+        self, severity: Severity, about: About, what: Fault | str, where: str | None = None, *, cause: bool = False
+    ) -> None:
+        """Add a finding; see `HealthFinding`."""
+        self.findings.append(HealthFinding(severity, about, what, where, cause))
 
-        :param cause: whether other findings can follow from it, so that it comes first.
-        """
-        self.causes.update([(severity, about, text)] if cause else [])
-        places = self.found.setdefault((severity, about, text), [])
-        if where is not None and where not in places:
-            places.append(where)
+    def problem(self, about: About, what: Fault | str, where: str | None = None, *, cause: bool = False) -> None:
+        """Add a problem."""
+        self.add(Severity.PROBLEM, about, what, where, cause=cause)
 
-    def compare(self, limit: str, value: float) -> Optional[str]:
-        """The severity of a value, or None. A limit is a minimum if that of the warning is the larger one."""
-        warning, problem = self.limits[limit]
-        if warning > problem:
-            warning, problem, value = -warning, -problem, -value
-        return PROBLEM if value > problem else WARNING if value > warning else None
+    def warning(self, about: About, what: Fault | str, where: str | None = None) -> None:
+        """Add a warning."""
+        self.add(Severity.WARNING, about, what, where)
 
-    def findings(self, severity: str) -> list[dict[str, Any]]:
-        """The findings of one severity."""
-        return [
-            {
-                "about": about,
-                "where": places,
-                "text": printable(text.replace(NAME, places[0] if len(places) == 1 else "NAME")),
-            }
-            for (kind, about, text), places in sorted(self.found.items(), key=lambda item: item[0] not in self.causes)
-            if kind == severity
-        ]
+    def groups(self, severity: Severity) -> list[FindingGroup]:
+        """Return the findings of one severity: first the causes, and otherwise in the order of the steps."""
+        alike: dict[tuple[About, str], list[HealthFinding]] = {}
+        for finding in self.findings:
+            if finding.severity is severity:
+                alike.setdefault((finding.about, finding.text), []).append(finding)
+        groups = [FindingGroup.of(findings) for findings in alike.values()]
+        return sorted(groups, key=lambda group: not group.is_cause)
 
     def result(self) -> dict[str, Any]:
-        """The report as data, and in `lines` as text."""
-        problems, warnings = self.findings(PROBLEM), self.findings(WARNING)
-        lines = [
-            f"{word}{few(one['where'])}{': ' if one['where'] else ''}{one['text']}"
-            for word, kind in (("PROBLEM  ", problems), ("warning  ", warnings))
-            for one in kind
-        ]
+        """Return the report as data, and in `lines` as text."""
+        problems = self.groups(Severity.PROBLEM)
+        warnings = self.groups(Severity.WARNING)
+        lines = [f"ok       {line}" for line in self.state]
+        lines += [f"unknown  {line}" for line in self.unknown]
+        lines += [f"PROBLEM  {group.line}" for group in problems]
+        lines += [f"warning  {group.line}" for group in warnings]
         return {
             "healthy": not problems,
-            "problems": problems,
-            "warnings": warnings,
+            "problems": [group.to_result() for group in problems],
+            "warnings": [group.to_result() for group in warnings],
             "state": self.state,
             "unknown": self.unknown,
-            "lines": [f"ok       {line}" for line in self.state]
-            + [f"unknown  {line}" for line in self.unknown]
-            + [*lines, _NEXT],
+            "lines": [*lines, _NEXT],
         }

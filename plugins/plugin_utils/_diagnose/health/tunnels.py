@@ -1,210 +1,221 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-
-"""Check the tunnels between chassis, from the results of tunnel_test."""
+"""Report tunnels that drop all packets, some, or the large ones, and slow tunnels."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping
-from typing import Any
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
+from itertools import chain
+from typing import NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import FEW, few
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.interface_findings import (
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.tunnel_findings import (
     OPEN_PORTS,
     wrong_address,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 
-from .report import PROBLEM, WARNING, HealthReport
+from .report import About, HealthReport, Severity
+from .site import CheckedSite
+from .tunnel_results import TunnelDirection
 
-Answers = Mapping[str, Mapping[str, Any]]  # the results of a module, by host
-Pairs = dict[tuple[str, str], str]  # a text for each sending and receiving host
-_CHANCE = 0.001  # below this probability, loss does not explain that no large packet arrived
-_LOSS = "Check the interfaces, cables and switches between these hosts for errors and congestion: ip -s link."
-_DELAY = (
-    "Check the load of these hosts, and the queues and routes between them. If they are far apart, "
-    "raise round_trip_ms in ovn_health_limits."
+
+class _Symptom(NamedTuple):
+    """The words before and after a list of tunnels."""
+
+    text: str
+    remedy: str
+
+
+_SILENT = "no packet crosses the tunnels"
+_FAILED_SENDER = _Symptom(
+    _SILENT, "The test has also failed on the sending host, so read /var/log/openvswitch/ovs-vswitchd.log there first."
 )
-_SENDER = "The test has also failed on the sending host, so read /var/log/openvswitch/ovs-vswitchd.log there first."
-_SIZE = (
+_LOSS = _Symptom(
+    "tunnels lose packets:",
+    "Check the interfaces, cables and switches between these hosts for errors and congestion: ip -s link.",
+)
+_LARGE_PACKETS = _Symptom(
+    "tunnels pass small packets, but drop those of full size:",
     "Raise the MTU of the switches and routers between these hosts, "
-    "or lower that of the underlay interfaces and the workloads."
+    "or lower that of the underlay interfaces and the workloads.",
+)
+_DELAY = _Symptom(
+    "tunnels have a long round-trip time:",
+    "Check the load of these hosts, and the queues and routes between them. If they are far apart, "
+    "raise round_trip_ms in ovn_health_limits.",
 )
 
 
-def check(
-    report: HealthReport,
-    controllers: Answers,
-    sent: Answers,
-    read: Answers,
-    names: Mapping[str, str],
-    faulty: Collection[str],
-) -> bool:
-    """Report tunnels that drop all packets, some, or the large ones, and slow ones.
+def check_packets_arrive(report: HealthReport, site: CheckedSite) -> None:
+    """Report the tunnels through which no packet has arrived, each with its most likely cause."""
+    # Heavy loss can also take the few packets of a tunnel that is not measured.
+    lossy_tunnels = _tunnels_of_hosts(_losses(site, Severity.PROBLEM))
+    lossy_hosts = {host for host, count in lossy_tunnels.items() if count > 2}
+    of_failed_senders = []
+    silent = []
+    for direction in sorted(site.tunnels.silent):
+        # A faulty chassis may lack its end of a tunnel.
+        if lossy_hosts.intersection(direction) or direction.sender in site.faulty_chassis_hosts:
+            continue
+        failure = site.tunnels.arrived.failed.get(direction.sender)
+        if failure and failure.message:
+            of_failed_senders.append(direction)
+        else:
+            silent.append(direction)
+    _report_tunnels(report, Severity.PROBLEM, _FAILED_SENDER, dict.fromkeys(of_failed_senders))
 
-    Return whether large packets are dropped.
+    involved = _tunnels_of_hosts(silent)
+    without_address = {host for host in involved if site.chassis.ok[host].missing_addresses}
+    for host in sorted(without_address):
+        report.problem(About.TUNNELS, wrong_address(site.chassis.ok[host].missing_addresses), host)
 
-    :param names: the hosts of the inventory, by the name of their chassis.
-    :param faulty: the hosts whose reported fault can also stop their tunnels.
-    """
-    cut = {
-        host
-        for host, answer in controllers.items()
-        for one in answer["findings"]
-        if one["code"] in ("no_link", "tunnel_address") and not one["network"]
-    }
-    senders = {name: host for name, host in names.items() if "sent" in sent.get(host, {}) and host not in cut}
-    receivers = {name: host for name, host in senders.items() if read.get(host, {}).get("counted")}
-    silent = {
-        (senders[name], host): "" for host in receivers.values() for name in read[host]["silent"] if name in senders
-    }
-    lossy: dict[str, Pairs] = {PROBLEM: {}, WARNING: {}}
-    large: Pairs = {}
-    measured, sizes = 0, set()
-    for own, host in receivers.items():
-        for name, arrived in read[host]["arrived"].items():
-            if (
-                name not in senders
-                or (pair := (senders[name], host)) in silent
-                or not (count := sent[pair[0]]["sent"].get(own))
-            ):
-                continue
-            measured += 1
-            loss = 1 - min(arrived["small"] / count["small"], 1)
-            # The userspace datapath sends packets in batches, and loses the rest of one if its own host refuses a
-            # packet.
-            if loss and any(source == pair[0] for source, _receiver in silent):
-                report.unknown.append(
-                    f"the loss from {pair[0]} to {host} was not measured, "
-                    f"because another tunnel of {pair[0]} is blocked"
-                )
-                continue
-            if severity := report.compare("loss_percent", round(100 * loss)):
-                lossy[severity][pair] = f"{loss:.0%} ".replace("%", " %")
-            limit = (controllers[host]["chassis"]["mtu"] or {}).get("workloads", 0)
-            tested = {mtu: packets for mtu, packets in zip(sent[pair[0]]["mtus"], arrived["large"]) if mtu <= limit}
-            sizes.update([max(tested)] if tested else [])
-            if (dropped := [mtu for mtu, packets in tested.items() if not packets]) and loss ** count[
-                "large"
-            ] < _CHANCE:
-                large[pair] = f"{min(dropped)} bytes "
-    # Heavy loss can also take the few packets of a tunnel that is not measured. A faulty chassis may lack its end of a
-    # tunnel.
-    losing = {host for host, count in Counter(host for pair in lossy[PROBLEM] for host in pair).items() if count > 2}
-    _silent(
-        report, {pair: "" for pair in silent if not (losing.intersection(pair) or pair[0] in faulty)}, controllers, read
+    blocked = [direction for direction in silent if without_address.isdisjoint(direction)]
+    remedy = _remedy_for_blocked_tunnels(site, [host for host, _count in involved.most_common()])
+    _report_tunnels(report, Severity.PROBLEM, _Symptom(_SILENT, remedy), dict.fromkeys(blocked))
+
+
+def _remedy_for_blocked_tunnels(site: CheckedSite, hosts: Iterable[str]) -> str:
+    addresses = []
+    for host in hosts:
+        addresses += [f"{host} has {ip}" for ip in dict.fromkeys(site.chassis.ok[host].tunnel_addresses)]
+    sentences = [OPEN_PORTS]
+    if any(chassis.encrypted for chassis in site.chassis.ok.values()):
+        sentences.append("For IPsec, open 500/udp and 4500/udp, and look at the output of: ipsec status.")
+    sentences.append(
+        "If they are open, check the tunnel addresses of both ends, and the routes between them: "
+        f"{few(addresses) or 'the addresses are unknown'}."
     )
-    for severity, pairs in lossy.items():
-        _add(report, severity, pairs, "tunnels lose packets: {}. " + _LOSS)
-    _add(report, PROBLEM, large, "tunnels pass small packets, but drop those of full size: {}. " + _SIZE)
-    _delays(report, read, receivers)
-    _bfd(report, controllers, silent, names, {*faulty, *cut}, set(receivers.values()))
+    sentences.append("northbound.ovn.deploy --check names an address that differs from the inventory.")
+    return " ".join(sentences)
 
-    untested = sorted(controllers.keys() - receivers.values())
-    if untested and len(controllers) > 1:
-        errors = [
-            answer["msg"]
-            for host in untested
-            for answer in (sent.get(host, {}), read.get(host, {}))
-            if answer.get("msg")
-        ]
-        report.unknown.append(f"the tunnels of {few(untested)} were not tested" + (f": {errors[0]}" if errors else ""))
-    if measured and len(receivers) > 1 and not (silent or large or any(lossy.values())):
-        size = f", also with {min(sizes)} bytes" if sizes else ""
-        report.state.append(
-            f"packets cross the tunnels between {len(receivers)} chassis; "
-            f"{measured} directions were measured for loss{size}"
+
+def check_loss(report: HealthReport, site: CheckedSite) -> None:
+    """Report the tunnels that lose small packets."""
+    for sender, receiver in site.tunnels.disturbed:
+        report.unknown.append(
+            f"the loss from {sender} to {receiver} was not measured, because another tunnel of {sender} is blocked"
         )
-    return bool(large)
+    for severity in Severity:
+        losses = {direction: f"{percent} %" for direction, percent in _losses(site, severity).items()}
+        _report_tunnels(report, severity, _LOSS, losses)
 
 
-def _delays(report: HealthReport, read: Answers, hosts: Mapping[str, str]) -> None:
-    """Report slow tunnels, or else the slowest one.
+def _losses(site: CheckedSite, severity: Severity) -> dict[TunnelDirection, int]:
+    """Return the losses of one severity, in percent."""
+    losses = {}
+    for direction, quality in site.tunnels.quality.items():
+        percent = round(100 * quality.loss)
+        if site.thresholds.loss_percent.severity(percent) is severity:
+            losses[direction] = percent
+    return losses
 
-    Both ends measure the same round trip, so the shorter time counts.
-    """
-    times: dict[tuple[str, str], int] = {}
-    for host in hosts.values():
-        for name, time in read[host].get("round_trip_ms", {}).items():
-            if name in hosts:
-                pair = min(host, hosts[name]), max(host, hosts[name])
-                times[pair] = min(time, times.get(pair, time))
-    for severity in (PROBLEM, WARNING):
-        slow = {
-            pair: f"{time} ms " for pair, time in times.items() if report.compare("round_trip_ms", time) == severity
-        }
-        _add(report, severity, slow, "tunnels have a long round-trip time: {}. " + _DELAY)
-    if times and not report.compare("round_trip_ms", longest := max(times.values())):
+
+def check_large_packets(report: HealthReport, site: CheckedSite) -> None:
+    """Report the tunnels that drop only packets of full size."""
+    sizes = {}
+    for direction, quality in site.tunnels.quality.items():
+        if quality.smallest_dropped:
+            sizes[direction] = f"{quality.smallest_dropped} bytes"
+    _report_tunnels(report, Severity.PROBLEM, _LARGE_PACKETS, sizes)
+
+
+def check_round_trips(report: HealthReport, site: CheckedSite) -> None:
+    """Report the slow tunnels, or else the longest round-trip time."""
+    threshold = site.thresholds.round_trip_ms
+    times = site.tunnels.round_trips()
+    if not times:
+        return
+    for severity in Severity:
+        slow = {tunnel: f"{time} ms" for tunnel, time in times.items() if threshold.severity(time) is severity}
+        _report_tunnels(report, severity, _DELAY, slow)
+    longest = max(times.values())
+    if not threshold.severity(longest):
         report.state.append(f"the round-trip time of the measured tunnels is at most {max(longest, 1)} ms")
 
 
-def _silent(report: HealthReport, pairs: Pairs, controllers: Answers, read: Answers) -> None:
-    failed = {pair: "" for pair in pairs if read.get(pair[0], {}).get("msg")}
-    _add(report, PROBLEM, failed, "no packet crosses the tunnels {}. " + _SENDER)
-    pairs = {pair: "" for pair in pairs if pair not in failed}
-    involved = Counter(host for pair in sorted(pairs) for host in pair)
-    unaddressed = {host for host in involved if controllers[host]["chassis"]["missing_addresses"]}
-    for host in sorted(unaddressed):
-        report.add(PROBLEM, "tunnels", wrong_address(controllers[host]["chassis"]["missing_addresses"]).message, host)
-    remedy = OPEN_PORTS
-    if any(answer["chassis"]["encrypted"] for answer in controllers.values()):
-        remedy += " For IPsec, open 500/udp and 4500/udp, and look at the output of: ipsec status."
-    addresses = dict.fromkeys(
-        f"{host} has {one['ip']}"
-        for host, _count in involved.most_common()
-        for one in controllers[host]["chassis"]["encaps"]
-    )
-    remedy += (
-        " If they are open, check the tunnel addresses of both ends, and the routes between them: "
-        f"{few(addresses) or 'the addresses are unknown'}."
-    )
-    remedy += " northbound.ovn.deploy --check names an address that differs from the inventory."
-    _add(
-        report,
-        PROBLEM,
-        {pair: "" for pair in pairs if not unaddressed.intersection(pair)},
-        "no packet crosses the tunnels {}. " + remedy,
-    )
+def check_bfd(report: HealthReport, site: CheckedSite) -> None:
+    """Report the tunnels that a chassis itself finds down, unless the reason is already known."""
+    explained = site.faulty_chassis_hosts | site.cut_off_hosts
+    reported = {frozenset(direction) for direction in site.tunnels.silent}
+    for host, chassis in site.chassis.ok.items():
+        for fault in chassis.faults:
+            if fault.code is not Code.TUNNEL_DOWN or not fault.peer:
+                continue
+            other = site.inventory.host_of_chassis.get(fault.peer, fault.peer)
+            ends = frozenset((host, other))
+            if other in explained or ends in reported:
+                continue
+            reported.add(ends)
+            if fault.peer in chassis.bfd_down and ends <= site.tunnels.tested_hosts:
+                report.warning(About.TUNNELS, _only_bfd_is_down(fault, other), host)
+            else:
+                report.problem(About.TUNNELS, fault, host)
 
 
-def _add(report: HealthReport, severity: str, pairs: Pairs, text: str) -> None:
-    """Report each pair at the end that has more bad tunnels, so that one bad host is one finding."""
-    ends, sources = Counter(host for pair in pairs for host in pair), Counter(source for source, _receiver in pairs)
-    by_host: dict[str, list[str]] = {}
-    for (source, receiver), detail in sorted(pairs.items()):
-        host = min(source, receiver, key=lambda one: (-ends[one], -sources[one], one))
-        by_host.setdefault(host, []).append(f"{detail}from {source} to {receiver}")
-    common = text.replace("{}", few(one for own in by_host.values() for one in own), 1) if len(by_host) > FEW else ""
-    for host, own in by_host.items():
-        report.add(severity, "tunnels", common or text.replace("{}", few(own), 1), host)
+def _only_bfd_is_down(fault: Fault, other_host: str) -> Fault:
+    text = f"test packets cross the tunnel to {other_host}, but OVN treats it as down, which affects gateways."
+    remedy = "If this lasts, compare the BFD state on both chassis: ovs-appctl bfd/show"
+    return replace(fault, text=text, remedy=remedy)
 
 
-def _bfd(
-    report: HealthReport,
-    controllers: Answers,
-    silent: Pairs,
-    names: Mapping[str, str],
-    faulty: Collection[str],
-    tested: set[str],
+def summarize_test(report: HealthReport, site: CheckedSite) -> None:
+    """Name the chassis that were not tested, and what was measured if all tunnels work."""
+    tunnels = site.tunnels
+    untested = sorted(site.chassis.ok.keys() - tunnels.tested_hosts)
+    if untested and len(site.chassis.ok) > 1:
+        text = f"the tunnels of {few(untested)} were not tested"
+        error = _first_error(site, untested)
+        report.unknown.append(f"{text}: {error}" if error else text)
+
+    has_loss = any(_losses(site, severity) for severity in Severity)
+    if tunnels.silent or tunnels.drops_large_packets or has_loss:
+        return
+    if tunnels.quality and len(tunnels.tested_hosts) > 1:
+        text = (
+            f"packets cross the tunnels between {len(tunnels.tested_hosts)} chassis; "
+            f"{len(tunnels.quality)} directions were measured for loss"
+        )
+        sizes = [quality.largest_tested for quality in tunnels.quality.values() if quality.largest_tested]
+        report.state.append(f"{text}, also with {min(sizes)} bytes" if sizes else text)
+
+
+def _first_error(site: CheckedSite, hosts: Iterable[str]) -> Optional[str]:
+    for host in hosts:
+        for failures in (site.tunnels.sent.failed, site.tunnels.arrived.failed):
+            if host in failures and failures[host].message:
+                return failures[host].message
+    return None
+
+
+def _tunnels_of_hosts(directions: Collection[TunnelDirection]) -> Counter[str]:
+    """Count the directions of which each host is an end."""
+    counts: Counter[str] = Counter()
+    for direction in directions:
+        counts.update(direction)
+    return counts
+
+
+def _report_tunnels(
+    report: HealthReport, severity: Severity, symptom: _Symptom, values: Mapping[TunnelDirection, Optional[str]]
 ) -> None:
-    """Report the tunnels that a chassis itself finds down, unless the reason is already known.
+    """Report each tunnel at the end that has more bad ones, so that one bad host is one finding.
 
-    :param tested: the hosts that have sent and counted test packets.
+    :param values: the bad tunnels, each with what was measured, such as `3 %`.
     """
-    reported = {frozenset(pair) for pair in silent}
-    for host, answer in controllers.items():
-        for one in (one for one in answer["findings"] if one["code"] == "tunnel_down"):
-            other = names.get(one["peer"], one["peer"])
-            if other not in faulty and (pair := frozenset((host, other))) not in reported:
-                reported.add(pair)
-                if pair <= tested and one["seen"].startswith("BFD"):
-                    remedy = "If this lasts, compare the BFD state on both chassis: ovs-appctl bfd/show"
-                    text = (
-                        f"test packets cross the tunnel to {other}, but OVN treats it as down, "
-                        f"which affects gateways. {one['seen']} {remedy}"
-                    )
-                    report.add(WARNING, "tunnels", text, host)
-                else:
-                    report.add(PROBLEM, "tunnels", from_finding(one).message, host)
+    as_any_end = _tunnels_of_hosts(values)
+    as_sender = Counter(direction.sender for direction in values)
+    by_host: dict[str, list[str]] = {}
+    for direction, value in sorted(values.items()):
+        suspect = min(direction, key=lambda host: (-as_any_end[host], -as_sender[host], host))
+        tunnel = f"from {direction.sender} to {direction.receiver}"
+        by_host.setdefault(suspect, []).append(f"{value} {tunnel}" if value else tunnel)
+
+    listings = {host: few(tunnels) for host, tunnels in by_host.items()}
+    if len(by_host) > FEW:  # with the same text, they are one finding
+        listings = dict.fromkeys(by_host, few(chain.from_iterable(by_host.values())))
+    for host, listing in listings.items():
+        report.add(severity, About.TUNNELS, f"{symptom.text} {listing}. {symptom.remedy}", host)

@@ -1,7 +1,6 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-
 """Evaluate a health check."""
 
 from __future__ import annotations
@@ -10,7 +9,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.deployment import LIMITS, check
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.steps import check
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.thresholds import Threshold, Thresholds
 
 
 def health(
@@ -21,12 +22,23 @@ def health(
     election_timer: int = 10000,
     groups: Mapping[str, Sequence[str]] | None = None,
 ) -> dict[str, Any]:
-    """Evaluate the health of a deployment."""
-    unknown = set(limits or {}) - set(LIMITS)
+    """Evaluate the health of a deployment.
+
+    :param hostvars: the variables of all hosts, also of those that the run excludes. `CheckedSite` names the results
+        that it reads.
+    :param limits: by name, the thresholds of a warning and of a problem that replace the defaults.
+    :param election_timer: the wanted election timer of the clusters, in milliseconds.
+    :param groups: the hosts of the other groups.
+    """
+    thresholds = _thresholds(limits or {})
+    all_groups = {**(groups or {}), "ovn_central": central, "ovn_chassis": chassis}
+    return check(CheckedSite(hostvars, all_groups, thresholds, int(election_timer)))
+
+
+def _thresholds(limits: Mapping[str, Sequence[float]]) -> Thresholds:
+    unknown = sorted(set(limits).difference(Thresholds._fields))
     if unknown:
         raise AnsibleFilterError(
-            f"northbound.ovn.health: limits: {', '.join(sorted(unknown))} must be one of {', '.join(LIMITS)}."
+            f"northbound.ovn.health: limits: {', '.join(unknown)} must be one of {', '.join(Thresholds._fields)}."
         )
-    return check(
-        hostvars, {**(groups or {}), "ovn_central": central, "ovn_chassis": chassis}, limits or {}, int(election_timer)
-    )
+    return Thresholds(**{name: Threshold(float(pair[0]), float(pair[1])) for name, pair in limits.items()})

@@ -37,7 +37,7 @@ def read(host: Sandbox, **args: Any) -> Result:
 
 def codes(host: Sandbox, **args: Any) -> list[str]:
     """The codes of the findings."""
-    return [one["code"] for one in read(host, **args)["findings"]]
+    return [finding["code"] for finding in read(host, **args)["findings"]]
 
 
 def problem(host: Sandbox) -> str:
@@ -80,6 +80,7 @@ def test_healthy(host: Sandbox) -> None:
     assert (chassis["hostname"], chassis["peers"], chassis["no_link"]) == (host.run("hostname").strip(), 0, [])
     assert chassis["controllers"] > 0
     assert chassis["flows"] > 0
+    assert (chassis["forwards"], chassis["wrong_hostname"], chassis["bfd_down"]) == (True, False, [])
     assert read(host)["chassis"] == host.module("controller_info", {}, check=True)["chassis"]
 
 
@@ -196,6 +197,19 @@ def test_address_taken(host: Sandbox, sb: Ovsdb) -> None:
     recovered(host)
 
 
+def test_wrong_hostname(host: Sandbox) -> None:
+    """The role corrects the hostname of this host's chassis, but not that of another host with the same system-id."""
+    host.run("ovn-appctl", "-t", f"{host.directory}/ovn-controller.{host.controller.pid}.ctl", "debug/pause")
+    host.ovs.ctl("set", "open_vswitch", ".", "external_ids:hostname=renamed")
+    done = read(host)
+    assert done["chassis"]["wrong_hostname"]
+    assert [text.endswith("set Chassis h1 hostname=renamed") for text in done["problems"]] == [True]
+    host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-encap-ip=127.0.0.9")
+    done = read(host)
+    assert not done["chassis"]["wrong_hostname"]
+    assert done["msg"].startswith("ovn-controller uses the system-id h1, which another host has.")
+
+
 def test_one_tunnel_missing(host: Sandbox, sb: Ovsdb) -> None:
     """The chassis is registered, but another one has its second tunnel address."""
     sb.ctl("chassis-add", "h9", "geneve", "127.0.0.9")
@@ -238,7 +252,7 @@ def test_frozen_open_vswitch_and_deleted_flows(host: Sandbox) -> None:
     host.ovs.daemon.pause()
     done = read(host)
     host.ovs.daemon.resume()
-    assert ([one["code"] for one in done["findings"]], done["checked"]) == (["ovsdb_off"], ["ovs-vswitchd"])
+    assert ([finding["code"] for finding in done["findings"]], done["checked"]) == (["ovsdb_off"], ["ovs-vswitchd"])
     host.run("ovs-ofctl", "del-flows", f"unix:{host.directory}/br-int.mgmt")
     assert codes(host) == ["no_flows"]
 
@@ -252,6 +266,7 @@ def test_open_vswitch_waits_for_flows(host: Sandbox) -> None:
     wait_for(lambda: read(host).get("msg", "").startswith("ovs-vswitchd waits"), "the key is named")
     done = read(host)
     assert "flows of OVN" not in done["checked"]
+    assert not done["chassis"]["forwards"]
     host.ovs.ctl(*done["findings"][0]["remedy"].partition("ovs-vsctl ")[2].split())
     recovered(host)
 

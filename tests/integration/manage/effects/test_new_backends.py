@@ -22,8 +22,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects.off
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.unchecked_backends import (
     use_unchecked_backends,
 )
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health import southbound
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ports import check_backends_have_started
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.tests.support.networks import add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -131,14 +132,15 @@ def test_backends_that_have_never_started_answer_in_the_copy(new_site: Site) -> 
 
 def backends_that_health_names(site: Site) -> list[str]:
     task = named_tasks()["playbooks/health.yml: List backends that no health check has reached"]
-    monitors = run_module("row_info", {"remotes": site.sb.remotes, **task["northbound.ovn.row_info"]})["tables"][
-        "Service_Monitor"
-    ]
-    report = HealthReport({})
-    southbound.backends(
-        report, run_module("port_binding_info", {"remotes": site.sb.remotes, "down": True})["ports"], monitors
-    )
-    return sorted(port for ports in report.found.values() for port in ports)
+    results = {
+        "__ovn_health_unchecked": run_module(
+            "row_info", {"remotes": site.sb.remotes, **task["northbound.ovn.row_info"]}
+        ),
+        "__ovn_health_ports": run_module("port_binding_info", {"remotes": site.sb.remotes, "down": True}),
+    }
+    report = HealthReport()
+    check_backends_have_started(report, CheckedSite({"c1": results}, {"ovn_central": ["c1"]}))
+    return sorted(str(finding.where) for finding in report.findings)
 
 
 def test_health_names_backends_that_have_never_started(directory: Path) -> None:

@@ -14,8 +14,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.safe_defaults import ALL, OF_ROLES
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health import mac_aging
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.routers import check_mac_aging
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.tests.support import guest_lab
 from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, Guest, System
 from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, UPLINK, Networks, add_site, shop
@@ -119,12 +120,15 @@ def earlier_shop() -> dict[str, Any]:
 
 def routers_that_health_names(lab: guest_lab.Lab) -> list[str]:
     task = named_tasks()["playbooks/health.yml: List ports of physical networks, and the options of routers"]
-    routers = run_module("nb_info", {"remotes": lab.site.nb.remotes, **task["northbound.ovn.nb_info"]})["tables"][
-        "Logical_Router"
-    ]
-    report = HealthReport({})
-    mac_aging.check(report, routers, run_module("chassis_info", {"remotes": lab.site.sb.remotes}), {})
-    return [router for routers in report.found.values() for router in routers]
+    results = {
+        "__ovn_health_networks": run_module(
+            "nb_info", {"remotes": lab.site.nb.remotes, **task["northbound.ovn.nb_info"]}
+        ),
+        "__ovn_health_chassis": run_module("chassis_info", {"remotes": lab.site.sb.remotes}),
+    }
+    report = HealthReport()
+    check_mac_aging(report, CheckedSite({"c1": results}, {"ovn_central": ["c1"]}))
+    return [str(finding.where) for finding in report.findings]
 
 
 class Conversation:

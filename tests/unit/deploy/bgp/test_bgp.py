@@ -17,8 +17,12 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.bgp import ask
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.bgp.bird import read
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.bgp import speakers
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.bgp import (
+    check_announcements,
+    check_enough_chassis,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.bgp import bgp_hosts, bgp_plan
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
@@ -359,9 +363,19 @@ def report(change=lambda answer: None, chassis=3, hosts=("h1",), advertised=None
         "tables": {"4": {"prefixes": ["10.1.0.0/24", "198.51.100.11/32"], "read": True}},
     }
     change(answer)
-    found = HealthReport({})
-    speakers(found, dict.fromkeys(hosts, answer), [None, {"failed": True}, advertised or ADVERTISED], chassis)
-    return [line for line in found.result()["lines"][:-1] if not line.startswith("ok")]
+    central = {
+        "c1": {},
+        "c2": {"__ovn_health_advertised": {"failed": True}},
+        "c3": {"__ovn_health_advertised": advertised or ADVERTISED},
+    }
+    chassis_hosts = {f"h{number}": {} for number in range(1, chassis + 1)}
+    for host in hosts:
+        chassis_hosts[host]["__ovn_health_bgp"] = answer
+    site = CheckedSite(central | chassis_hosts, {"ovn_central": list(central), "ovn_chassis": list(chassis_hosts)})
+    health = HealthReport()
+    check_announcements(health, site)
+    check_enough_chassis(health, site)
+    return [line for line in health.result()["lines"][:-1] if not line.startswith("ok")]
 
 
 def test_health_without_findings():

@@ -13,8 +13,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.bgp.frr import read
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.evpn import connections
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.evpn import (
+    check_connections,
+    check_duplicate_announcements,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.evpn import evpn_plan
 
 FACTS = {"interfaces": ["eth1"], "eth1": {"ipv4": {"address": "172.16.0.11", "netmask": "255.255.255.0"}}}
@@ -165,8 +169,11 @@ def test_unreadable_answer(text: str, tmp_path: Path) -> None:
 
 
 def lines(found: dict[str, Any], *others: str) -> list[str]:
-    report = HealthReport({})
-    connections(report, dict.fromkeys(["h1", *others], found))
+    chassis = {host: {"__ovn_health_bgp": found} for host in ("h1", *others)}
+    site = CheckedSite({"c1": {}, **chassis}, {"ovn_central": ["c1"], "ovn_chassis": list(chassis)})
+    report = HealthReport()
+    check_connections(report, site)
+    check_duplicate_announcements(report, site)
     return [line for line in report.result()["lines"][:-1] if not line.startswith("ok")]
 
 

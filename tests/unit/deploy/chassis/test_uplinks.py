@@ -18,6 +18,7 @@ import uplink_rules
 import uplink_steps
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import chassis_plan, uplinks
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import uplink_findings
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import LocalStatus
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import inside_host
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.guard import _addresses
 
@@ -186,7 +187,8 @@ def test_finding_has_the_remedy_of_each_difference(monkeypatch: pytest.MonkeyPat
         "read",
         lambda _run: {"uplinks": [{"network": "public", **host()}], "differences": differences, "error": ""},
     )
-    (finding,) = uplink_findings.check(lambda _command: (0, "", ""), {"external_ids": {}}, ())
+    service = uplink_findings.inspect(lambda _command: (0, "", ""))
+    (finding,) = uplink_findings.check(service, LocalStatus(), ())
     assert finding.remedy == "Check this. Run: one. Run: two"
 
 

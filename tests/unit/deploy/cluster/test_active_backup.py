@@ -11,8 +11,12 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.filter.host_addresses import host_addresses
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import parse_sync
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.deploy import plan
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.pair import pacemaker, servers
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.pair import (
+    check_pacemaker,
+    check_replication,
+)
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport, Severity
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 
 Row = dict[str, Any]
 DB = "OVN_Northbound"
@@ -106,9 +110,17 @@ def test_clients_use_the_virtual_address() -> None:
     ],
 )
 def test_health_of_the_servers(states: tuple[str, str], active: str, problem: str | None) -> None:
-    report = HealthReport({})
-    assert servers(report, DB, {host: {"replication": state} for host, state in zip(ADDRESSES, states)}) == active
-    assert [problem in one["text"] for one in report.findings("problem")] == ([True] if problem else [])
+    report = HealthReport()
+    assert check_replication(report, DB, dict(zip(ADDRESSES, states))) == active
+    assert [problem in group.text for group in report.groups(Severity.PROBLEM)] == ([True] if problem else [])
+
+
+def pacemaker_lines(crm_mon: dict[str, object]) -> list[str]:
+    """Return the report for the result of crm_mon on c1. c2 has none."""
+    site = CheckedSite({"c1": {"__ovn_health_pacemaker": crm_mon}, "c2": {}}, {"ovn_central": ["c1", "c2"]})
+    report = HealthReport()
+    check_pacemaker(report, site)
+    return report.result()["lines"][:-1]
 
 
 CRM_MON = """<pacemaker-result><summary><cluster_options stonith-enabled="true"/></summary>
@@ -126,12 +138,9 @@ FAILURE = '</nodes><failures><failure op_key="ovn-databases-server_monitor_10000
     ],
 )
 def test_health_of_pacemaker(old: str, new: str, finding: str | None) -> None:
-    report = HealthReport({})
-    pacemaker(report, {"c1": {"rc": 0, "stdout": CRM_MON.replace(old, new)}, "c2": None})
-    assert [line.startswith(finding) for line in report.result()["lines"][:-1]] == ([True] if finding else [])
+    lines = pacemaker_lines({"rc": 0, "stdout": CRM_MON.replace(old, new)})
+    assert [line.startswith(finding) for line in lines] == ([True] if finding else [])
 
 
 def test_stopped_pacemaker() -> None:
-    report = HealthReport({})
-    pacemaker(report, {"c1": {"rc": 102, "stdout": ""}})
-    assert report.result()["lines"][:-1][0].startswith("PROBLEM  c1: Pacemaker is not running")
+    assert pacemaker_lines({"rc": 102, "stdout": ""})[0].startswith("PROBLEM  c1: Pacemaker is not running")

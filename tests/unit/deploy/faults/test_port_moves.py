@@ -42,9 +42,8 @@ def test_moves(
     monkeypatch.setenv("OVN_LOGDIR", str(tmp_path))
     monkeypatch.setattr(port_moves, "_NEXT", 60 if continues else 0.05)
     monkeypatch.setattr("time.sleep", meanwhile)
-    assert [(one.port, one.peer) for one in port_moves.check({local: True}) if isinstance(one, Fault)] == [
-        ("web-1", "h2")
-    ] * moves
+    faults = [result for result in port_moves.check({local: True}) if isinstance(result, Fault)]
+    assert [(fault.port, fault.peer) for fault in faults] == ([("web-1", "h2")] if moves else [])
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,14 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import uplink_findings
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import controller_status
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import examination, uplink_findings
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.controller_state import (
+    BridgeFlows,
+    ControllerState,
+    SouthboundAccess,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import LocalStatus
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.liveness import DaemonReply
 
 Row = dict[str, Any]
 UPLINK = {"network": "public", "port": "up-br-ex", "linux_bridge": "vmbr0"}
@@ -62,11 +68,11 @@ def test_result_of_controller_info(monkeypatch: pytest.MonkeyPatch, device: Row,
         return 0, "", ""
 
     monkeypatch.setattr(uplink_findings, "read", lambda _run: {"uplinks": [UPLINK], "differences": [], "error": ""})
-    status: Row = {
-        "external_ids": {},
-        "interfaces": [],
-        **dict.fromkeys(("bridges", "release", "connection", "controllers", "flows", "missing_addresses")),
-    }
+    reply = DaemonReply("", "connected")
+    state = ControllerState(LocalStatus(), reply, reply, reply, False, BridgeFlows(), SouthboundAccess())
+    examined = examination.examine(run, state, examination.Needed((), (), ()), silent=())
     # Only a reader of the Northbound knows whether OVN uses the VLAN, so the device alone is not a fault.
-    assert list(uplink_findings.check(run, status, ())) == ["settings of the uplink through the Linux bridge vmbr0"]
-    assert controller_status.to_result(status)["vlan_devices"] == found
+    assert list(uplink_findings.check(examined.uplinks, state.local, ())) == [
+        "settings of the uplink through the Linux bridge vmbr0"
+    ]
+    assert examination.describe_chassis(run, examined, "25.03")["vlan_devices"] == found

@@ -5,19 +5,17 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
 import pytest
 from ansible.errors import AnsibleFilterError
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import parse_status
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import FLOWS
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import to_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import VlanDevice
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import DRAIN_KEY
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.chassis import findings
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.health import health
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
@@ -95,12 +93,14 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
             "encrypted": False,
             "mtu": mtu,
             "peers": 1,
+            "forwards": True,
+            "bfd_down": [],
             "connection": "connected",
             "missing_addresses": [],
             "unclaimed": {},
         }
         state |= {"vlans": {}, "dropping": [], "encaps": [{"ip": f"ip-{host}"}]}
-        hosts[host]["controller"] = {"chassis": state, "findings": [], "checked": [FLOWS]}
+        hosts[host]["controller"] = {"chassis": state, "findings": []}
         others = [other for other in names if other != host]
         hosts[host]["sent"] = {"sent": {other: {"small": 100, "large": 20} for other in others}, "mtus": [1442]}
         hosts[host]["arrived"] = {
@@ -147,19 +147,24 @@ def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
     return hosts
 
 
+def as_hostvars(hosts: dict[str, Row]) -> dict[str, Row]:
+    """Return the results under the names that the playbook registers."""
+    hostvars = {}
+    for host, results in hosts.items():
+        hostvars[host] = {f"__ovn_health_{name}": result for name, result in results.items()}
+    return hostvars
+
+
 def report(hosts: dict[str, Row], chassis: Sequence[str] = tuple(CHASSIS), **options: Any) -> Row:
-    """Return the report for these results. The filter expects them under longer names."""
-    hostvars = {
-        host: {f"__ovn_health_{name}": answer for name, answer in answers.items()} for host, answers in hosts.items()
-    }
-    return health(hostvars, CENTRAL, list(chassis), **options)
+    """Return the report for these results."""
+    return health(as_hostvars(hosts), CENTRAL, list(chassis), **options)
 
 
 def put(hosts: dict[str, Row], path: str, value: Any) -> None:
     """Change one value. Dots separate the keys of its path."""
-    *way, last = [int(key) if key.isdigit() else key for key in path.split(".")]
+    *parents, last = [int(key) if key.isdigit() else key for key in path.split(".")]
     place: Any = hosts
-    for key in way:
+    for key in parents:
         place = place[key]
     place[last] = value
 
@@ -223,34 +228,26 @@ def test_address_conflicts_are_warnings() -> None:
 
 
 def test_forwarded_ports_without_a_gateway() -> None:
-    answer = {
-        "findings": [],
-        "checked": [],
-        "chassis": {
-            "dropping": [],
-            "forwarded": {"public": ["2222/tcp"]},
-            "shadowed": ["2222/tcp"],
-            "uplinks_stopped": True,
-        },
-    }
-    made = HealthReport({})
-    findings(made, {"h1": answer, "h2": answer}, {"h2": ["edge-public"]}, (), lambda _host, _finding: False)
-    assert made.state == [
-        "h1 is not an active gateway, so its forwarded ports 2222/tcp reach no router. The active gateway: h2"
+    hosts = site()
+    for host in CHASSIS:
+        put(hosts, f"{host}.controller.chassis.forwarded", {"public": ["2222/tcp"]})
+        put(hosts, f"{host}.controller.chassis.shadowed", ["2222/tcp"])
+        put(hosts, f"{host}.controller.chassis.uplinks_stopped", True)
+    result = report(hosts)
+    assert [line for line in result["state"] if "forwarded" in line] == [
+        "h2 is not an active gateway, so its forwarded ports 2222/tcp reach no router. The active gateway: h1"
     ]
-    assert "ovn-uplinks is not running" in str(made)
-    assert "A program or NAT rule has 2222/tcp" in str(made)
+    shadowed, stopped = result["warnings"]
+    assert "A program or NAT rule has 2222/tcp" in shadowed["text"]
+    assert "ovn-uplinks is not running" in stopped["text"]
 
 
-def test_only_gateway_is_not_to_be_drained() -> None:
-    cut_off = to_finding(
-        Fault(Code.NO_LINK, "eth1 has no link.", "", "Check its cable.", stops=Stops.SOME, network="public")
-    )
-    answer = {"findings": [cut_off], "checked": [], "chassis": {"dropping": []}}
-    for standby in (["edge-public"], []):
-        made = HealthReport({})
-        findings(made, {"h1": answer}, {"h1": ["edge-public"]}, standby, lambda _host, _finding: False)
-        assert ("drain_chassis" in str(made)) == bool(standby)
+@pytest.mark.parametrize(("chassis", "has_standby"), [(["h1", "h2"], True), (["h1"], False)])
+def test_only_gateway_is_not_to_be_drained(chassis: list[str], has_standby: bool) -> None:
+    hosts = site(chassis)
+    put(hosts, "h1.controller.findings", [finding("no_link", network="public")])
+    (text,) = problems(hosts, chassis)
+    assert ("drain_chassis" in text) == has_standby
 
 
 @pytest.mark.parametrize(
@@ -361,12 +358,6 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         ),
         ("h2.controller.findings", [finding("no_link", network="public")], "warning", "h2: It has no_link."),
         ("h1.controller.findings", [finding("tunnel_down", peer="h2")], "problem", "h1: It has tunnel_down."),
-        (
-            "h1.controller.findings",
-            [{**finding("tunnel_down", peer="h2"), "seen": "BFD is down."}],
-            "warning",
-            "h1: test packets cross the tunnel to h2, but",
-        ),
         ("h1.arrived.arrived.h2.small", 52, "problem", "h2: tunnels lose packets: 48 % from h2 to h1."),
         ("h1.arrived.arrived.h2.small", 97, "warning", "h2: tunnels lose packets: 3 % from h2 to h1."),
         (
@@ -580,9 +571,7 @@ def vtep_site() -> dict[str, Row]:
 
 def vtep_report(hosts: dict[str, Row]) -> Row:
     """Return the report for these results."""
-    hostvars = {
-        host: {f"__ovn_health_{name}": answer for name, answer in answers.items()} for host, answers in hosts.items()
-    }
+    hostvars = as_hostvars(hosts)
     hostvars["v1"]["ovn_vtep_switch"] = "tor1"
     return health(hostvars, CENTRAL, CHASSIS, groups={"ovn_vtep": ["v1"]})
 
@@ -614,7 +603,24 @@ def test_problem_of_a_hardware_vtep(path: str, value: Any, says: str) -> None:
 
 
 def test_playbook_tests_the_tunnels_of_a_chassis_with_flows() -> None:
-    assert f"'{FLOWS}' in __ovn_health_controller.checked" in (ROOT / "playbooks/health.yml").read_text()
+    assert "- __ovn_health_controller.chassis.forwards\n" in (ROOT / "playbooks/health.yml").read_text()
+
+
+def test_each_registered_result_is_read() -> None:
+    registered = re.findall(r"register: (\w+)", (ROOT / "playbooks/health.yml").read_text())
+    read = re.findall(r'"(__ovn_health_\w+)"', (ROOT / "plugins/plugin_utils/_diagnose/health/site.py").read_text())
+    assert set(registered) == set(read)
+
+
+def test_bfd_is_down_although_test_packets_arrive() -> None:
+    hosts = site()
+    put(hosts, "h1.controller.findings", [finding("tunnel_down", peer="h2")])
+    put(hosts, "h1.controller.chassis.bfd_down", ["h2"])
+    result = report(hosts)
+    (warning,) = result["warnings"]
+    assert result["healthy"]
+    assert warning["where"] == ["h1"]
+    assert warning["text"].startswith("test packets cross the tunnel to h2, but")
 
 
 def test_untested_tunnels_are_not_ok() -> None:
@@ -910,9 +916,7 @@ def connected(change: str = "", value: Any = None) -> Row:
         }
     if change:
         put(hosts, change, value)
-    hostvars = {
-        host: {f"__ovn_health_{name}": answer for name, answer in answers.items()} for host, answers in hosts.items()
-    }
+    hostvars = as_hostvars(hosts)
     connected_hosts = {host: {**known, "ovn_interconnect_zone": "west"} for host, known in hostvars.items()}
     return health(connected_hosts, CENTRAL, CHASSIS, groups={"ovn_interconnect": CENTRAL})
 

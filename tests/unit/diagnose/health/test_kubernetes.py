@@ -7,8 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.kubernetes import check
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.kubernetes import (
+    check_active_controller,
+    check_services,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 
 
 def lines(**states: str) -> list[str]:
@@ -19,20 +23,16 @@ def lines(**states: str) -> list[str]:
     hostvars: dict[str, Any] = {"c9": {}}  # unreachable
     for host, text in states.items():
         status = {"SubState": "dead" if text.startswith("-") else "running", "StatusText": text.lstrip("-")}
-        hostvars[host] = {
-            "__ovn_health_kubernetes": {
-                "results": [{"item": "ovn-kubernetes" + "-node" * host.startswith("h"), "status": status}]
-            }
-        }
-    report = HealthReport({})
-    check(
-        report,
-        hostvars,
-        {
-            "ovn_central": [host for host in hostvars if host[0] == "c"],
-            "ovn_kubernetes": [host for host in hostvars if host[0] == "h"],
-        },
-    )
+        unit = "ovn-kubernetes" if host.startswith("c") else "ovn-kubernetes-node"
+        hostvars[host] = {"__ovn_health_kubernetes": {"results": [{"item": unit, "status": status}]}}
+    groups = {
+        "ovn_central": [host for host in hostvars if host.startswith("c")],
+        "ovn_kubernetes": [host for host in hostvars if host.startswith("h")],
+    }
+    site = CheckedSite(hostvars, groups)
+    report = HealthReport()
+    check_services(report, site)
+    check_active_controller(report, site)
     return [" ".join(line.split()).partition(". ")[0] for line in report.result()["lines"][:-1]]
 
 

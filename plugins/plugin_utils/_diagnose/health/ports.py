@@ -1,0 +1,135 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check the logical ports: their physical networks, their bindings and their addresses."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code
+
+from .query_results import DownPort, LocalnetPort
+from .report import NAME, About, HealthReport, Severity
+from .site import CheckedSite
+
+
+def check_physical_networks_exist(report: HealthReport, site: CheckedSite) -> None:
+    """Report ports of physical networks that no chassis has."""
+    registry = site.registry.value
+    networks = site.provider_networks.value
+    if registry is None or networks is None or not registry.chassis:
+        return
+    existing = registry.networks
+    for port in networks.localnet_ports:
+        if port.network not in existing:
+            text = (
+                f'no chassis has the physical network "{port.network}", so the port connects nothing. '
+                "Correct options:network_name, or the bridge mappings."
+            )
+            report.warning(About.PORTS, text, port.name)
+
+
+def check_vlans(report: HealthReport, site: CheckedSite) -> None:
+    """Report VLANs that the interfaces of a physical network do not transport. A chassis needs some, but not all."""
+    networks = site.provider_networks.value
+    if site.registry.value is None or networks is None:
+        return
+    by_network: dict[str, list[LocalnetPort]] = {}
+    for port in networks.localnet_ports:
+        by_network.setdefault(port.network, []).append(port)
+    for host, chassis in site.chassis.ok.items():
+        for network, ports in by_network.items():
+            faults_of_ports = [chassis.vlans.faults(network, port.name, port.vlan) for port in ports]
+            severity = Severity.PROBLEM if all(faults_of_ports) else Severity.WARNING
+            for faults in faults_of_ports:
+                for fault in faults:
+                    report.add(severity, About.INTERFACES, fault, host)
+
+
+class _UnclaimedInterface(NamedTuple):
+    """An interface that ovn-controller has not connected."""
+
+    host: str
+    name: str
+    iface_id: str
+
+
+def check_port_bindings(report: HealthReport, site: CheckedSite) -> None:
+    """Report enabled ports that are unbound or not up."""
+    choices = site.choices.value
+    if choices is None or site.down_ports.value is None:
+        return
+    explained_ports = choices.disabled_ports | _ports_with_reported_fault(site)
+    hosts = site.inventory.host_of_chassis
+    faulty_chassis = {name for name, host in hosts.items() if host in site.faulty_chassis_hosts}
+    unclaimed = _unclaimed_interfaces(site)
+    for port in site.down_ports.value:
+        if port.may_be_down or not port.reason or port.name in explained_ports:
+            continue
+        if port.candidates and faulty_chassis.issuperset(port.candidates):
+            continue
+        severity = Severity.PROBLEM if port.is_gateway else Severity.WARNING
+        report.add(severity, About.PORTS, _describe_down_port(port, unclaimed), port.name)
+
+
+def _ports_with_reported_fault(site: CheckedSite) -> set[str]:
+    """Return the ports that move between chassis, or whose interface is on a faulty one."""
+    ports: set[str] = set()
+    for host, chassis in site.chassis.ok.items():
+        ports.update(fault.port for fault in chassis.faults if fault.code is Code.PORT_MOVES and fault.port)
+        if host in site.faulty_chassis_hosts:
+            ports.update(chassis.unclaimed.values())
+    return ports
+
+
+def _unclaimed_interfaces(site: CheckedSite) -> dict[str, _UnclaimedInterface]:
+    """Return the unclaimed interfaces by the ports for which they may be meant, in lower case."""
+    interfaces = {}
+    for host, chassis in site.chassis.ok.items():
+        for name, iface_id in chassis.unclaimed.items():
+            interface = _UnclaimedInterface(host, name, iface_id)
+            interfaces[name.lower()] = interface
+            interfaces[iface_id.strip().lower()] = interface
+    return interfaces
+
+
+def _describe_down_port(port: DownPort, unclaimed: dict[str, _UnclaimedInterface]) -> str:
+    similar = unclaimed.get(port.name.lower())
+    if similar and similar.iface_id != port.name and not port.is_bound:
+        return (
+            f"No chassis has claimed it, and the interface {similar.name} on {similar.host} has the iface-id "
+            f'"{similar.iface_id}". If it is meant, set iface-id={port.name}.'
+        )
+    # the same reason of many ports is one finding
+    return port.reason.replace(f"iface-id={port.name}", f"iface-id={NAME}")
+
+
+def check_backends_have_started(report: HealthReport, site: CheckedSite) -> None:
+    """Report backends that have never started.
+
+    Before OVN 26.09 their load balancers use them, because only a backend's own chassis checks it.
+    """
+    unchecked = site.unchecked_backends.value
+    if unchecked is None or site.down_ports.value is None:
+        return
+    text = (
+        "a load balancer sends connections to this backend, which has never started, and they time out. Start it, "
+        "or remove it from the load balancer."
+    )
+    for port in site.down_ports.value:
+        if port.name in unchecked and not port.is_bound:
+            report.warning(About.PORTS, text, port.name)
+
+
+def check_address_conflicts(report: HealthReport, site: CheckedSite) -> None:
+    """Report address conflicts as warnings, since some are intended."""
+    conflicts = site.address_conflicts
+    if conflicts.failure:
+        report.warning(About.ADDRESSES, f"Addresses were not checked for conflicts: {conflicts.failure.message}")
+    if conflicts.value is None:
+        return
+    for text in conflicts.value:
+        report.warning(About.ADDRESSES, text)
+    if not conflicts.value:
+        report.state.append("no address conflicts were found")

@@ -1,0 +1,96 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The checks of the playbook health, in the order of the report. Pure.
+
+A step takes the report and the site, and leaves out what only follows from a fault that an earlier step reports.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from . import (
+    bgp,
+    chassis,
+    daemons,
+    databases,
+    evpn,
+    hosts,
+    kubernetes,
+    members,
+    pair,
+    ports,
+    routers,
+    southbound,
+    tunnels,
+)
+from .report import HealthReport
+from .site import CheckedSite
+
+STEPS = (
+    # Hosts
+    hosts.check_hosts_respond,
+    hosts.check_clocks,
+    hosts.check_certificates,
+    # Database servers
+    members.check_servers_were_read,
+    hosts.check_disks,
+    members.check_files_exist,
+    members.check_servers_work,
+    members.check_quorum,
+    databases.check_databases_and_backups,
+    pair.check_pacemaker,
+    # Daemons
+    daemons.check_one_northd_is_active,
+    daemons.check_one_ovn_ic_is_active,
+    daemons.check_changes_reach_southbound,
+    daemons.check_daemons_of_each_host,
+    daemons.check_releases,
+    # Chassis, as they see themselves
+    chassis.check_identities,
+    chassis.check_faults_of_each_chassis,
+    chassis.check_forwarded_ports,
+    # Tunnels
+    tunnels.check_packets_arrive,
+    tunnels.check_loss,
+    tunnels.check_large_packets,
+    tunnels.check_round_trips,
+    tunnels.check_bfd,
+    tunnels.summarize_test,
+    chassis.check_mtu,
+    # Chassis, as the Southbound sees them
+    southbound.check_queries_succeeded,
+    southbound.check_chassis_are_registered,
+    southbound.check_chassis_are_known_and_up_to_date,
+    southbound.check_stale_chassis,
+    southbound.check_chassis_are_distinct,
+    southbound.check_hardware_vteps,
+    southbound.check_gateways_have_their_networks,
+    databases.check_relays,
+    # Logical networks
+    ports.check_physical_networks_exist,
+    ports.check_vlans,
+    routers.check_mac_aging,
+    southbound.list_drained_chassis,
+    ports.check_port_bindings,
+    ports.check_backends_have_started,
+    routers.check_route_learning,
+    ports.check_address_conflicts,
+    # Integrations
+    bgp.check_announcements,
+    bgp.check_enough_chassis,
+    evpn.check_connections,
+    evpn.check_duplicate_announcements,
+    bgp.count_sessions,
+    kubernetes.check_services,
+    kubernetes.check_active_controller,
+)
+
+
+def check(site: CheckedSite) -> dict[str, Any]:
+    """Return the problems, the warnings and the state of a site."""
+    report = HealthReport()
+    for step in STEPS:
+        step(report, site)
+    return report.result()
