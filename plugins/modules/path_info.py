@@ -325,6 +325,7 @@ simulated_because:
 from contextlib import ExitStack
 from typing import Any
 
+from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
@@ -360,36 +361,52 @@ SPEC: dict[str, Any] = {
 }
 
 
-def main() -> None:
-    """Run the module."""
-    module = start({**SB_SPEC, **TRACE_SPEC, **SPEC})
+def _request(params: dict[str, Any]) -> Request:
+    port = params["destination_port"]
+    default_protocol = "icmp" if port is None else "tcp"
+    return Request(
+        params["from"],
+        params["to"],
+        params["protocol"] or default_protocol,
+        destination_port=port,
+        gateway=params["gateway"],
+        source=params["source"],
+        source_mac=params["source_mac"],
+    )
+
+
+def _use_readable_members(module: AnsibleModule, stack: ExitStack) -> list[Fault]:
+    """Replace the remotes with members that respond, and return the fault if a database has no quorum."""
+    params = module.params
+    given = {SOUTHBOUND: params["remotes"], NORTHBOUND: params["nb_remotes"]}
+    remotes, faults = readable(stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"])
+    params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
+    return faults
+
+
+def _result(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
     params.update(dict.fromkeys(COPY_SPEC), without=[])  # the question is about the running network
     only_drops = params["answer_by"] == "drops"
-    params.update(answer_by=AUTO if only_drops else params["answer_by"])
-    port = params["destination_port"]
-    protocol = params["protocol"] or ("icmp" if port is None else "tcp")
-    given = {name: params[name] for name in ("gateway", "source", "source_mac")}
-    request = Request(params["from"], params["to"], protocol, destination_port=port, **given)
+    if only_drops:
+        params["answer_by"] = AUTO
+    request = _request(params)
 
-    def result() -> dict[str, Any]:
-        with ExitStack() as stack:
-            faults: list[Fault] = []
-            if params["without_quorum"] and params["archive"] is None:
-                given = {SOUTHBOUND: params["remotes"], NORTHBOUND: params["nb_remotes"]}
-                remotes, faults = readable(
-                    stack, module.run_command, given, tls(params), params["timeout"], params["leader_only"]
-                )
-                params.update(remotes=remotes[SOUTHBOUND], nb_remotes=remotes[NORTHBOUND])
-            obstacle = OnlySimulated("a copy of the network needs databases with a quorum") if faults else None
-            return {
-                "changed": False,
-                **answer(
-                    module, lambda tools: explain(tools, request, params["containers"], faults, only_drops), obstacle
-                ),
-            }
+    with ExitStack() as stack:
+        no_quorum = []
+        if params["without_quorum"] and params["archive"] is None:
+            no_quorum = _use_readable_members(module, stack)
+        obstacle = OnlySimulated("a copy of the network needs databases with a quorum") if no_quorum else None
+        result = answer(
+            module, lambda tools: explain(tools, request, params["containers"], no_quorum, only_drops), obstacle
+        )
+    return {"changed": False, **result}
 
-    guarded(module, result)
+
+def main() -> None:
+    """Run the module."""
+    module = start({**SB_SPEC, **TRACE_SPEC, **SPEC})
+    guarded(module, lambda: _result(module))
 
 
 if __name__ == "__main__":

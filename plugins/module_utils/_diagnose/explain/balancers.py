@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find out why a load balancer does not forward a packet, and which backends and next hops lose their share of the
-connections.
-"""
+"""Find load balancers that do not forward a packet, and backends and next hops that lose their share of connections."""
 
 from __future__ import annotations
 
@@ -12,138 +10,197 @@ from typing import Optional
 
 from ..._base.errors import FEW, few
 from ..._ovn.fault import Code, Fault
-from .hops import Way
+from ..._verify.trace.verdict import ANSWERED
+from .path import ConnectionPath
 from .receivers import Receiver
-from .report import capitalized
+from .report import capitalized, service_name
 from .services import DestinationBalancer
+from .trace import PacketTrace
 
 _MODULE = "northbound.ovn.load_balancer"
+_RULE_STAGES = ("acl", "port_sec", "policy")  # these tables drop a packet whatever its receiver is
 
 
-def without_backend(way: Way) -> Iterator[Fault]:
-    """Yield the cause if a load balancer has no backend for a packet."""
-    balancer, backends = way.meant.balancer, way.meant.receivers
-    if balancer is None or way.traced["load_balancing"] or any(one.online is not False for one in backends):
-        return
-    text = (
-        f"The {balancer.title} has no {'usable endpoint' if balancer.mark else 'healthy backend'} for {balancer.vip}."
-    )
+def passed_balancer_has_no_backend(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a packet goes past its load balancer, since that has no backend."""
+    cause = None if path.trace.is_stopped else without_backend(path, path.trace)
+    if cause:
+        yield cause
+
+
+def without_backend(path: ConnectionPath, trace: PacketTrace) -> Optional[Fault]:
+    """Return the cause if a load balancer has no backend for a packet."""
+    balancer = path.targets.balancer
+    backends = path.targets.receivers
+    if balancer is None or trace.balancing or any(backend.online is not False for backend in backends):
+        return None
+
+    wanted = "usable endpoint" if balancer.mark else "healthy backend"
+    text = f"The {balancer.title} has no {wanted} for {balancer.vip}."
     if backends:
-        seen = f"Its health checks report no backend as online: {few(str(one.backend) for one in backends)}."
-        yield balancer.cause(
-            Code.NO_BACKEND, text, seen, f"Check the service on the backends, and ip_port_mappings: {_MODULE}."
-        )
+        seen = f"Its health checks report no backend as online: {few(str(backend.backend) for backend in backends)}."
+        remedy = f"Check the service on the backends, and ip_port_mappings: {_MODULE}."
     else:
-        yield balancer.cause(Code.NO_BACKEND, text, "The address has no backends.", f"Add a backend: {_MODULE}.")
+        seen = "The address has no backends."
+        remedy = f"Add a backend: {_MODULE}."
+    return balancer.fault(Code.NO_BACKEND, text, seen, remedy)
 
 
-def bypassed(way: Way) -> Iterator[Fault]:
-    """Yield the cause if a packet passes the load balancer of a router, which only works on the chassis of the
-    gateway.
-    """
-    balancer, own = way.meant.balancer, way.ports[way.sender]["chassis"]
-    if balancer is None or way.traced["load_balancing"] or way.traced["verdict"] in ("dropped", "rejected"):
+def passed_balancer_is_on_a_gateway(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a packet goes past the load balancer of a router, which only works on the gateway chassis."""
+    balancer = path.targets.balancer
+    sender = path.sender
+    if balancer is None or path.trace.balancing or path.trace.is_stopped or not sender.chassis:
         return
-    yield from without_backend(way)
-    gateways = " and ".join(
-        f"{port['logical_port']} ({port['chassis']})" for port in way.gateways if port["chassis"] != own
-    )
-    if gateways and own:
-        text = f"The {balancer.title} does not forward packets of {way.sender}."
-        seen = f"On a router, it only works on the chassis of the gateway {gateways}, and {way.sender} is on {own}."
-        yield balancer.cause(
-            Code.BALANCER_BYPASSED, text, seen, f"Add the switch of {way.sender} to its switches: {_MODULE}."
+
+    elsewhere = [
+        f"{gateway.name} ({gateway.chassis})" for gateway in path.gateways if gateway.chassis != sender.chassis
+    ]
+    if elsewhere:
+        yield balancer.fault(
+            Code.BALANCER_BYPASSED,
+            f"The {balancer.title} does not forward packets of {sender.name}.",
+            f"On a router, it only works on the chassis of the gateway {' and '.join(elsewhere)}, "
+            f"and {sender.name} is on {sender.chassis}.",
+            f"Add the switch of {sender.name} to its switches: {_MODULE}.",
         )
+
+
+def no_balancer_applies(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if load balancers have the destination address, but none of them is for this packet."""
+    stopped_by = path.answer.stopped_by
+    if stopped_by and stopped_by.is_in(*_RULE_STAGES):
+        return
+    yield from balancers_lack_service(path)
+    if not path.exits:  # a host outside can have the address as well
+        yield from balancer_is_not_on_path(path)
+
+
+def balancers_lack_service(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield a fault if the load balancers on the path have the destination address only with other ports."""
+    attached = [balancer for balancer in _unused_balancers(path) if balancer.is_attached]
+    if attached:
+        packet = path.trace.packet
+        yield Fault(
+            Code.NO_SERVICE,
+            f"No load balancer serves {service_name(packet.protocol, packet.destination_port)} "
+            f"at {packet.destination}.",
+            offers(attached[:FEW]),
+            f"Use one of these services, or add this one to vips: {_MODULE}.",
+        )
+
+
+def balancer_is_not_on_path(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the load balancers that would serve the packet if one of its switches or routers had them."""
+    for balancer in _unused_balancers(path):
+        if balancer.vip:
+            yield balancer.fault(
+                Code.BALANCER_BYPASSED,
+                f"The {balancer.title} has {balancer.vip}, but no switch or router on the path has this load balancer.",
+                path.trace.summary,
+                f"If the sender should use it, add the sender's switch or router to it: {_MODULE}.",
+            )
+
+
+def _unused_balancers(path: ConnectionPath) -> list[DestinationBalancer]:
+    """Return the load balancers with the destination address, unless something else receives the packet."""
+    if path.trace.verdict == ANSWERED or path.targets.receivers:
+        return []
+    return path.targets.other_balancers
 
 
 def offers(balancers: Iterable[DestinationBalancer]) -> str:
     """Return what some load balancers serve at the destination address."""
-    return " ".join(f"The load balancer {one.name} has this address for {few(one.services)}." for one in balancers)
+    return " ".join(
+        f"The load balancer {balancer.name} has this address for {few(balancer.services)}." for balancer in balancers
+    )
 
 
-def unused(way: Way) -> Iterator[Fault]:
-    """Yield why the load balancers that have the destination address do not apply to the packet."""
-    packet = way.traced["packet"]
-    if way.traced["verdict"] == "answered" or way.meant.receivers:
+def balancer_takes_named_receiver(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a load balancer takes the connections to the workload that the question names."""
+    if path.question.named:
+        yield from balancer_takes_address(path)
+
+
+def balancer_takes_address(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield a fault if a load balancer takes the connections to a running workload."""
+    balancer = path.targets.balancer
+    if balancer is None:
         return
-    attached = [one for one in way.meant.others if one.is_attached]
-    if attached:
-        service = f"{packet['protocol']} {packet['destination_port'] or ''}".strip()
-        text = f"No load balancer serves {service} at {packet['destination']}."
-        yield Fault(
-            Code.NO_SERVICE,
-            text,
-            offers(attached[:FEW]),
-            f"Use one of these services, or add this one to vips: {_MODULE}.",
-        )
-    for one in way.meant.others:
-        if one.vip:
-            text = f"The {one.title} has {one.vip}, but no switch or router on the path has this load balancer."
-            remedy = f"If the sender should use it, add the sender's switch or router to it: {_MODULE}."
-            yield one.cause(Code.BALANCER_BYPASSED, text, way.traced["summary"], remedy)
-
-
-def taken_address(way: Way, named: Optional[str]) -> Iterator[Fault]:
-    """Yield a fault if a load balancer takes the connections to a running workload.
-
-    It is the cause if the question names this workload.
-
-    :param named: the port that the question names.
-    """
-    balancer, backends, to = way.meant.balancer, way.meant.receivers, way.traced["packet"]["destination"]
-    owner = balancer and (way.network.find(named) if named else way.meant.owners.near(to))
+    named = path.question.named
+    owner = path.network.find(named) if named else path.targets.owners.near(path.trace.packet.destination)
     # platforms reserve the address of a load balancer with an unbound port
-    if not balancer or not owner or owner["type"] or not owner["chassis"]:
+    if not owner or owner["type"] or not owner["chassis"]:
         return
     name = owner["logical_port"]
-    if all(one.port != name for one in backends):
-        text = (
-            f"The load balancer {balancer.name} takes the connections to {balancer.vip}, "
-            f"although {name} has this address."
-        )
-        seen = (
-            "It sends them to "
-            f"{few(f'{one.backend} ({one.port})' if one.port else str(one.backend) for one in backends) or 'no backend'}."
-        )
-        remedy = f"If {name} should get them, give the load balancer another address: {_MODULE}."
-        yield Fault(Code.WRONG_RECEIVER if named else Code.DUPLICATE_ADDRESS, text, seen, remedy)
+    backends = path.targets.receivers
+    if any(backend.port == name for backend in backends):
+        return
+
+    yield Fault(
+        Code.WRONG_RECEIVER if named else Code.DUPLICATE_ADDRESS,
+        f"The load balancer {balancer.name} takes the connections to {balancer.vip}, although {name} has this address.",
+        f"It sends them to {few(map(_with_port, backends)) or 'no backend'}.",
+        f"If {name} should get them, give the load balancer another address: {_MODULE}.",
+    )
 
 
-def obstacle(way: Way, one: Receiver) -> str:
-    """Return why a backend or next hop cannot receive packets; empty if the databases show no reason."""
-    if one.owner is None:
-        return "no port has this address" if one.is_missing else ""
-    name = one.owner["logical_port"]
-    if name in way.disabled:
-        return f"its port {name} is disabled"
-    return f"its port {name} is bound to no chassis" if not one.chassis and one.owner["type"] != "localport" else ""
+def _with_port(backend: Receiver) -> str:
+    return f"{backend.backend} ({backend.port})" if backend.port else str(backend.backend)
 
 
-def partial_faults(way: Way) -> Iterator[Fault]:
-    """Yield the backends and equal next hops that are down, while others can work."""
-    balancer, backends, hops = way.meant.balancer, way.meant.receivers, way.meant.via
-    offline = [str(one.backend) for one in backends if one.online is False]
+def backends_are_offline(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield a fault if health checks have removed some backends, but not all."""
+    balancer = path.targets.balancer
+    backends = path.targets.receivers
+    offline = [str(backend.backend) for backend in backends if backend.online is False]
     if balancer and 0 < len(offline) < len(backends):
-        text = f"The load balancer {balancer.name} does not use {few(offline)}."
         yield Fault(
             Code.BACKEND_OFFLINE,
-            text,
+            f"The load balancer {balancer.name} does not use {few(offline)}.",
             "The health check reports the status offline.",
             f"Check the service there, and ip_port_mappings: {_MODULE}.",
         )
-    for one in backends if balancer and backends[1:] else ():
-        if balancer and one.online is not False and (why := obstacle(way, one)):
-            text = f"Connections to the backend {one.backend} of {balancer.mark or balancer.name} fail: {why}."
-            seen = "No health check has taken this backend out of use."
-            yield balancer.cause(
-                Code.BACKEND_DOWN, text, seen, f"Repair or remove the backend, or add a health check: {_MODULE}."
+
+
+def backend_is_down(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield those of several backends that get connections, but cannot receive them."""
+    balancer = path.targets.balancer
+    if balancer is None or len(path.targets.receivers) <= 1:
+        return
+    for backend in path.targets.receivers:
+        why = obstacle(path, backend)
+        if why and backend.online is not False:
+            yield balancer.fault(
+                Code.BACKEND_DOWN,
+                f"Connections to the backend {backend.backend} of {balancer.mark or balancer.name} fail: {why}.",
+                "No health check has taken this backend out of use.",
+                f"Repair or remove the backend, or add a health check: {_MODULE}.",
             )
-    for one in hops if hops[1:] else ():
-        if why := obstacle(way, one):
-            text = f"Connections through the next hop {one.address} fail: {why}."
+
+
+def equal_next_hop_is_down(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield those of several equal next hops that cannot receive packets."""
+    if len(path.targets.via) <= 1:
+        return
+    for hop in path.targets.via:
+        why = obstacle(path, hop)
+        if why:
             yield Fault(
                 Code.NEXT_HOP_DOWN,
-                text,
-                f"{capitalized(one.because)} is one of several equal paths.",
+                f"Connections through the next hop {hop.address} fail: {why}.",
+                f"{capitalized(hop.because)} is one of several equal paths.",
                 "Repair this next hop, or remove it.",
             )
+
+
+def obstacle(path: ConnectionPath, receiver: Receiver) -> str:
+    """Return why a backend or next hop cannot receive packets; empty if the databases show no reason."""
+    if receiver.owner is None:
+        return "no port has this address" if receiver.is_missing else ""
+    name = receiver.owner["logical_port"]
+    if name in path.disabled:
+        return f"its port {name} is disabled"
+    if not receiver.chassis and receiver.owner["type"] != "localport":
+        return f"its port {name} is bound to no chassis"
+    return ""

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import NotFound, printable
+from ..._base.errors import printable
 
 # These codes only tell where packets end, since nothing has shown why.
 LOCATED = (
@@ -21,12 +21,6 @@ LOCATED = (
     "not_forwarded",
     "stalls",
 )
-
-
-class NoAddress(NotFound):
-    """Hosts outside OVN have no address for the receiver."""
-
-    code = "no_address"
 
 
 class Cause(NamedTuple):

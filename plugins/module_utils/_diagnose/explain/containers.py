@@ -10,14 +10,9 @@ from typing import Any
 
 from ..._base.errors import Ambiguous, NotFound, few
 from ..._ovn.graph.ports import Network, is_address
+from .errors import HostFailed
 
 Hosts = Mapping[str, Mapping[str, Any]]  # the results of the module container_info, by host
-
-
-class HostFailed(NotFound):
-    """A host has not told the port of its container."""
-
-    code = "host_failed"
 
 
 def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
@@ -26,20 +21,22 @@ def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
     :raises NotFound: the container does not exist, or has no port.
     :raises Ambiguous: it has several ports.
     """
-    host, dummy, container = name.partition(":")
+    host, _colon, container_name = name.partition(":")
     if host not in hosts or is_address(name) or network.find(name):
         return name
     if "containers" not in hosts[host]:
-        why = str(hosts[host].get("msg") or "The run does not include this host.")
         raise HostFailed(
-            f"{host} does not show its container {container}",
+            f"{host} does not show its container {container_name}",
             option=option,
             remedy="check whether the host is reachable",
             object=host,
-            details=why,
+            details=str(hosts[host].get("msg") or "The run does not include this host."),
         )
-    row = next(row for row in hosts[host]["containers"] if row["name"] == container)
-    ports = row["ports"]
+
+    container = next(entry for entry in hosts[host]["containers"] if entry["name"] == container_name)
+    ports = container["ports"]
+    if not ports:
+        raise _without_port(option, host, container)
     if len(ports) > 1:
         raise Ambiguous(
             f"{name} has {len(ports)} ports: {few(ports)}",
@@ -48,23 +45,29 @@ def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
             object=name,
             details=", ".join(ports),
         )
-    if ports:
-        return str(ports[0])
-    if not row["exists"]:
-        raise NotFound(
-            f"{host} has no container {container}",
+    return str(ports[0])
+
+
+def _without_port(option: str, host: str, container: Mapping[str, Any]) -> NotFound:
+    """Return why a container has no port."""
+    name = container["name"]
+    if not container["exists"]:
+        return NotFound(
+            f"{host} has no container {name}",
             option=option,
             remedy="list its containers with podman ps --all or docker ps --all",
             object=host,
         )
-    if not row["pid"]:
-        raise NotFound(
-            f"the container {container} is not running on {host}",
+    if not container["pid"]:
+        return NotFound(
+            f"the container {name} is not running on {host}",
             option=option,
-            remedy=f"start it with {row['runtime']} start {container}",
-            object=name,
+            remedy=f"start it with {container['runtime']} start {name}",
+            object=f"{host}:{name}",
         )
-    remedy = "start it with --network ovn, or connect it with northbound.ovn.vif"
-    raise NotFound(
-        f"the container {container} on {host} is not connected to OVN", option=option, remedy=remedy, object=name
+    return NotFound(
+        f"the container {name} on {host} is not connected to OVN",
+        option=option,
+        remedy="start it with --network ovn, or connect it with northbound.ovn.vif",
+        object=f"{host}:{name}",
     )

@@ -1,83 +1,131 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Describe the default deny of security groups with the names that the user wrote for the module `network` or the
-filter `security_groups`.
+"""Describe the default deny of security groups with the names that the user has given to them.
+
+They are those in the module `network`, or in the input of the filter `security_groups`.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._base.addresses import split_endpoint
 from ..._base.errors import few
-from ..._base.ovsdb.client import Select
+from ..._base.ovsdb.client import Client, Select
 from ..._manage.network.model import group_name
 from ..._manage.security_groups.text import isolation, port_group_name
 from ..._ovn import marks
 from ..._ovn.fault import Fault
 from ..._ovn.southbound.read import native_rows, where
 from ..._ovn.tables.columns import OWNER_KEY
-from .hops import Row, Way
-from .internet import OUTSIDE
-from .steps import destination, source
+from .internet import is_internet
+from .path import ConnectionPath
+from .report import service_name
+from .trace import FlowRule, PacketTrace, TraceStep
 
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid", "external_ids"))
 _GROUPS = Select("Port_Group", (), ("name", "external_ids"))
-_REPLY = (
-    "A reply needs its own rule if the request is not tracked. Remove `stateful: "
-    "false` from the rules of the request, or add a stateless rule to"
+_FOR_REQUEST = "If the packet should pass, add a rule to"
+_FOR_REPLY = (
+    "A reply needs its own rule if the request is not tracked. "
+    "Remove `stateful: false` from the rules of the request, or add a stateless rule to"
 )
 
 
-def without_rule(way: Way, cause: Fault, is_reply: bool) -> Optional[Fault]:
-    """Return the cause if no rule of a port's security groups allows the packet; `None` if the ACL that drops it is not
-    their default deny.
+class GroupsOfPort(NamedTuple):
+    """The `external_ids` of a switch port, and those of each of its port groups by name."""
+
+    external_ids: dict[str, str]
+    groups: dict[str, dict[str, str]]
+
+
+def groups_of_port(northbound: Client, name: str) -> GroupsOfPort:
+    """Return the port groups of a switch port. A port that does not exist has none."""
+    (ports,) = native_rows(northbound, where(_PORTS, "name", name))
+    if not ports:
+        return GroupsOfPort({}, {})
+    port = ports[0]
+    (groups,) = native_rows(northbound, _GROUPS._replace(where=(("ports", "includes", ["uuid", port["_uuid"]]),)))
+    return GroupsOfPort(port["external_ids"], {group["name"]: group["external_ids"] for group in groups})
+
+
+def in_words_of_security_groups(
+    path: ConnectionPath, trace: PacketTrace, last: TraceStep, cause: Fault, is_reply: bool
+) -> Fault:
+    """Return the cause if no rule of a port's security groups allows the packet.
+
+    If the ACL of the last step is not their default deny, this is the same cause.
     """
-    last, northbound = way.traced["decided_by"], way.network.northbound
-    acl, prefix = last["row"]["row"], last["row"]["of"]["name"]
-    deny = isolation(acl["direction"], prefix)[-1]
-    if northbound is None or any(acl[column] != value for column, value in deny.items()):
-        return None
-    arrives = acl["direction"] == "to-lport"
-    name = last["outport" if arrives else "inport"]
-    for port in native_rows(northbound, where(_PORTS, "name", name))[0]:
-        rows = native_rows(northbound, _GROUPS._replace(where=(("ports", "includes", ["uuid", port["_uuid"]]),)))[0]
-        ids = {row["name"]: row["external_ids"] for row in rows}
-        marked = {own: one[marks.SECURITY_GROUP] for own, one in ids.items() if marks.SECURITY_GROUP in one}
-        if groups := sorted(group for own, group in marked.items() if own == f"{prefix}_{port_group_name(group)}"):
-            workload = port["external_ids"].get(marks.WORKLOAD)
-            packet = _packet(way.traced, arrives, is_reply)
-            text = (
-                f"No rule of {workload or name}'s security groups ({few(groups)}) allows "
-                f"{f'the reply: {packet}' if is_reply else packet}."
-            )
-            place = _place(groups, prefix, ids.get(prefix, {}).get(OWNER_KEY), bool(workload))
-            return replace(
-                cause,
-                text=text,
-                remedy=f"{_REPLY if is_reply else 'If the packet should pass, add a rule to'} {place}.",
-            )
-    return None
+    northbound = path.network.northbound
+    acl = last.rule
+    if northbound is None or acl is None or acl.parent is None or not _is_default_deny(acl):
+        return cause
+
+    prefix = acl.parent
+    arrives = acl.columns["direction"] == "to-lport"
+    name = last.outport if arrives else last.inport
+    port = groups_of_port(northbound, name)
+    groups = _security_groups(port, prefix)
+    if not groups:
+        return cause
+
+    workload = port.external_ids.get(marks.WORKLOAD)
+    owner = port.groups.get(prefix, {}).get(OWNER_KEY)
+    packet = _packet(trace, arrives, is_reply)
+    advice = _FOR_REPLY if is_reply else _FOR_REQUEST
+    return replace(
+        cause,
+        text=f"No rule of {workload or name}'s security groups ({few(groups)}) allows {packet}.",
+        remedy=f"{advice} {_place(groups, prefix, owner, bool(workload))}.",
+    )
 
 
-def _packet(traced: Row, arrives: bool, is_reply: bool) -> str:
+def _is_default_deny(rule: FlowRule) -> bool:
+    if rule.table != "ACL" or rule.parent is None:
+        return False
+    deny = isolation(rule.columns["direction"], rule.parent)[-1]
+    return all(rule.columns[column] == value for column, value in deny.items())
+
+
+def _security_groups(port: GroupsOfPort, prefix: str) -> list[str]:
+    """Return the security groups of a port whose port groups have a prefix."""
+    groups = []
+    for port_group, external_ids in port.groups.items():
+        group = external_ids.get(marks.SECURITY_GROUP)
+        if group is not None and port_group == f"{prefix}_{port_group_name(group)}":
+            groups.append(group)
+    return sorted(groups)
+
+
+def _packet(trace: PacketTrace, arrives: bool, is_reply: bool) -> str:
     """Return the packet as the rules see it, after NAT and load balancing.
 
     The port of a reply is the client's choice.
     """
-    backends = [entry["backend"] for entry in traced["load_balancing"] if entry["backend"]]
-    ports = [traced["packet"]["destination_port"], *filter(None, (split_endpoint(one)[1] for one in backends))]
-    service = traced["packet"]["protocol"] + (f" {ports[-1]}" if ports[-1] and not is_reply else "")
-    other = source(traced) if arrives else destination(traced)
-    peer = "the internet" if other in OUTSIDE.values() else other
-    return f"ingress {service} from {peer}" if arrives else f"egress {service} to {peer}"
+    service = trace.packet.protocol if is_reply else service_name(trace.packet.protocol, _last_port(trace))
+    address = trace.source if arrives else trace.destination
+    peer = "the internet" if is_internet(address) else address
+    packet = f"ingress {service} from {peer}" if arrives else f"egress {service} to {peer}"
+    return f"the reply: {packet}" if is_reply else packet
+
+
+def _last_port(trace: PacketTrace) -> int | str | None:
+    """Return the destination port after load balancing."""
+    for backend in reversed(trace.backends):
+        _address, port = split_endpoint(backend)
+        if port:
+            return port
+    return trace.packet.destination_port
 
 
 def _place(groups: list[str], prefix: str, owner: Optional[str], is_workload: bool) -> str:
     """Return where the user has written the groups."""
     if owner and is_workload and prefix == group_name(owner, "sg"):
-        return f"{' or '.join(f'security_groups.{group}' for group in groups)} of the network {owner}"
-    document = f", and apply the document of {owner} again" if owner else ""
-    return f"the group {' or '.join(groups)} in the input of the filter northbound.ovn.security_groups{document}"
+        keys = " or ".join(f"security_groups.{group}" for group in groups)
+        return f"{keys} of the network {owner}"
+    place = f"the group {' or '.join(groups)} in the input of the filter northbound.ovn.security_groups"
+    if owner:
+        place += f", and apply the document of {owner} again"
+    return place

@@ -5,237 +5,323 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import replace
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from typing import Optional
 
 from ..._base.errors import few
-from ..._base.ovsdb.client import Select
+from ..._base.ovsdb.client import Client, Select
 from ..._ovn.fault import Code, Fault
-from ..._ovn.graph.ports import SECURED
+from ..._ovn.graph.ports import SECURED, Row
 from ..._ovn.graph.routers import localnet
 from ..._ovn.southbound.read import native_rows, where
 from ..._verify.reachability.explanation import disabled_routers
-from ..._verify.trace.verdict import DropKind
+from ..._verify.reachability.rule import PACKETS
+from ..._verify.trace.causes import routes_down_reason
+from ..._verify.trace.verdict import REJECTED, UNRESOLVED, DropKind
+from . import duplicates
 from .balancers import without_backend
-from .hops import Row, Way
+from .path import ConnectionPath
+from .physical import localnet_lacks_unknown
+from .ports import receiver_is_down
 from .report import capitalized
-from .steps import ROUTE, destination, destination_mac, next_hop, title
+from .routes import next_hop_has_no_port
 from .sync import northd_late
+from .trace import ROUTE, PacketTrace, TraceStep
 
-Rule = Callable[[Way, Row], Fault]
+THE_PACKET = "the packet"
 _OPTIONS = Select("NB_Global", (), ("options",))
+_LOOKUP_STAGES = ("l2_", "arp_re")  # in these tables, a packet ends because nothing has its address
+_NO_MAC_ADDRESS = (DropKind.UNKNOWN_MAC, DropKind.RECEIVER_DISABLED, DropKind.UNKNOWN_NEXT_HOP)
+_TO_THE_ROUTER = (DropKind.ROUTER_ADDRESS_WITHOUT_SNAT, DropKind.ROUTER_ADDRESS_WITHOUT_DNAT)
 
 
-def dropped(way: Way, last: Row) -> Fault:
-    """Return the cause for a packet that a logical flow drops."""
-    name = last["outport"] if last["pipeline"] == "egress" else last["inport"]
-    if name in way.disabled:
-        return _disabled(way, name, last["datapath_type"])
-    rule = next((rule for piece, rule in _RULES if piece in last["stage"]), _other)
-    return rule(way, last)
+def receiver_is_disabled(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a flow drops a packet whose receiver is disabled anyway."""
+    if path.answer.stopped_by:
+        yield from (fault for fault in receiver_is_down(path) if fault.code is Code.PORT_DISABLED)
 
 
-def _name(last: Row) -> str:
-    row = last["row"]
-    return f"{row['name']} of {row['of']['name']}" if row and row["of"] else row["name"] if row else ""
+def receiver_is_missing(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield why a switch or router finds no port for the packet."""
+    step = path.answer.stopped_by
+    if step is None or not step.is_in(*_LOOKUP_STAGES):
+        return
+    cause = cause_of_drop(path, path.answer, step)
+    if cause.code is Code.ROUTER_DISABLED:
+        yield cause
+    yield from receiver_is_down(path)
+    yield from next_hop_has_no_port(path)
 
 
-def _acl(way: Way, last: Row) -> Fault:
-    if not last["row"] or last["row"]["table"] != "ACL":
-        if (
-            "default_acl_drop" not in (way.traced["reason"] or "") + way.traced["summary"]
-            or way.network.northbound is None
-        ):
-            return replace(_other(way, last), code=Code.ACL)
-        if native_rows(way.network.northbound, _OPTIONS)[0][0]["options"].get("default_acl_drop", "").lower() != "true":
-            return _without_row(way, last, "an ACL")
-        text = f"No ACL of {last['datapath']} allows the packet."
-        after = " and apply_after_lb" if "after_lb" in last["stage"] else ""
-        direction = "from-lport" if last["pipeline"] == "ingress" else "to-lport"
-        return Fault(
-            Code.ACL,
-            text,
-            way.traced["summary"],
-            f"Add an ACL that allows it, with the direction {direction}{after}: northbound.ovn.acl.",
+def other_port_has_the_address(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if the rule that drops the packet is that of another port than the receiver's."""
+    step = path.answer.stopped_by
+    if step is None or step.outport not in path.ends:
+        return
+    if all(workload.port != step.outport for workload in (*path.targets.via, *path.targets.receivers)):
+        yield from duplicates.of_ends(path)
+
+
+def flow_drops_request(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the rule that drops the packet."""
+    step = path.answer.stopped_by
+    if step is None:
+        return
+    waits_for_next_hop = path.trace.verdict == UNRESOLVED and step.stage.endswith("arp_request")
+    if not waits_for_next_hop:
+        yield cause_of_drop(path, path.answer, step)
+
+
+def rules_are_ignored(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield a fault if OVN cannot parse the matches of some rules."""
+    complaints = [complaint[:200] for complaint in path.trace.complaints]
+    if complaints:
+        yield Fault(
+            Code.RULE_IGNORED,
+            "OVN ignores rules that it cannot parse, and one of them may be meant to allow the packet: "
+            f"{complaints[0]}",
+            few(complaints),
+            "Correct these matches, or add the address sets and port groups they name.",
         )
-    remedy = (
-        "If the packet should pass, correct this ACL, or add one with a higher priority that allows it: "
-        "northbound.ovn.acl."
-    )
-    text = (
-        f"The ACL {_name(last)} {way.traced['verdict'].replace('dropped', 'drops').replace('rejected', 'rejects')} "
-        "the packet."
-    )
-    return Fault(Code.ACL, text, way.traced["summary"], remedy)
 
 
-def _without_row(way: Way, last: Row, kind: str) -> Fault:
-    """Return the cause for a flow whose rule the Northbound does not have."""
-    # then a copy of the Northbound has this flow as well
-    if way.answered["answered_by"] == "packets" or way.network.northbound is None:
-        return _other(way, last)
-    return northd_late(
-        f"The flow of {kind} of {last['datapath']} drops the packet, but the Northbound no longer has this rule."
-    )
+@dataclass(frozen=True)
+class _Drop:
+    """A step of a trace drops a packet of a connection. `noun` is what the cause calls this packet."""
+
+    path: ConnectionPath
+    trace: PacketTrace
+    step: TraceStep
+    noun: str
+
+    @property
+    def rule_name(self) -> str:
+        """The name of the Northbound row; empty if it is unknown."""
+        return self.step.rule.full_name if self.step.rule else ""
+
+    def fault(self, code: Code, text: str, remedy: str) -> Fault:
+        """Return a cause whose evidence is the trace."""
+        return Fault(code, text, self.trace.summary, remedy)
 
 
-def _port_security(way: Way, last: Row) -> Fault:
-    if "port security" not in way.traced["summary"]:
-        return _other(way, last)
-    name, packet = last["outport"] if last["pipeline"] == "egress" else last["inport"], way.traced["packet"]
-    used = (
-        f"{packet['source_mac']} {packet['source']}"
-        if last["pipeline"] == "ingress"
-        else f"{destination_mac(way.traced)} {destination(way.traced)}"
-    )
-    rows = native_rows(way.network.northbound, where(SECURED, "name", name))[0] if way.network.northbound else []
-    seen = f"It allows {few(rows[0]['port_security'])}." if rows and rows[0]["port_security"] else way.traced["summary"]
-    text = f"Port security of {name} does not allow the address {used.strip()}."
+def cause_of_drop(path: ConnectionPath, trace: PacketTrace, step: TraceStep, noun: str = THE_PACKET) -> Fault:
+    """Return why a step of a trace drops its packet.
+
+    :param noun: what the cause calls the packet.
+    """
+    drop = _Drop(path, trace, step, noun)
+    if step.port in path.disabled:
+        return _disabled(drop, step.port, step.datapath_type)
+    for stage, explain in _EXPLANATIONS:
+        if stage in step.stage:
+            return explain(drop) or _unexplained(drop)
+    return _unexplained(drop)
+
+
+def _port_security(drop: _Drop) -> Optional[Fault]:
+    trace = drop.trace
+    if trace.drop is not DropKind.PORT_SECURITY:
+        return None
+    if drop.step.is_egress:
+        used = f"{trace.destination_mac} {trace.destination}"
+    else:
+        used = f"{trace.packet.source_mac} {trace.packet.source}"
+
+    allowed = _allowed_addresses(drop.path.network.northbound, drop.step.port)
     return Fault(
         Code.PORT_SECURITY,
-        text,
-        seen,
+        f"Port security of {drop.step.port} does not allow the address {used.strip()}.",
+        f"It allows {few(allowed)}." if allowed else trace.summary,
         "If the port may use this address, add it to port_security. Otherwise correct its addresses.",
     )
 
 
-def _route(way: Way, last: Row) -> Fault:
-    reason, row = way.traced["reason"] or "", last["row"]
-    if row and row["table"] == ROUTE and row["row"]["nexthop"] == "discard":
-        remedy = "Correct or remove it: northbound.ovn.logical_router_static_route."
-        return Fault(Code.NO_ROUTE, f"{capitalized(title(row))} discards the packet.", way.traced["summary"], remedy)
-    if "BFD" in reason:
-        remedy = (
+def _allowed_addresses(northbound: Optional[Client], port: str) -> list[str]:
+    if northbound is None:
+        return []
+    (rows,) = native_rows(northbound, where(SECURED, "name", port))
+    return list(rows[0]["port_security"]) if rows else []
+
+
+def _acl(drop: _Drop) -> Optional[Fault]:
+    if drop.step.rule and drop.step.rule.table == "ACL":
+        verb = "rejects" if drop.trace.verdict == REJECTED else "drops"
+        return drop.fault(
+            Code.ACL,
+            f"The ACL {drop.rule_name} {verb} {drop.noun}.",
+            "If the packet should pass, correct this ACL, or add one with a higher priority that allows it: "
+            "northbound.ovn.acl.",
+        )
+
+    northbound = drop.path.network.northbound
+    if drop.trace.drop is not DropKind.DEFAULT_ACL or northbound is None:
+        return replace(_unexplained(drop), code=Code.ACL)
+    if not _drops_by_default(northbound):
+        return _removed_rule(drop, "an ACL")
+
+    direction = "to-lport" if drop.step.is_egress else "from-lport"
+    if drop.step.is_in("after_lb"):
+        direction += " and apply_after_lb"
+    return drop.fault(
+        Code.ACL,
+        f"No ACL of {drop.step.datapath} allows {drop.noun}.",
+        f"Add an ACL that allows it, with the direction {direction}: northbound.ovn.acl.",
+    )
+
+
+def _drops_by_default(northbound: Client) -> bool:
+    (settings,) = native_rows(northbound, _OPTIONS)
+    return bool(settings[0]["options"].get("default_acl_drop", "").lower() == "true")
+
+
+def _removed_rule(drop: _Drop, kind: str) -> Optional[Fault]:
+    """Return the cause for a flow whose rule the Northbound does not have."""
+    # if real packets have met the flow, a copy of the Northbound has it as well
+    if drop.path.answer.answered_by == PACKETS or drop.path.network.northbound is None:
+        return None
+    return northd_late(
+        f"The flow of {kind} of {drop.step.datapath} drops the packet, but the Northbound no longer has this rule."
+    )
+
+
+def _route(drop: _Drop) -> Optional[Fault]:
+    rule = drop.step.rule
+    if rule and rule.table == ROUTE and rule.columns["nexthop"] == "discard":
+        return drop.fault(
+            Code.NO_ROUTE,
+            f"{capitalized(rule.route_title)} discards {drop.noun}.",
+            "Correct or remove it: northbound.ovn.logical_router_static_route.",
+        )
+    if drop.trace.routes_down:
+        return drop.fault(
+            Code.BFD_DOWN,
+            f"{capitalized(routes_down_reason(drop.trace.routes_down))}.",
             "Check whether the next hop runs BFD with the router, and the link to it: "
-            "northbound.ovn.nb_info shows the status in the table BFD."
+            "northbound.ovn.nb_info shows the status in the table BFD.",
         )
-        reason = reason.rpartition("; ")[2]
-        return Fault(Code.BFD_DOWN, f"{capitalized(reason)}.", way.traced["summary"], remedy)
-    if "no route" not in reason + way.traced["summary"]:
-        return _other(way, last)
-    text = f"The router {last['datapath']} has no route to {destination(way.traced)}."
-    return Fault(
-        Code.NO_ROUTE,
-        text,
-        way.traced["summary"],
-        "Check the address, or add a route with northbound.ovn.logical_router_static_route.",
-    )
-
-
-def _policy(way: Way, last: Row) -> Fault:
-    if not last["row"]:
-        return _without_row(way, last, "a routing policy") if last["priority"] else _other(way, last)
-    remedy = "If the packet should pass, correct or remove this policy: northbound.ovn.logical_router_policy."
-    return Fault(Code.POLICY, f"The routing policy {_name(last)} drops the packet.", way.traced["summary"], remedy)
-
-
-def _balancer(way: Way, last: Row) -> Fault:
-    return next(without_backend(way), None) or _other(way, last)
-
-
-def _unknown(way: Way, last: Row) -> Fault:
-    if way.traced["drop"] is DropKind.NAT_NOT_APPLIED:
-        remedy = "Check its type, allowed_ext_ips, exempted_ext_ips and match: northbound.ovn.nat."
-        return Fault(
-            Code.DROPPED, f"The NAT rule {_name(last)} does not translate the packet.", way.traced["summary"], remedy
+    if drop.trace.drop is DropKind.NO_ROUTE:
+        return drop.fault(
+            Code.NO_ROUTE,
+            f"The router {drop.step.datapath} has no route to {drop.trace.destination}.",
+            "Check the address, or add a route with northbound.ovn.logical_router_static_route.",
         )
-    if routers := disabled_routers(way.network, last["stage"], last["inport"]):
-        remedy = "Set enabled to true with northbound.ovn.logical_router."
-        return Fault(
-            Code.ROUTER_DISABLED, f"The router {' and '.join(routers)} is disabled.", way.traced["summary"], remedy
+    return None
+
+
+def _policy(drop: _Drop) -> Optional[Fault]:
+    if drop.step.rule:
+        return drop.fault(
+            Code.POLICY,
+            f"The routing policy {drop.rule_name} drops {drop.noun}.",
+            "If the packet should pass, correct or remove this policy: northbound.ovn.logical_router_policy.",
         )
-    return _without_port(way, last) if "MAC address" in (way.traced["reason"] or "") else _other(way, last)
+    if drop.step.priority:
+        return _removed_rule(drop, "a routing policy")
+    return None
 
 
-def _disabled(way: Way, name: str, kind: str = "switch") -> Fault:
-    text = f"The {'router port' if kind == 'router' else 'port'} {name} is disabled."
-    return Fault(
-        Code.PORT_DISABLED,
-        text,
-        way.traced["summary"],
-        f"If it should be in use, set enabled to true with northbound.ovn.logical_{kind}_port.",
-    )
+def _balancer(drop: _Drop) -> Optional[Fault]:
+    return without_backend(drop.path, drop.trace)
 
 
-def without_unknown(physical: Row) -> Fault:
-    """Return the cause if a port of type localnet only gets broadcasts."""
-    text = f"The port {physical['logical_port']} gets no packets for hosts of the physical network."
-    return Fault(
+def _lookup(drop: _Drop) -> Optional[Fault]:
+    """Return the cause if a switch finds no port for the packet, or a router no MAC address."""
+    if drop.trace.drop is DropKind.NAT_NOT_APPLIED:
+        return drop.fault(
+            Code.DROPPED,
+            f"The NAT rule {drop.rule_name} does not translate {drop.noun}.",
+            "Check its type, allowed_ext_ips, exempted_ext_ips and match: northbound.ovn.nat.",
+        )
+    routers = disabled_routers(drop.path.network, drop.step.stage, drop.step.inport)
+    if routers:
+        return drop.fault(
+            Code.ROUTER_DISABLED,
+            f"The router {' and '.join(routers)} is disabled.",
+            "Set enabled to true with northbound.ovn.logical_router.",
+        )
+    if drop.trace.drop not in _NO_MAC_ADDRESS:
+        return None
+
+    inport = drop.path.network.find(drop.step.inport) if drop.step.datapath_type == "switch" else None
+    if inport:
+        return _no_port_takes_packet(drop, inport["datapath"])
+    # no port has taken the router's request for the MAC address of the next hop
+    switch = drop.path.targets.owners.switch_of(drop.trace.next_hop)
+    return _closed_localnet(drop, switch) if switch else None
+
+
+def _no_port_takes_packet(drop: _Drop, switch: str) -> Fault:
+    mac = drop.trace.destination_mac
+    for router_port, addresses in drop.path.network.routers(switch):
+        if any(address.mac == mac for address in addresses):
+            return _closed_router_link(drop, router_port, mac)
+
+    return _closed_localnet(drop, switch) or drop.fault(
         Code.NO_NEIGHBOR,
-        text,
-        "Its column addresses lacks the value unknown.",
-        "Set its addresses to unknown: northbound.ovn.logical_switch_port.",
-    )
-
-
-def _without_port(way: Way, last: Row) -> Fault:
-    """Return the cause if no port of a switch takes the packet, or the router's request for the MAC address of the next
-    hop.
-    """
-    network, hop = way.network, next_hop(way.traced)
-    port = network.find(last["inport"]) if last["datapath_type"] == "switch" else None
-    switch = port["datapath"] if port else way.meant.owners.switch_of(hop)
-    if switch is None:
-        return _other(way, last)
-    mac, physical = destination_mac(way.traced), localnet(network, switch)
-    links = (
-        [
-            router["options"].get("peer", "")
-            for router, own in network.routers(switch)
-            if any(one.mac == mac for one in own)
-        ]
-        if port
-        else []
-    )
-    for name in links or ([physical["logical_port"]] if physical else []):
-        if name in way.disabled:
-            return _disabled(way, name)
-        if links:
-            text = f"The port {name} does not have {mac}, the MAC address of its router port."
-            return Fault(
-                Code.NO_NEIGHBOR,
-                text,
-                way.traced["summary"],
-                f"Set addresses of {name} to router: northbound.ovn.logical_switch_port.",
-            )
-    if physical and "unknown" not in physical["mac"]:
-        return without_unknown(physical)
-    if port is None:
-        return _other(way, last)
-    text = f"No port of the switch {last['datapath']} has {mac}, the MAC address of the next hop."
-    remedy = (
+        f"No port of the switch {drop.step.datapath} has {mac}, the MAC address of the next hop.",
         "Compare it with the addresses of the ports, and with the MAC bindings of the router. "
-        "A host outside OVN needs a port of type localnet."
+        "A host outside OVN needs a port of type localnet.",
     )
-    return Fault(Code.NO_NEIGHBOR, text, way.traced["summary"], remedy)
 
 
-def _other(way: Way, last: Row) -> Fault:
-    reason = str(way.traced["reason"])
-    if "an address of the router itself" in way.traced["summary"]:
-        text = f"{destination(way.traced)} is an address of the router {last['datapath']}, which only answers ping."
-        return Fault(
+def _closed_router_link(drop: _Drop, router_port: Row, mac: str) -> Fault:
+    """Return why the switch port of a router does not take the packets for this router."""
+    name = router_port["options"].get("peer", "")
+    if name in drop.path.disabled:
+        return _disabled(drop, name, "switch")
+    return drop.fault(
+        Code.NO_NEIGHBOR,
+        f"The port {name} does not have {mac}, the MAC address of its router port.",
+        f"Set addresses of {name} to router: northbound.ovn.logical_switch_port.",
+    )
+
+
+def _closed_localnet(drop: _Drop, switch: str) -> Optional[Fault]:
+    """Return the cause if a switch has a port of type localnet that does not take the packets for other hosts."""
+    port = localnet(drop.path.network, switch)
+    if port is None:
+        return None
+    if port["logical_port"] in drop.path.disabled:
+        return _disabled(drop, port["logical_port"], "switch")
+    if "unknown" not in port["mac"]:
+        return localnet_lacks_unknown(port)
+    return None
+
+
+def _disabled(drop: _Drop, port: str, datapath_type: str) -> Fault:
+    kind = "router port" if datapath_type == "router" else "port"
+    return drop.fault(
+        Code.PORT_DISABLED,
+        f"The {kind} {port} is disabled.",
+        f"If it should be in use, set enabled to true with northbound.ovn.logical_{datapath_type}_port.",
+    )
+
+
+def _unexplained(drop: _Drop) -> Fault:
+    """Return the cause if no row is to blame."""
+    if drop.trace.drop in _TO_THE_ROUTER:
+        return drop.fault(
             Code.NO_SERVICE,
-            text,
-            way.traced["summary"],
+            f"{drop.trace.destination} is an address of the router {drop.step.datapath}, which only answers ping.",
             "Ask without a port to test the router, or use the address of the service.",
         )
-    return Fault(
+    reason = drop.trace.reason.replace(THE_PACKET, drop.noun)  # a trace does not know what its packet is for
+    return drop.fault(
         Code.DROPPED,
-        f"{last['datapath']} drops the packet: {reason}.",
-        way.traced["summary"],
+        f"{drop.step.datapath} drops {drop.noun}: {reason}.",
         "Follow its steps with northbound.ovn.trace_info.",
     )
 
 
 # By a part of the name of the logical flow table. The first match counts.
-_RULES: tuple[tuple[str, Rule], ...] = (
+_EXPLANATIONS: tuple[tuple[str, Callable[[_Drop], Optional[Fault]]], ...] = (
     ("port_sec", _port_security),
     ("acl", _acl),
     ("ip_routing", _route),
     ("lr_in_policy", _policy),
-    ("l2_", _unknown),
-    ("arp_re", _unknown),
+    ("l2_", _lookup),
+    ("arp_re", _lookup),
     ("lb", _balancer),
     ("dnat", _balancer),
 )

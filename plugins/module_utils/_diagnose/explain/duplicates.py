@@ -10,121 +10,167 @@ tells which.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._base.addresses import ips_of
 from ..._base.errors import few
 from ..._ovn.fault import Code, Fault
+from ..._ovn.graph.ports import Address, Row
 from ..._ovn.southbound.read import items
-from .hops import BACKENDS, Row, Way
+from .internet import version_of
 from .owners import WORKLOADS, has_address
-from .steps import entered
+from .path import ConnectionPath
+from .trace import TraceStep
 
 _VRRP = ("00:00:5e:00:01:", "00:00:5e:00:02:")  # MAC addresses that several routers share on purpose
-_REMEDY = "Give each port its own addresses, or remove the port that is not in use: northbound.ovn.logical_switch_port."
 
 
-def of_ends(way: Way) -> Iterator[Fault]:
-    """Yield the duplicates of the sender and the receivers. Another port can get their packets."""
-    packet = way.traced["packet"]
-    ends = [(one.owner, one.address, one.mac) for one in (*way.meant.via, *way.meant.receivers[:BACKENDS]) if one.owner]
-    for port, ip, mac in [*ends, (way.network.port(way.sender, "from"), packet["source"], packet["source_mac"])]:
-        if port["type"] in WORKLOADS:
-            yield from _duplicates(
-                way, port, port["logical_port"], ip if has_address(way.network, port, ip) else None, mac
-            )
+class _Rival(NamedTuple):
+    """Another port of a switch, with its addresses and those of its router port."""
+
+    port: Row
+    addresses: list[Address]
 
 
-def of_routers(way: Way) -> Iterator[Fault]:
+def of_only_receiver_or_sender(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the duplicates of the ends as a cause. With several backends, the packet can take another path."""
+    if len(path.targets.receivers) <= 1:
+        yield from of_ends(path)
+
+
+def of_ends(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the duplicates of the receivers and the sender. Another port can get their packets."""
+    for workload in path.targets.workloads:
+        if workload.owner:
+            yield from _of_workload(path, workload.owner, workload.address, workload.mac)
+    packet = path.trace.packet
+    yield from _of_workload(path, path.network.port(path.sender.name, "from"), packet.source, packet.source_mac)
+
+
+def _of_workload(path: ConnectionPath, port: Row, ip: str, mac: Optional[str]) -> Iterator[Fault]:
+    if port["type"] in WORKLOADS:
+        listed_ip = ip if has_address(path.network, port, ip) else None
+        yield from _duplicates(path, port, port["logical_port"], listed_ip, mac)
+
+
+def of_router_ports(path: ConnectionPath) -> Iterator[Fault]:
     """Yield the duplicates of the router ports and NAT addresses on the path."""
-    network, packet = way.network, way.traced["packet"]
-    translated = [change["address"] for change in way.traced["nat"] if change["type"] == "snat"]
-    is_balanced = any(
-        step["datapath_type"] == "router" and step["row"] and step["row"]["table"] == "Load_Balancer"
-        for step in way.traced["steps"]
-    )
-    translated += [packet["destination"]] if way.meant.floating or is_balanced else []
-    for switch in dict.fromkeys(way.meant.owners.switches):
-        for router, own in network.routers(switch):
-            peer = network.find(router["options"].get("peer", ""))
-            if peer and router["datapath"] in (port["datapath"] for port in entered(network, way.traced, "router")):
-                for address in (
-                    one
-                    for one in own
-                    if one.ip and not one.is_link_local and (":" in one.ip) == (":" in packet["source"])
-                ):
-                    yield from _duplicates(
-                        way, peer, f"the router port {router['logical_port']}", address.ip, address.mac
-                    )
-                    for ip in filter(address.is_neighbor, translated):
-                        yield from _duplicates(
-                            way, peer, f"the router {network.datapath(router['datapath'])[0]}", ip, None
-                        )
-    targets = [*dict.fromkeys(row["logical_ip"] for row in way.meant.floating)]
-    if targets[1:]:
-        text = f"Several NAT rules have the floating IP {packet['destination']}."
+    network = path.network
+    entered = {port["datapath"] for port in path.trace.entered(network, "router")}
+    for switch in dict.fromkeys(path.targets.owners.switches):
+        for router_port, addresses in network.routers(switch):
+            if router_port["datapath"] in entered:
+                yield from _of_router_port(path, router_port, addresses)
+
+
+def _of_router_port(path: ConnectionPath, router_port: Row, addresses: list[Address]) -> Iterator[Fault]:
+    switch_port = path.network.find(router_port["options"].get("peer", ""))
+    if switch_port is None:
+        return
+    router, _type, _uuid = path.network.datapath(router_port["datapath"])
+    version = version_of(path.trace.packet.source)
+    translated = _translated_addresses(path)
+
+    for address in addresses:
+        if address.version != version or address.is_link_local:
+            continue
+        title = f"the router port {router_port['logical_port']}"
+        yield from _duplicates(path, switch_port, title, address.ip, address.mac)
+        for ip in filter(address.is_neighbor, translated):
+            yield from _duplicates(path, switch_port, f"the router {router}", ip, None)
+
+
+def _translated_addresses(path: ConnectionPath) -> list[str]:
+    """Return the addresses of the NAT rules and load balancers of routers that the packet uses."""
+    addresses = path.trace.translated("snat")
+    if path.targets.floating_to or any(map(_is_balancer_of_router, path.trace.steps)):
+        addresses.append(path.trace.packet.destination)
+    return addresses
+
+
+def _is_balancer_of_router(step: TraceStep) -> bool:
+    return step.datapath_type == "router" and step.rule is not None and step.rule.table == "Load_Balancer"
+
+
+def of_floating_ip(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield a fault if NAT rules translate the destination to several addresses."""
+    if len(path.targets.floating_to) > 1:
         yield Fault(
             Code.DUPLICATE_ADDRESS,
-            text,
-            f"They translate it to {few(targets)}.",
+            f"Several NAT rules have the floating IP {path.trace.packet.destination}.",
+            f"They translate it to {few(path.targets.floating_to)}.",
             "Give each rule its own external_ip: northbound.ovn.nat.",
         )
 
 
-def _duplicates(way: Way, port: Row, name: str, ip: Optional[str], mac: Optional[str]) -> Iterator[Fault]:
-    network = way.network
-    others = [
-        other
-        for other in network.members(port["datapath"])
-        if other["logical_port"] not in way.disabled and not _may_share(port, other)
-    ]
-    routers = {router["options"].get("peer"): own for router, own in network.routers(port["datapath"])}
-    addresses = {
-        other["logical_port"]: [*network.addresses(other), *routers.get(other["logical_port"], ())] for other in others
-    }
-    listed = {
-        other["logical_port"] for other in others if "unknown" not in other["mac"] or "unknown" not in port["mac"]
-    }
-    same_ip = [
-        other
-        for other, own in addresses.items()
-        if ip and other in listed and any(one.ip == ip and not one.mac.startswith(_VRRP) for one in own)
-    ]
-    same_mac = [
-        other for other, own in addresses.items() if any(one.mac == mac and (one.ip or len(own) == 1) for one in own)
-    ]
-    same_mac = [
-        other
-        for other in same_mac
-        if not str(mac).startswith(_VRRP) and _machine(network.port(other, "to")) != _machine(port)
-    ]
-    for kind, address, rivals in (("IP", ip, sorted(same_ip)), ("MAC", mac, sorted(same_mac))):
-        if rivals:
-            text = f"The {kind} address {address} of {name} also belongs to {few(rivals)}, which can get its packets."
-            seen = (
-                f"These ports of the switch {network.datapath(port['datapath'])[0]} have it in their addresses, "
-                "and OVN delivers to only one of them."
-            )
-            yield Fault(Code.DUPLICATE_ADDRESS, text, seen, _REMEDY)
+def _duplicates(path: ConnectionPath, port: Row, title: str, ip: Optional[str], mac: Optional[str]) -> Iterator[Fault]:
+    """Yield a fault for each address that other ports of the switch have as well.
+
+    :param title: what the faults call the owner of the addresses.
+    """
+    rivals = _rivals(path, port)
+    with_ip = [rival for rival in rivals if ip and _takes_ip(rival, port, ip)]
+    if with_ip:
+        yield _fault(path, port, f"IP address {ip} of {title}", with_ip)
+    with_mac = [rival for rival in rivals if mac and _takes_mac(rival, port, mac)]
+    if with_mac:
+        yield _fault(path, port, f"MAC address {mac} of {title}", with_mac)
+
+
+def _rivals(path: ConnectionPath, port: Row) -> list[_Rival]:
+    """Return the enabled ports of a switch that must not have the addresses of one of its ports."""
+    network = path.network
+    members = network.members(port["datapath"])
+    of_routers = {router["options"].get("peer"): addresses for router, addresses in network.routers(port["datapath"])}
+    rivals = []
+    for other in members:
+        name = other["logical_port"]
+        if name not in path.disabled and not _may_share(port, other):
+            rivals.append(_Rival(other, [*network.addresses(other), *of_routers.get(name, ())]))
+    return rivals
+
+
+def _takes_ip(rival: _Rival, port: Row, ip: str) -> bool:
+    if "unknown" in rival.port["mac"] and "unknown" in port["mac"]:
+        return False
+    return any(address.ip == ip and not address.mac.startswith(_VRRP) for address in rival.addresses)
+
+
+def _takes_mac(rival: _Rival, port: Row, mac: str) -> bool:
+    has_one_address = len(rival.addresses) == 1
+    if not any(address.mac == mac and (address.ip or has_one_address) for address in rival.addresses):
+        return False
+    return not mac.startswith(_VRRP) and _machine(rival.port) != _machine(port)
+
+
+def _fault(path: ConnectionPath, port: Row, address: str, rivals: list[_Rival]) -> Fault:
+    switch, _type, _uuid = path.network.datapath(port["datapath"])
+    names = sorted(rival.port["logical_port"] for rival in rivals)
+    return Fault(
+        Code.DUPLICATE_ADDRESS,
+        f"The {address} also belongs to {few(names)}, which can get its packets.",
+        f"These ports of the switch {switch} have it in their addresses, and OVN delivers to only one of them.",
+        "Give each port its own addresses, or remove the port that is not in use: northbound.ovn.logical_switch_port.",
+    )
 
 
 def _may_share(port: Row, other: Row) -> bool:
     """Return whether two ports are the same, or are meant to have the same addresses."""
-    if (
-        port["logical_port"] == other["logical_port"]
-        or other["type"] == "chassisredirect"
-        or port["type"] == other["type"] == "localport"
-    ):
+    if port["logical_port"] == other["logical_port"] or other["type"] == "chassisredirect":
         return True
-    pairs = ((port, other), (other, port))
-    if any(
-        one["type"] == "virtual" and two["logical_port"] in map(str.strip, items(one["options"].get("virtual-parents")))
-        for one, two in pairs
-    ):
+    if port["type"] == other["type"] == "localport":
         return True
-    return port["type"] == other["type"] == "virtual" and ips_of([port["options"].get("virtual-ip")]) != ips_of(
-        [other["options"].get("virtual-ip")]
-    )
+    if _is_virtual_parent(port, other) or _is_virtual_parent(other, port):
+        return True
+    if port["type"] == other["type"] == "virtual":
+        return ips_of([port["options"].get("virtual-ip")]) != ips_of([other["options"].get("virtual-ip")])
+    return False
+
+
+def _is_virtual_parent(parent: Row, port: Row) -> bool:
+    if port["type"] != "virtual":
+        return False
+    return parent["logical_port"] in map(str.strip, items(port["options"].get("virtual-parents")))
 
 
 def _machine(port: Row) -> str:

@@ -1,8 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the ends of a connection by the names that people use: ports, addresses, hosts of Neutron and Incus, and
-Kubernetes objects.
+"""Find the ends of a connection by the names that people use.
+
+These are ports, addresses, hosts of Neutron and Incus, and Kubernetes objects. The name of a port comes first.
 """
 
 from __future__ import annotations
@@ -17,13 +18,13 @@ from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network, Row, is_address
 from ..._ovn.graph.routers import localnet
 from ..._ovn.southbound.read import native_rows, where, with_external_id
-from ..._ovn.tables.nearest import hint
+from ..._ovn.tables.nearest import suggestion
 from ..._verify.trace.addressing import Request
-from .cluster_names import FORMS, node_with, port_of_object, receiver_of, title_of
-from .internet import OUTSIDE
+from .cluster_names import FORMS, ClusterObject, node_with, port_of_object, receiver_of
+from .internet import OUTSIDE, version_of
 
 INTERNET = "internet"
-_KEYS = ("neutron:port_name", "neutron:device_id")
+_NEUTRON_KEYS = ("neutron:port_name", "neutron:device_id")
 _PORTS = Select("Port_Binding", (), ("logical_port",))
 _RECORDS = Select("DNS", (), ("records", "datapaths"))
 _NAT = Select("NAT", (), ("type", "logical_ip"))
@@ -43,47 +44,64 @@ class _Record(NamedTuple):
     switches: list[str]
 
 
-def sender(client: Client, network: Network, name: str) -> Sender:
+def sender(southbound: Client, network: Network, name: str) -> Sender:
     """Return the host that sends.
 
     :raises NotFound: no port has the name or address.
     :raises Ambiguous: several ports have it.
     """
-    if name.lower() == INTERNET and not network.find(name):
+    if _means_internet(network, name):
         return Sender(None)
-    if (title := title_of(name)) and not network.find(name):
-        return Sender(port_of_object(client, "from", title)["logical_port"])
-    if not is_address(name):
-        return Sender(
-            _only(network, "from", name, _ports(client, network, name) or _owners(network, _records(client, name)))
-        )
+    in_cluster = _cluster_object(network, name)
+    if in_cluster:
+        return Sender(port_of_object(southbound, "from", in_cluster)["logical_port"])
+    if is_address(name):
+        return _sender_with_address(southbound, network, name)
+    ports = _ports_named(southbound, network, name) or _ports_of_records(network, _records(southbound, name))
+    return Sender(_only_port(network, "from", name, ports))
+
+
+def _sender_with_address(southbound: Client, network: Network, name: str) -> Sender:
     address = _behind_floating_ip(network, ips_of([name])[0])
-    rows = network.with_address(address)
-    found = [row["logical_port"] for row in [row for row in rows if row["type"] == "virtual"] or rows]
-    if not found and (node := node_with(client, address)):
-        return Sender(node["logical_port"])
-    return Sender(None if not found and _is_outside(network, address) else _only(network, "from", name, found), address)
+    ports = network.with_address(address)
+    if not ports:
+        node = node_with(southbound, address)
+        if node:
+            return Sender(node["logical_port"])
+        if _is_outside(network, address):
+            return Sender(None, address)
+
+    virtual = [port for port in ports if port["type"] == "virtual"]  # its parents can list the address as well
+    names = [port["logical_port"] for port in virtual or ports]
+    return Sender(_only_port(network, "from", name, names), address)
 
 
 def _behind_floating_ip(network: Network, address: str) -> str:
     """Return the address of the host that has a floating IP; other addresses stay as they are."""
-    rows = native_rows(network.northbound, where(_NAT, "external_ip", address))[0] if network.northbound else []
-    return next((str(row["logical_ip"]) for row in rows if row["type"] == "dnat_and_snat"), address)
+    if network.northbound is None:
+        return address
+    (rules,) = native_rows(network.northbound, where(_NAT, "external_ip", address))
+    for nat in rules:
+        if nat["type"] == "dnat_and_snat":
+            return str(nat["logical_ip"])
+    return address
 
 
-def _is_outside(network: Network, address: str) -> bool:
+def _is_outside(network: Network, ip: str) -> bool:
     """Return whether an address is in a physical network, or in no network of OVN's routers."""
-    inside = False
-    for row in network.load():
-        peer = network.find(row["options"].get("peer") or "")
-        if peer and any(own.is_neighbor(address) for own in network.addresses(row)):
+    is_in_a_subnet = False
+    for port in network.load():
+        peer = network.find(port["options"].get("peer") or "")
+        if peer and any(address.is_neighbor(ip) for address in network.addresses(port)):
             if localnet(network, peer["datapath"]):
                 return True
-            inside = True
-    return not inside
+            is_in_a_subnet = True
+    return not is_in_a_subnet
 
 
-def receiver(client: Client, network: Network, name: str, start: Sender, request: Request) -> tuple[str, list[Fault]]:
+def receiver(
+    southbound: Client, network: Network, name: str, start: Sender, request: Request
+) -> tuple[str, list[Fault]]:
     """Return the port or address that receives, and the faults of its name.
 
     Several networks can have an address: the path of the packet decides.
@@ -95,91 +113,142 @@ def receiver(client: Client, network: Network, name: str, start: Sender, request
     """
     if is_address(name):
         return ips_of([name])[0], []
-    own = network.port(start.port, "from") if start.port else None
-    versions = [6 if ":" in start.address else 4] if start.address else _versions(network, own)
-    if name.lower() == INTERNET and not network.find(name):
-        return OUTSIDE[versions[0]], []
-    if (title := title_of(name)) and not network.find(name):
-        return receiver_of(client, network, title, request, not start.port), []
-    ports, faults = _ports(client, network, name), []
-    if not ports and (records := _records(client, name)):
-        known = [record for record in records if own and own["datapath"] in record.switches]
-        faults = [_unknown(network, name, own, records)] if own and not known else []
-        ports = set() if known else _owners(network, records)
-        addresses = [address for record in known or records for address in record.addresses]
-        if not ports:
-            return min(addresses, key=lambda address: ((6 if ":" in address else 4) != versions[0], address)), faults
-    port = network.port(_only(network, "to", name, ports), "to")
-    if (
-        port["type"] == "virtual"
-        and not port["virtual_parent"]
-        and (addresses := ips_of([port["options"].get("virtual-ip")]))
-    ):
-        return addresses[0], faults
-    if port["type"] != "virtual" and not any(address.ip for address in network.addresses(port)):
+    sending_port = network.port(start.port, "from") if start.port else None
+    version = version_of(start.address) if start.address else _preferred_version(network, sending_port)
+    if _means_internet(network, name):
+        return OUTSIDE[version], []
+    in_cluster = _cluster_object(network, name)
+    if in_cluster:
+        return receiver_of(southbound, network, in_cluster, request, is_outside=sending_port is None), []
+
+    ports = _ports_named(southbound, network, name)
+    if not ports:
+        records = _records(southbound, name)
+        if records:
+            return _receiver_in_dns(network, name, records, sending_port, version)
+    return _receiving_port(network, name, ports), []
+
+
+def _receiver_in_dns(
+    network: Network, name: str, records: list[_Record], sending_port: Optional[Row], version: int
+) -> tuple[str, list[Fault]]:
+    """Return the address that the sender resolves, or else the receiver that the records of other switches mean."""
+    faults = []
+    if sending_port:
+        resolvable = [record for record in records if sending_port["datapath"] in record.switches]
+        if resolvable:
+            return _best_address(resolvable, version), []
+        faults.append(_unresolvable(network, name, sending_port, records))
+
+    ports = _ports_of_records(network, records)
+    if ports:
+        return _receiving_port(network, name, ports), faults
+    return _best_address(records, version), faults
+
+
+def _best_address(records: list[_Record], version: int) -> str:
+    """Return the first address of some records, if possible with an IP version."""
+    addresses = []
+    for record in records:
+        addresses += record.addresses
+    return min(addresses, key=lambda address: (version_of(address) != version, address))
+
+
+def _receiving_port(network: Network, name: str, ports: Collection[str]) -> str:
+    """Return the only one of some ports; for a virtual port that no parent holds, its address."""
+    port = network.port(_only_port(network, "to", name, ports), "to")
+    if port["type"] == "virtual":
+        addresses = ips_of([port["options"].get("virtual-ip")])
+        if addresses and not port["virtual_parent"]:
+            return addresses[0]
+    elif not any(address.ip for address in network.addresses(port)):
         raise InvalidValue(
             f"OVN does not know the address of {name}", option="to", remedy="use its IP address instead", object=name
         )
-    return str(port["logical_port"]), faults
+    return str(port["logical_port"])
 
 
-def _versions(network: Network, port: Optional[Row]) -> list[int]:
-    """Return the IP versions of a sender, IPv4 first."""
-    return sorted({address.version for address in network.addresses(port) if address.version} if port else ()) or [4]
+def _means_internet(network: Network, name: str) -> bool:
+    return name.lower() == INTERNET and not network.find(name)
 
 
-def _ports(client: Client, network: Network, name: str) -> set[str]:
+def _cluster_object(network: Network, name: str) -> Optional[ClusterObject]:
+    in_cluster = ClusterObject.from_question(name)
+    return in_cluster if in_cluster and not network.find(name) else None
+
+
+def _preferred_version(network: Network, port: Optional[Row]) -> int:
+    """Return the IP version of a sender: 4, unless it has only IPv6 addresses."""
+    if port is None:
+        return 4
+    return min((address.version for address in network.addresses(port) if address.version), default=4)
+
+
+def _ports_named(southbound: Client, network: Network, name: str) -> set[str]:
     """Return the port of this name, or those of the host with this name in Neutron."""
     if network.find(name):
         return {name}
-    selects = [with_external_id(_PORTS, key, name) for key in _KEYS]
-    return {row["logical_port"] for rows in native_rows(client, *selects) for row in rows}
+    ports: set[str] = set()
+    for rows in native_rows(southbound, *(with_external_id(_PORTS, key, name) for key in _NEUTRON_KEYS)):
+        ports.update(row["logical_port"] for row in rows)
+    return ports
 
 
-def _records(client: Client, name: str) -> list[_Record]:
+def _records(southbound: Client, name: str) -> list[_Record]:
     """Return the DNS records of a name, which Neutron and Incus write as well."""
-    rows, wanted = native_rows(client, _RECORDS)[0], name.lower().removesuffix(".")
-    found = [
-        _Record(_addresses(text), row["datapaths"])
-        for row in rows
-        for key, text in row["records"].items()
-        if key.lower() == wanted
-    ]
-    return [record for record in found if record.addresses]
+    wanted = name.lower().removesuffix(".")
+    records = []
+    (rows,) = native_rows(southbound, _RECORDS)
+    for row in rows:
+        for key, answer in row["records"].items():
+            if key.lower() == wanted:
+                records.append(_Record(_addresses(answer), row["datapaths"]))
+    return [record for record in records if record.addresses]
 
 
 def _addresses(answer: str) -> list[str]:
     """Return the addresses in a DNS record. For an IPv4-mapped one, programs connect over IPv4."""
     addresses = ips_of([answer.replace(",", " ")])
-    return [*dict.fromkeys(address.removeprefix("::ffff:") if "." in address else address for address in addresses)]
+    unmapped = [address.removeprefix("::ffff:") if "." in address else address for address in addresses]
+    return list(dict.fromkeys(unmapped))
 
 
-def _owners(network: Network, records: list[_Record]) -> set[str]:
+def _ports_of_records(network: Network, records: list[_Record]) -> set[str]:
     """Return the ports with the addresses of some records, in the switches that have the records."""
-    ports = ((port, record) for record in records for switch in record.switches for port in network.members(switch))
-    return {
-        port["logical_port"]
-        for port, record in ports
-        if any(address.ip in record.addresses for address in network.addresses(port))
-    }
+    ports = set()
+    for record in records:
+        for switch in record.switches:
+            for port in network.members(switch):
+                if any(address.ip in record.addresses for address in network.addresses(port)):
+                    ports.add(port["logical_port"])
+    return ports
 
 
-def _unknown(network: Network, name: str, port: Row, records: list[_Record]) -> Fault:
-    own, others = (
-        network.datapath(port["datapath"])[0],
-        sorted({network.datapath(switch)[0] for record in records for switch in record.switches}),
-    )
-    text = (
+def _unresolvable(network: Network, name: str, port: Row, records: list[_Record]) -> Fault:
+    switch = network.datapath(port["datapath"])[0]
+    others: set[str] = set()
+    for record in records:
+        others.update(network.datapath(other)[0] for other in record.switches)
+    return Fault(
+        Code.NAME_UNKNOWN,
         f"The DNS of OVN does not resolve {name} for {port['logical_port']}, "
-        f"since the switch {own} does not have the record."
+        f"since the switch {switch} does not have the record.",
+        f"Only these switches have it: {few(sorted(others))}.",
+        f"Unless another DNS server has the name, add the record to dns_records of {switch}: northbound.ovn.dns.",
     )
-    remedy = f"Unless another DNS server has the name, add the record to dns_records of {own}: northbound.ovn.dns."
-    return Fault(Code.NAME_UNKNOWN, text, f"Only these switches have it: {few(others)}.", remedy)
 
 
-def _only(network: Network, option: str, name: str, ports: Collection[str]) -> str:
-    if len(ports) > 1:
-        names = sorted(ports)
+def _only_port(network: Network, option: str, name: str, ports: Collection[str]) -> str:
+    names = sorted(ports)
+    if not names:
+        raise NotFound(
+            f"no port has the name or address {name}",
+            option=option,
+            remedy=_how_to_name(network, name),
+            table="Port_Binding",
+            object=name,
+        )
+    if len(names) > 1:
         raise Ambiguous(
             f"{len(names)} ports belong to {name}: {few(names)}",
             option=option,
@@ -187,15 +256,13 @@ def _only(network: Network, option: str, name: str, ports: Collection[str]) -> s
             object=name,
             details=", ".join(names),
         )
-    if not ports:
-        known = [row["logical_port"] for row in network.load()]
-        remedy = (
-            "; containers are named HOST:CONTAINER, with a host of the inventory"
-            if name.count(":") == 1
-            else hint(name, known)
-        )
-        remedy = f"; {FORMS}" if "/" in name and not is_address(name.partition("/")[0]) else remedy
-        raise NotFound(
-            f"no port has the name or address {name}{remedy}", option=option, table="Port_Binding", object=name
-        )
-    return next(iter(ports))
+    return names[0]
+
+
+def _how_to_name(network: Network, name: str) -> str:
+    """Return the remedy for a name that nothing has, by what it looks like."""
+    if "/" in name and not is_address(name.partition("/")[0]):
+        return FORMS
+    if name.count(":") == 1:
+        return "containers are named HOST:CONTAINER, with a host of the inventory"
+    return suggestion(name, [port["logical_port"] for port in network.load()])

@@ -1,193 +1,146 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find where a packet leaves OVN into a physical network or comes from one, and the addresses that it has there."""
+"""Describe where a packet leaves OVN into a physical network or comes from one, and its addresses there."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from ipaddress import ip_network
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
-from ..._base.ovsdb.schema import Schema
-from ..._ovn.graph.dhcp import next_hop as dhcp_hop
+from ..._ovn.graph import dhcp
+from ..._ovn.graph.ports import Row
 from ..._ovn.graph.routers import read_router
 from ..._ovn.inside_host import inside
 from ..._ovn.southbound.read import native_rows
 from ..._verify.trace.corrections import STATIC_MACS
-from ..._verify.trace.parse import is_generated
-from .hops import Row, Way
-from .steps import contains, entered, hops_of, next_hop, own_steps, source, source_mac
-
-_MAC = "02:00:5e:00:53:02"  # stands for that of any next hop
+from .internet import contains
+from .path import ConnectionPath, NetworkBorder
+from .trace import next_hops_of
 
 
-class Answered(Client):
-    """The Southbound as if the next hop of a packet had answered the router's request for its MAC address.
+class _MacBinding(NamedTuple):
+    """The MAC address that a router port uses for a neighbor; `None` if it knows none."""
 
-    :param binding: the row of Static_MAC_Binding with its answer.
-    """
-
-    def __init__(self, southbound: Client, binding: Row) -> None:  # it uses the connection of the other client
-        self._southbound, self._binding = southbound, binding
-
-    @property
-    def remote(self) -> Optional[str]:
-        """The current server."""
-        return self._southbound.remote
-
-    @property
-    def schema(self) -> Schema:
-        """The schema of the current server."""
-        return self._southbound.schema
-
-    def select(self, *selects: Select) -> list[list[Row]]:
-        """Run selects in one transaction."""
-        found = self._southbound.select(*selects)
-        return [[*rows, self._binding] if select == STATIC_MACS else rows for select, rows in zip(selects, found)]
+    mac: Optional[str] = None
+    is_static: bool = False
 
 
-def resolved(southbound: Client, way: Way, again: Callable[[Client], Row]) -> Row:
-    """Return the trace up to the physical network, also if the next hop has not answered yet.
-
-    :param again: traces the packet in another view of the Southbound.
-    """
-    waiting = _waiting_port(way.traced) if way.exits else None
-    if not waiting or not (port := way.network.find(waiting)):
-        return way.traced
-    binding = {
-        "logical_port": waiting,
-        "ip": next_hop(way.traced),
-        "mac": _MAC,
-        "datapath": ["uuid", port["datapath"]],
-        "override_dynamic_mac": True,
-    }
-    return again(Answered(southbound, binding))
+def exit_result(southbound: Client, path: ConnectionPath, border: NetworkBorder) -> Row:
+    """Return an item of the result `exits`."""
+    trace = path.trace_to_exit
+    router_port = _router_port_before(path, border)
+    mac = trace.source_mac
+    chassis = path.find_chassis(border.chassis)
+    if chassis and router_port and _is_on_all_chassis(path, router_port):  # each chassis routes with its own address
+        mac = chassis.macs.get(border.network or "", mac)
+    return {**_border(southbound, path, border, router_port, path.trace.next_hop), "source": trace.source, "mac": mac}
 
 
-def _waiting_port(traced: Row) -> Optional[str]:
-    """Return the router port at which the path ends, since older releases only continue it when the next hop has
-    answered; `None` if it continues.
-    """
-    if not own_steps(traced)[-1]["stage"].startswith("lr_in_arp_re"):
+def entrance_result(southbound: Client, path: ConnectionPath, border: NetworkBorder) -> Row:
+    """Return an item of the result `entrances`."""
+    packet = path.trace.packet
+    router_port = _router_port_after(path, border)
+    hop = _next_hop_of_router(path, router_port) if router_port else _next_hop_of_workload(path)
+    result = _border(southbound, path, border, router_port, hop)
+    return {**result, "source": packet.destination, "mac": packet.destination_mac}
+
+
+def _router_port_before(path: ConnectionPath, border: NetworkBorder) -> Optional[Row]:
+    """Return the router port from which the packet comes to the switch of an exit."""
+    switch = path.network.port(border.port, "to")["datapath"]
+    inports = [port for port in path.trace_to_exit.entered(path.network, "switch") if port["datapath"] == switch]
+    if not inports:
         return None
-    requests = (
-        step["outport"]
-        for step in traced["steps"]
-        if is_generated(tuple(step["within"])) and step["datapath_type"] == "router" and step["outport"]
-    )
-    return next(requests, None)
+    for router_port, _addresses in path.network.routers(switch):
+        if router_port["logical_port"] == inports[0]["options"].get("peer"):
+            return router_port
+    return None
 
 
-def exits(southbound: Client, way: Way) -> list[Row]:
-    """Return where the packet leaves OVN."""
-    traced, found = way.resolved, []
-    for output, chassis in way.exits:
-        switch = way.network.port(output["port"], "to")["datapath"]
-        peer = next(
-            (
-                port["options"].get("peer")
-                for port in reversed(entered(way.network, traced, "switch"))
-                if port["datapath"] == switch
-            ),
-            None,
-        )
-        router = next((port for port, _own in way.network.routers(switch) if port["logical_port"] == peer), None)
-        mac = source_mac(traced)
-        # each chassis routes with its own address
-        if router and router["type"] == "patch" and not way.network.find(f"cr-{peer}") and chassis in way.chassis:
-            mac = way.chassis[chassis]["mac_mappings"].get(output["network_name"], mac)
-        found.append(
-            _border(southbound, way, output, chassis, router, next_hop(way.traced))
-            | {"source": source(traced), "mac": mac}
-        )
-    return found
+def _router_port_after(path: ConnectionPath, border: NetworkBorder) -> Optional[Row]:
+    """Return the router port to which the packet goes from the switch of its entrance."""
+    switch = path.network.port(border.port, "from")["datapath"]
+    entered = path.trace.first_router_port(path.network)
+    for router_port, addresses in path.network.routers(switch):
+        if entered and router_port["logical_port"] == entered["logical_port"]:
+            return router_port
+        if any(address.mac == path.trace.packet.destination_mac for address in addresses):
+            return router_port
+    return None
 
 
-def entrances(southbound: Client, way: Way) -> list[Row]:
-    """Return where the packet of a sender outside OVN enters it."""
-    packet, found = way.traced["packet"], []
-    for port, chassis in way.entrances:
-        routers = way.network.routers(way.network.port(port["port"], "from")["datapath"])
-        first = [row["logical_port"] for row in entered(way.network, way.traced, "router")[:1]]
-        router = next(
-            (
-                row
-                for row, own in routers
-                if row["logical_port"] in first or any(one.mac == packet["destination_mac"] for one in own)
-            ),
-            None,
-        )
-        hop = _hop_back(way, router) if router else _hop_of_workload(way)
-        found.append(
-            _border(southbound, way, port, chassis, router, hop)
-            | {"source": packet["destination"], "mac": packet["destination_mac"]}
-        )
-    return found
+def _is_on_all_chassis(path: ConnectionPath, router_port: Row) -> bool:
+    return router_port["type"] == "patch" and not path.network.find(f"cr-{router_port['logical_port']}")
 
 
-def _hop_back(way: Way, port: Row) -> Optional[str]:
+def _next_hop_of_router(path: ConnectionPath, router_port: Row) -> Optional[str]:
     """Return the address to which a router port sends replies; `None` if no static route leads through it."""
-    sender, name = str(way.traced["packet"]["source"]), port["logical_port"]
-    if any(own.is_neighbor(sender) for own in way.network.addresses(port)):
+    sender = path.trace.packet.source
+    if any(address.is_neighbor(sender) for address in path.network.addresses(router_port)):
         return sender
-    router, ends = read_router(way.network, port["datapath"]), [one.address for one in way.meant.receivers]
-    routes = [
-        route
-        for route in router.routes
-        if any(contains(route["ip_prefix"], end) for end in (ends if route["policy"] == "src-ip" else [sender]))
-    ]
+
+    router = read_router(path.network, router_port["datapath"])
+    routes = [route for route in router.routes if _routes_replies(path, route)]
     routes.sort(key=lambda route: -ip_network(route["ip_prefix"], strict=False).prefixlen)
-    return next(
-        (hop for route in routes for hop in hops_of(route) if router.port_to(hop, route["output_port"]) == name), None
-    )
+    for route in routes:
+        for hop in next_hops_of(route):
+            if router.port_to(hop, route["output_port"]) == router_port["logical_port"]:
+                return hop
+    return None
 
 
-def _hop_of_workload(way: Way) -> Optional[str]:
-    """Return the address to which a workload in the physical network sends replies; `None` if OVN does not know its
-    routes.
-    """
-    sender = str(way.traced["packet"]["source"])
-    owner = next((one.owner for one in way.meant.receivers if one.owner), None)
-    if owner is None:
+def _routes_replies(path: ConnectionPath, route: Row) -> bool:
+    if route["policy"] == "src-ip":
+        return any(contains(route["ip_prefix"], receiver.address) for receiver in path.targets.receivers)
+    return contains(route["ip_prefix"], path.trace.packet.source)
+
+
+def _next_hop_of_workload(path: ConnectionPath) -> Optional[str]:
+    """Return the address to which a workload in the physical network sends replies; `None` if OVN does not know it."""
+    ports = [receiver.owner for receiver in path.targets.receivers if receiver.owner]
+    if not ports:
         return None
-    own = [
-        *way.network.addresses(owner),
-        *(one for _port, some in way.network.routers(owner["datapath"]) for one in some),
-    ]
-    return (
-        sender
-        if any(one.is_neighbor(sender) for one in own)
-        else dhcp_hop(way.network.routes.get(owner["logical_port"], {}), sender)
-    )
+    port = ports[0]
+    subnets = list(path.network.addresses(port))
+    for _router_port, addresses in path.network.routers(port["datapath"]):
+        subnets += addresses
+
+    sender = path.trace.packet.source
+    if any(subnet.is_neighbor(sender) for subnet in subnets):
+        return sender
+    return dhcp.next_hop(path.network.routes.get(port["logical_port"], {}), sender)
 
 
 def _border(
-    southbound: Client, way: Way, port: Row, chassis: Optional[str], router: Optional[Row], hop: Optional[str]
+    southbound: Client, path: ConnectionPath, border: NetworkBorder, router_port: Optional[Row], hop: Optional[str]
 ) -> Row:
-    name, place = port["network_name"], way.chassis.get(chassis or "")
-    mac, is_static = _binding(southbound, router["logical_port"], hop) if router and hop else (None, False)
+    """Return the keys that exits and entrances compute alike."""
+    chassis = path.find_chassis(border.chassis)
+    router_port_name = router_port["logical_port"] if router_port else None
+    binding = _mac_binding(southbound, router_port_name, hop) if router_port_name and hop else _MacBinding()
     return {
-        "network": name,
-        "chassis": chassis,
-        "bridge": place["bridge_mappings"].get(name) if place else None,
-        "vlan": way.network.port(port["port"], "to")["tag"],
-        "port": port["port"],
-        "router_port": router["logical_port"] if router else None,
+        "network": border.network,
+        "chassis": border.chassis,
+        "bridge": chassis.bridges.get(border.network or "") if chassis else None,
+        "vlan": path.network.port(border.port, "to")["tag"],
+        "port": border.port,
+        "router_port": router_port_name,
         "next_hop": hop,
-        "next_hop_mac": mac,
-        "static": is_static,
-        "inside_host": name in inside(place["cms_options"] if place else ()),
+        "next_hop_mac": binding.mac,
+        "static": binding.is_static,
+        "inside_host": chassis is not None and border.network in inside(chassis.cms_options),
     }
 
 
-def _binding(southbound: Client, port: str, address: str) -> tuple[Optional[str], bool]:
-    """Return the MAC address that a router port uses for a neighbor, and whether it is static."""
-    conditions = (("logical_port", "==", port), ("ip", "==", address))
+def _mac_binding(southbound: Client, router_port: str, address: str) -> _MacBinding:
+    conditions = (("logical_port", "==", router_port), ("ip", "==", address))
     static, learned = native_rows(
         southbound, STATIC_MACS._replace(where=conditions), Select("MAC_Binding", conditions, ("mac",))
     )
     if static and (static[0]["override_dynamic_mac"] or not learned):
-        return static[0]["mac"].lower(), True
-    return (learned[0]["mac"].lower() if learned else None), False
+        return _MacBinding(static[0]["mac"].lower(), is_static=True)
+    if learned:
+        return _MacBinding(learned[0]["mac"].lower())
+    return _MacBinding()

@@ -8,54 +8,79 @@ from __future__ import annotations
 from typing import Optional
 
 from ..._ovn.fault import Fault, Trait
-from .cluster_names import MARK
-from .hops import Way
-from .steps import POLICY, steering
-
-_WORDS = {
-    "ACL": "the ACL {name} of {of} allows it",
-    "Logical_Router_Static_Route": "{of} routes it by {name}",
-    "Load_Balancer": "the load balancer {name} has a backend",
-}
-_FOR_OBJECTS = {"ACL": "the {mark} allows it", "Load_Balancer": "the {mark} has an endpoint"}  # of Kubernetes
+from .path import ConnectionPath
+from .trace import POLICY, ROUTE, FlowRule
 
 
-def healthy_steps(way: Way, cause: Optional[Fault]) -> list[str]:
-    """Return what works on the path."""
-    last = way.answered["decided_by"] if not way.connects else None
-    blamed = {last["row"]["uuid"]} if last and last["row"] else set()
-    is_astray = bool(cause and cause.code.has(Trait.WRONG_DIRECTION))
-    blamed |= {row["uuid"] for row in steering(way.traced) if is_astray}
-    rerouted = [row["of"] for row in steering(way.traced) if row["table"] == POLICY]
-    blamed |= {row["uuid"] for row in steering(way.traced) if row["of"] in rerouted}  # a policy has replaced the route
-    ports = [port for port in (way.ports[way.sender], *way.needed) if port["logical_port"] not in way.disabled]
-    found = [
-        f"{port['logical_port']} is up on {port['chassis']}"
-        for port in ports
-        if port["chassis"] and port["up"] is not False
+def healthy_steps(path: ConnectionPath, cause: Optional[Fault]) -> list[str]:
+    """Return what works on the path, each in a few words."""
+    steps = _ports(path) + _rules(path, cause)
+    if not _has_trait(cause, Trait.WRONG_DIRECTION):
+        steps += [f"{change.type.upper()} to {change.address}" for change in path.trace.translations]
+    steps += [f"{gateway.chassis} has the gateway {gateway.name}" for gateway in path.gateways if gateway.chassis]
+    for border in path.borders:
+        if path.has_mapping(border.chassis, border.network):
+            steps.append(f'{border.chassis} has a bridge mapping for "{border.network}"')
+    return list(dict.fromkeys(steps))
+
+
+def _has_trait(cause: Optional[Fault], trait: Trait) -> bool:
+    return cause is not None and cause.code.has(trait)
+
+
+def _ports(path: ConnectionPath) -> list[str]:
+    workloads = [path.sender, *path.receiving_ports]
+    return [
+        f"{port.name} is up on {port.chassis}" for port in workloads if port.is_up and port.name not in path.disabled
     ]
-    has_backend = (
-        bool(way.traced["load_balancing"]) and not is_astray and not (cause and cause.code.has(Trait.OF_A_PORT))
-    )
-    used = [entry["load_balancer"] for entry in way.traced["load_balancing"]]  # others can have the same address
-    for row in way.traced["rows"]:
-        works = {
-            "ACL": row["row"].get("action", "").startswith("allow"),
-            "Load_Balancer": has_backend and row["name"] in used,
-        }.get(row["table"], True)
-        if row["uuid"] not in blamed and row["table"] in _WORDS and works:
-            mark = row["row"].get("external_ids", {}).get(MARK)
-            words = _FOR_OBJECTS.get(row["table"]) if mark else None
-            found.append(
-                (words or _WORDS[row["table"]]).format(
-                    name=row["name"], of=row["of"]["name"] if row["of"] else "", mark=mark
-                )
-            )
-    found += [f"{change['type'].upper()} to {change['address']}" for change in way.traced["nat"] if not is_astray]
-    found += [f"{port['chassis']} has the gateway {port['logical_port']}" for port in way.gateways if port["chassis"]]
-    found += [
-        f'{chassis} has a bridge mapping for "{port["network_name"]}"'
-        for port, chassis in (*way.entrances, *way.exits)
-        if chassis in way.chassis and port["network_name"] in way.chassis[chassis]["bridge_mappings"]
-    ]
-    return [*dict.fromkeys(found)]
+
+
+def _rules(path: ConnectionPath, cause: Optional[Fault]) -> list[str]:
+    """Return the ACLs, routes and load balancers that have done their job."""
+    doubtful = _doubtful_rules(path, cause)
+    balancers = _working_balancers(path, cause)
+    steps = []
+    for rule in path.trace.rules:
+        if rule.uuid in doubtful:
+            continue
+        if rule.table == "ACL" and rule.columns["action"].startswith("allow"):
+            steps.append(_acl_allows(rule))
+        elif rule.table == ROUTE:
+            steps.append(f"{rule.parent or ''} routes it by {rule.name}")
+        elif rule.table == "Load_Balancer" and rule.name in balancers:
+            steps.append(_balancer_forwards(rule))
+    return steps
+
+
+def _doubtful_rules(path: ConnectionPath, cause: Optional[Fault]) -> set[str]:
+    """Return the uuids of the rules that have stopped the packet, led it astray, or had no effect."""
+    doubtful = set()
+    last = path.answer.decided_by
+    if not path.connects and last and last.rule:
+        doubtful.add(last.rule.uuid)
+
+    routes = path.trace.routes
+    rerouting = {route.parent for route in routes if route.table == POLICY}  # there a policy has replaced the route
+    for route in routes:
+        if route.parent in rerouting or _has_trait(cause, Trait.WRONG_DIRECTION):
+            doubtful.add(route.uuid)
+    return doubtful
+
+
+def _working_balancers(path: ConnectionPath, cause: Optional[Fault]) -> list[Optional[str]]:
+    """Return the names of the load balancers that have chosen a usable backend. Others can have the same address."""
+    if _has_trait(cause, Trait.WRONG_DIRECTION) or _has_trait(cause, Trait.OF_A_PORT):
+        return []
+    return [choice.balancer for choice in path.trace.balancing]
+
+
+def _acl_allows(acl: FlowRule) -> str:
+    if acl.mark:
+        return f"the {acl.mark} allows it"
+    return f"the ACL {acl.name} of {acl.parent or ''} allows it"
+
+
+def _balancer_forwards(balancer: FlowRule) -> str:
+    if balancer.mark:
+        return f"the {balancer.mark} has an endpoint"
+    return f"the load balancer {balancer.name} has a backend"

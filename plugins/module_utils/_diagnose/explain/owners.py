@@ -8,102 +8,105 @@ Several networks can use one address, so the search starts on the path of the pa
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import cached_property
 from typing import Optional
 
 from ..._base.addresses import ips_of
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.ports import Network, Row
 from ..._ovn.graph.routers import localnet, physical_switches, reachable
-from .steps import Row, entered
+from .trace import PacketTrace
 
 WORKLOADS = ("", "virtual", "external", "localport", "remote", "vtep")  # types of ports
 
 
-def has_address(network: Network, port: Row, address: str) -> bool:
+def has_address(network: Network, port: Row, ip: str) -> bool:
     """Return whether the workload at a port has an address."""
     if port["type"] == "virtual":
-        return address in ips_of([port["options"].get("virtual-ip")])
-    return port["type"] in WORKLOADS and any(own.ip == address for own in network.addresses(port))
+        return ip in ips_of([port["options"].get("virtual-ip")])
+    return port["type"] in WORKLOADS and any(address.ip == ip for address in network.addresses(port))
 
 
-class Owners:
+class AddressOwners:
     """The workloads near the path of a packet."""
 
-    def __init__(self, network: Network, traced: Row) -> None:
-        self._network, self._traced = network, traced
-        # the last one first
-        self.switches = [port["datapath"] for port in reversed(entered(network, traced, "switch"))]
+    def __init__(self, network: Network, trace: PacketTrace) -> None:
+        self._network = network
+        self._trace = trace
+        self.switches = [port["datapath"] for port in trace.entered(network, "switch")]  # the last one first
 
     @cached_property
     def routers(self) -> list[str]:
         """The routers that the packet has entered, the last one first; if there are none, those of the sender."""
-        ports = entered(self._network, self._traced, "router")[::-1] or [
-            port for switch in self.switches for port, _own in self._network.routers(switch)
-        ]
-        return [*dict.fromkeys(port["datapath"] for port in ports)]
+        ports = self._trace.entered(self._network, "router")
+        if not ports:
+            for switch in self.switches:
+                ports += [port for port, _addresses in self._network.routers(switch)]
+        return list(dict.fromkeys(port["datapath"] for port in ports))
 
-    def switch_of(self, address: str) -> Optional[str]:
+    def switch_of(self, ip: str) -> Optional[str]:
         """Return the switch on which one of the routers has the subnet of an address."""
-        ports = (
-            port for router in self.routers for port in self._network.members(router) if port["options"].get("peer")
-        )
-        near = (
-            port
-            for port in ports
-            if any(own.is_neighbor(address) and not own.is_link_local for own in self._network.addresses(port))
-        )
-        peers = (self._network.find(port["options"]["peer"]) for port in near)
-        return next(
-            (peer["datapath"] for peer in peers if peer and self._network.datapath(peer["datapath"])[1] == "switch"),
-            None,
-        )
-
-    def near(self, address: str) -> Optional[Row]:
-        """Return the port with an address, on the path or next to it."""
-        for switch in filter(None, [self.switch_of(address), *self.switches]):
-            if found := self._best(
-                [port for port in self._network.members(switch) if has_address(self._network, port, address)]
-            ):
-                return found
+        for router in self.routers:
+            for port in self._network.members(router):
+                if port["options"].get("peer") and self._has_subnet(port, ip):
+                    switch = self._switch_behind(port)
+                    if switch:
+                        return switch
         return None
 
-    def anywhere(self, address: str) -> Optional[Row]:
+    def near(self, ip: str) -> Optional[Row]:
+        """Return the port with an address, on the path or next to it."""
+        for switch in filter(None, [self.switch_of(ip), *self.switches]):
+            owner = self._owner_in([switch], ip)
+            if owner:
+                return owner
+        return None
+
+    def anywhere(self, ip: str) -> Optional[Row]:
         """Return the port with an address, also behind further routers. Only these cost a search in all ports."""
-        found = self.near(address)
-        if found or self.switch_of(address) or not self.routers:
-            return found
-        connected = reachable(self._network, self.routers, stop_at=physical_switches(self._network))
-        return self._best(
-            [
-                port
-                for switch in connected
-                for port in self._network.members(switch)
-                if has_address(self._network, port, address)
-            ]
-        )
+        owner = self.near(ip)
+        if owner or self.switch_of(ip) or not self.routers:
+            return owner
+        return self._owner_in(reachable(self._network, self.routers, stop_at=physical_switches(self._network)), ip)
 
-    def _best(self, ports: list[Row]) -> Optional[Row]:
-        """Return a virtual port rather than its parents, and otherwise the port at which the trace ends."""
-        ends = [output["port"] for output in self._traced["delivered_to"]]
-        return min(
-            ports,
-            key=lambda port: (port["type"] != "virtual", port["logical_port"] not in ends, port["logical_port"]),
-            default=None,
-        )
-
-    def is_unused(self, address: str) -> bool:
+    def is_unused(self, ip: str) -> bool:
         """Return whether an address is in a subnet whose hosts OVN knows completely, and none of them has it."""
-        switch = self.switch_of(address)
-        if switch is None or self.near(address) or localnet(self._network, switch):
+        switch = self.switch_of(ip)
+        if switch is None or self.near(ip) or localnet(self._network, switch):
             return False
-        ports = self._network.members(switch)
-        is_open = any(
-            "unknown" in port["mac"] or (port["type"] == "" and port["mac"] and not self._has_ip(port))
-            for port in ports
-        )
-        return not is_open and not any(
-            own.ip == address for _port, some in self._network.routers(switch) for own in some
-        )
+        if any(map(self._can_have_any_address, self._network.members(switch))):
+            return False
+        for _router_port, addresses in self._network.routers(switch):
+            if any(address.ip == ip for address in addresses):
+                return False
+        return True
 
-    def _has_ip(self, port: Row) -> bool:
-        return any(own.ip for own in self._network.addresses(port))
+    def _has_subnet(self, router_port: Row, ip: str) -> bool:
+        addresses = self._network.addresses(router_port)
+        return any(address.is_neighbor(ip) and not address.is_link_local for address in addresses)
+
+    def _switch_behind(self, router_port: Row) -> Optional[str]:
+        peer = self._network.find(router_port["options"]["peer"])
+        if peer is None:
+            return None
+        _name, datapath_type, _uuid = self._network.datapath(peer["datapath"])
+        return peer["datapath"] if datapath_type == "switch" else None
+
+    def _owner_in(self, switches: Iterable[str], ip: str) -> Optional[Row]:
+        """Return a virtual port rather than its parents, and otherwise the port at which the trace ends."""
+        ports = []
+        for switch in switches:
+            ports += [port for port in self._network.members(switch) if has_address(self._network, port, ip)]
+        ends = [delivery.port for delivery in self._trace.deliveries]
+
+        def rank(port: Row) -> tuple[bool, bool, str]:
+            return port["type"] != "virtual", port["logical_port"] not in ends, port["logical_port"]
+
+        return min(ports, key=rank, default=None)
+
+    def _can_have_any_address(self, port: Row) -> bool:
+        if "unknown" in port["mac"]:
+            return True
+        if port["type"] != "" or not port["mac"]:
+            return False
+        return not any(address.ip for address in self._network.addresses(port))

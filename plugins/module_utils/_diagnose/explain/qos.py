@@ -8,66 +8,73 @@ from __future__ import annotations
 from typing import Optional
 
 from ..._base.ovsdb.client import Select
+from ..._ovn.graph.ports import Row
 from ..._ovn.southbound.read import rows_of
-from .hops import BACKENDS, Row, Way
-from .reply import Trace, replies, traced_reply
-from .steps import entered
+from .path import ConnectionPath
+from .reply import replies
+from .services import northbound_uuids
+from .trace import FlowRule
 
-_RULES = Select("Logical_Switch", (), ("qos_rules",))
-
-
-def qos(way: Way, trace: Trace) -> list[Row]:
-    """Return the rules and options. Replies are only traced if a switch on the path has rules."""
-    back = [traced_reply(trace, request) for request in replies(way)] if _has_rules(way) else []
-    rules = {
-        row["uuid"]: _rule(row) for one in (way.resolved, *back) if one for row in one["rows"] if row["table"] == "QoS"
-    }
-    names = [
-        *way.ports,
-        *(port["port"] for port, _chassis in way.exits),
-        *(crossing.localnet["logical_port"] for crossing in way.crossings),
-    ]
-    return [
-        *rules.values(),
-        *filter(None, (_options(port) for name in dict.fromkeys(names) if (port := way.network.find(name)))),
-    ]
+_SWITCHES = Select("Logical_Switch", (), ("qos_rules",))
 
 
-def _has_rules(way: Way) -> bool:
-    network = way.network
-    ports = [
-        *entered(network, way.resolved, "switch"),
-        *(one.owner for one in way.meant.receivers[:BACKENDS] if one.owner),
-    ]
-    switches = {uuid for port in ports if (uuid := network.datapath(port["datapath"])[2])}
-    return bool(network.northbound and any(row["qos_rules"] for row in rows_of(network.northbound, _RULES, switches)))
+def qos_results(path: ConnectionPath) -> list[Row]:
+    """Return the result `qos`: the rules, and then the options."""
+    results = [_of_rule(rule) for rule in _rules(path)]
+    for port in _ports(path):
+        rate = _kilobits(port, "qos_max_rate")
+        if rate:
+            text = f"the option qos_max_rate of {port['logical_port']} (rate {rate} kbit/s)"
+            results.append({"text": text, "rate": rate, "burst": _kilobits(port, "qos_burst")})
+    return results
 
 
-def _rule(rule: Row) -> Row:
-    row = rule["row"]
-    rate, burst = row["bandwidth"].get("rate"), row["bandwidth"].get("burst")
-    effects = [
-        *([f"rate {rate} kbit/s"] if rate else []),
-        *(f"{name} {value}" for name, value in sorted(row["action"].items())),
-    ]
-    switch = f" of {rule['of']['name']}" if rule["of"] else ""
-    return {
-        "text": f"the QoS rule {row['priority']} {row['match']}{switch} ({', '.join(effects)})",
-        "rate": rate,
-        "burst": burst,
-    }
+def _rules(path: ConnectionPath) -> list[FlowRule]:
+    """Return each rule once. Replies are only traced if a switch on the path has rules."""
+    rules = list(path.trace_to_exit.rules)
+    if _has_rules(path):
+        for request in replies(path):
+            reply = path.tracer.later_packet(request)
+            if reply:
+                rules += reply.rules
+    return list({rule.uuid: rule for rule in rules if rule.table == "QoS"}.values())
 
 
-def _options(port: Row) -> Optional[Row]:
-    """Return the limit in the options of a port, which count bits instead of kilobits."""
-    values = (port["options"].get(name, "") for name in ("qos_max_rate", "qos_burst"))
-    rate, burst = (-(-int(value) // 1000) or None if value.isdecimal() else None for value in values)
-    return (
-        {
-            "text": f"the option qos_max_rate of {port['logical_port']} (rate {rate} kbit/s)",
-            "rate": rate,
-            "burst": burst,
-        }
-        if rate
-        else None
-    )
+def _has_rules(path: ConnectionPath) -> bool:
+    network = path.network
+    if network.northbound is None:
+        return False
+    ports = path.trace_to_exit.entered(network, "switch")
+    ports += [receiver.owner for receiver in path.targets.first_receivers if receiver.owner]
+    switches = northbound_uuids(network, [port["datapath"] for port in ports])
+    return any(switch["qos_rules"] for switch in rows_of(network.northbound, _SWITCHES, switches))
+
+
+def _of_rule(rule: FlowRule) -> Row:
+    columns = rule.columns
+    rate = columns["bandwidth"].get("rate")
+    effects = [f"{name} {value}" for name, value in sorted(columns["action"].items())]
+    if rate:
+        effects.insert(0, f"rate {rate} kbit/s")
+
+    title = f"the QoS rule {columns['priority']} {columns['match']}"
+    if rule.parent is not None:
+        title += f" of {rule.parent}"
+    return {"text": f"{title} ({', '.join(effects)})", "rate": rate, "burst": columns["bandwidth"].get("burst")}
+
+
+def _ports(path: ConnectionPath) -> list[Row]:
+    """Return the ports on the path, with those of its physical networks."""
+    names = list(path.ports)
+    names += [border.port for border in path.exits]
+    names += [hop.localnet["logical_port"] for hop in path.crossings]
+    ports = [path.network.find(name) for name in dict.fromkeys(names)]
+    return [port for port in ports if port]
+
+
+def _kilobits(port: Row, option: str) -> Optional[int]:
+    """Return an option of a port, which counts bits, rounded up; `None` if it sets no limit."""
+    bits = port["options"].get(option, "")
+    if not bits.isdecimal() or int(bits) == 0:
+        return None
+    return (int(bits) + 999) // 1000

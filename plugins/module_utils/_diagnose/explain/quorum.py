@@ -30,33 +30,41 @@ def readable(
     a quorum, and gets a view of it.
     """
     # a client checks the options
-    deadlines = {name: Client(name, some, tls, timeout).deadline for name, some in remotes.items() if some}
+    deadlines = {name: Client(name, servers, tls, timeout).deadline for name, servers in remotes.items() if servers}
     polls = {name: Poll(name, remotes[name], deadline) for name, deadline in deadlines.items()}
     members = {name: poll.best(leader_only) for name, poll in polls.items()}
-    chosen = {
-        name: [member.remote] if member.is_leader or not leader_only else remotes[name]
-        for name, member in members.items()
-    }
-    lost = {name: member.remote for name, member in members.items() if not member.has_quorum}
-    for name, remote in lost.items():
-        folder = stack.enter_context(closing(Shell(run, "ovn-view"))).folder
-        chosen[name] = [stack.enter_context(CorrectingProxy(remote, folder, None, deadlines[name])).remote]
-    return {**remotes, **chosen}, [_fault(lost, remotes)] if lost else []
+
+    chosen = dict(remotes)
+    without_quorum = {}
+    for name, member in members.items():
+        if not member.has_quorum:
+            without_quorum[name] = member.remote
+            folder = stack.enter_context(closing(Shell(run, "ovn-view"))).folder
+            view = stack.enter_context(CorrectingProxy(member.remote, folder, None, deadlines[name]))
+            chosen[name] = [view.remote]
+        elif member.is_leader or not leader_only:
+            chosen[name] = [member.remote]
+
+    if without_quorum:
+        return chosen, [_no_quorum(without_quorum, remotes)]
+    return chosen, []
 
 
-def _fault(lost: Mapping[str, str], remotes: Remotes) -> Fault:
-    names = " and the ".join(name.removeprefix("OVN_") for name in lost)
-    text = (
-        f"The {names} {'have' if len(lost) > 1 else 'has'} no quorum, so no change reaches the chassis. "
-        "They keep forwarding with their flows."
-    )
-    asked = few(remote for name in lost for remote in remotes[name])
-    seen = (
-        f"No member at {asked} has answered that it is connected to its cluster. "
-        f"This answer uses the last state of {' and '.join(lost.values())}."
-    )
-    remedy = (
+def _no_quorum(members: Mapping[str, str], remotes: Remotes) -> Fault:
+    """Return the fault of some databases.
+
+    :param members: the remote that is read instead, by database.
+    """
+    names = " and the ".join(name.removeprefix("OVN_") for name in members)
+    verb = "have" if len(members) > 1 else "has"
+    asked = []
+    for name in members:
+        asked += remotes[name]
+    return Fault(
+        Code.NO_QUORUM,
+        f"The {names} {verb} no quorum, so no change reaches the chassis. They keep forwarding with their flows.",
+        f"No member at {few(asked)} has answered that it is connected to its cluster. "
+        f"This answer uses the last state of {' and '.join(members.values())}.",
         "Start the other members, and check the network between them. If they are lost for good, "
-        "run northbound.ovn.recover_quorum."
+        "run northbound.ovn.recover_quorum.",
     )
-    return Fault(Code.NO_QUORUM, text, seen, remedy)

@@ -1,175 +1,233 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the workloads that a question means, wherever its packet ends, and those to which routes send the packet
-first.
-"""
+"""Find the workloads that a question means, wherever its packet ends, and the next hops on the path to them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import NamedTuple, Optional
+from dataclasses import dataclass, replace
+from typing import Optional
 
 from ..._base.addresses import ips_of, is_address, split_endpoint
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.ports import Network, Row
 from ..._ovn.graph.routers import read_router
 from ..._ovn.southbound.read import items, native_rows, rows_of, where
-from .internet import OUTSIDE
-from .owners import Owners
-from .services import DestinationBalancer, balancers
-from .steps import ROUTE, Row, contains, destination, hops_of, is_private, last_steering, next_hop, title
+from ..._verify.trace.verdict import DELIVERED, UNRESOLVED
+from .internet import contains, is_internet, is_private
+from .owners import AddressOwners
+from .services import DestinationBalancer, find_balancers
+from .trace import ROUTE, FlowRule, PacketTrace, next_hops_of
 
+_MOST_BACKENDS = 16  # whose ports and chassis are read
 _MONITORS = Select("Service_Monitor", (), ("port", "protocol", "status"))
 _NAT = Select("NAT", (), ("type", "external_ip", "logical_ip"))
 _CHASSIS = Select("Chassis", (), ("name",))
 
 
-class Receiver(NamedTuple):
+@dataclass(frozen=True)
+class Receiver:
     """A workload that should get the packet.
 
     :param owner: the port binding with the address, if there is one; `port` is its parent if it is virtual.
-    :param because: the route or policy, if the workload is only a next hop.
     :param is_missing: whether no host can have the address.
+    :param online: the result of a backend's health check.
+    :param backend: its entry in a load balancer.
+    :param because: the route or policy, if the workload is only a next hop.
     """
 
-    owner: Optional[Row]
-    port: Optional[str]
-    chassis: Optional[str]
     address: str
-    mac: Optional[str]
-    is_missing: bool
+    owner: Optional[Row] = None
+    port: Optional[str] = None
+    chassis: Optional[str] = None
+    mac: Optional[str] = None
+    is_missing: bool = False
     destination_port: Optional[int] = None
     online: Optional[bool] = None
     backend: Optional[str] = None
     because: str = ""
 
 
-class Meant(NamedTuple):
-    """What a question means.
+@dataclass(frozen=True)
+class PacketTargets:
+    """What the destination of a packet stands for.
 
-    :param balancer: the load balancer that serves the destination; `others` have its address, but not for this packet.
-    :param floating: the NAT rules with the destination as their floating IP.
+    :param via: the workloads to which routes or policies send the packet first.
+    :param balancer: the load balancer that serves the destination.
+    :param other_balancers: those that have its address, but not for this packet.
+    :param floating_to: the addresses to which NAT rules translate the destination, if it is a floating IP.
     """
 
     receivers: list[Receiver]
     via: list[Receiver]
     balancer: Optional[DestinationBalancer]
-    others: list[DestinationBalancer]
-    floating: list[Row]
-    owners: Owners
+    other_balancers: list[DestinationBalancer]
+    floating_to: list[str]
+    owners: AddressOwners
+
+    @property
+    def first_receivers(self) -> list[Receiver]:
+        """The receivers whose ports and chassis are read. A load balancer can have thousands."""
+        return self.receivers[:_MOST_BACKENDS]
+
+    @property
+    def workloads(self) -> list[Receiver]:
+        """The next hops and the first receivers."""
+        return self.via + self.first_receivers
 
 
-def meant(southbound: Client, network: Network, traced: Row, named: Optional[str]) -> Meant:
+def find_targets(southbound: Client, network: Network, trace: PacketTrace, named: Optional[str]) -> PacketTargets:
     """Return the receivers of a packet.
 
     :param named: the port that the question names; `None` if it has an address.
     """
-    search = _Search(southbound, network, traced)
-    packet, owners = traced["packet"], search.owners
-    to, port = packet["destination"], packet["destination_port"]
-    is_inside = not any(output["type"] == "localnet" for output in traced["delivered_to"])
-    is_near = bool(owners.near(to))
-    is_foreign = not is_inside and not is_private(to) and not owners.switch_of(to)
-    found = balancers(
-        network, traced, owners, may_search=not (named or is_near or is_foreign or to in OUTSIDE.values())
-    )
-    balancer = next((one for one in found if one.vip and one.is_attached), None)
-    floating = (
-        [] if not network.northbound or (is_near and to == destination(traced)) else _floating(network.northbound, to)
-    )
-    if balancer:
+    search = _Search(southbound, network, trace)
+    balancers = find_balancers(network, trace, search.owners, may_search=not named and search.may_be_a_vip())
+    serving = [balancer for balancer in balancers if balancer.vip and balancer.is_attached]
+    floating_to = search.floating_to()
+
+    if serving:
+        balancer = serving[0]
         receivers = [search.backend(backend, balancer) for backend in items(balancer.backends.replace(" ", ""))]
-    else:
-        address = floating[0]["logical_ip"] if floating and destination(traced) == to else destination(traced)
-        owner = (
-            network.find(named)
-            if named
-            else owners.anywhere(address)
-            if is_inside or address != to
-            else owners.near(address)
-        )
-        one = search.receiver(owner or _unlisted(network, traced), address)._replace(destination_port=port)
-        is_router = bool(owner and owner["type"] in ("patch", "l3gateway"))
-        receivers = [one] if (one.port and not is_router) or (floating and one.is_missing) else []
-    ends = {one.port for one in receivers}
-    via = [one for one in search.via() if one.port not in ends or one.port is None]
-    return Meant(receivers, via, balancer, [] if balancer else found, floating, owners)
+        return PacketTargets(receivers, search.via(receivers), balancer, [], floating_to, search.owners)
 
-
-def _floating(northbound: Client, address: str) -> list[Row]:
-    rows = native_rows(northbound, where(_NAT, "external_ip", address))[0]
-    return sorted(
-        (row for row in rows if row["type"] != "snat" and is_address(row["logical_ip"])),
-        key=lambda row: str(row["logical_ip"]),
-    )
-
-
-def _unlisted(network: Network, traced: Row) -> Optional[Row]:
-    """Return the only workload that gets a packet for an address which no port lists."""
-    outputs = traced["delivered_to"]
-    is_direct = traced["verdict"] in ("delivered", "unresolved") and next_hop(traced) == destination(traced)
-    return network.find(outputs[0]["port"]) if is_direct and [output["type"] for output in outputs] == [""] else None
+    receiver = search.only_receiver(named, floating_to)
+    receivers = [receiver] if receiver else []
+    return PacketTargets(receivers, search.via(receivers), None, balancers, floating_to, search.owners)
 
 
 class _Search:
-    def __init__(self, southbound: Client, network: Network, traced: Row) -> None:
-        self._southbound, self._network, self._traced = southbound, network, traced
-        self.owners = Owners(network, traced)
-        self._chassis: dict[Optional[str], Optional[str]] = {None: None}
+    """Looks up the workloads for the addresses of one packet."""
 
-    def receiver(self, owner: Optional[Row], address: str) -> Receiver:
-        """Return the workload with an address."""
-        if owner is None:
-            return Receiver(None, None, None, address, None, self.owners.is_unused(address))
-        own = self._network.addresses(owner)
-        mac = next((one.mac for one in own if one.ip == address), own[0].mac if own else None)
-        if owner["chassis"] not in self._chassis:
-            self._chassis[owner["chassis"]] = next(
-                (row["name"] for row in rows_of(self._southbound, _CHASSIS, [owner["chassis"]])), None
-            )
-        return Receiver(
-            owner,
-            owner["virtual_parent"] or owner["logical_port"],
-            self._chassis[owner["chassis"]],
-            address,
-            mac,
-            False,
-        )
+    def __init__(self, southbound: Client, network: Network, trace: PacketTrace) -> None:
+        self._southbound = southbound
+        self._network = network
+        self._trace = trace
+        self._chassis_names: dict[str, Optional[str]] = {}
+        self.owners = AddressOwners(network, trace)
+        self._to = trace.packet.destination
+        self._leaves_ovn = any(delivery.type == "localnet" for delivery in trace.deliveries)
+        self._has_owner_nearby = self.owners.near(self._to) is not None
+
+    def may_be_a_vip(self) -> bool:
+        """Return whether the destination is neither a workload nor a host of the internet."""
+        if self._has_owner_nearby or is_internet(self._to):
+            return False
+        return not self._leaves_ovn or is_private(self._to) or self.owners.switch_of(self._to) is not None
+
+    def floating_to(self) -> list[str]:
+        """Return the addresses of the hosts that have the destination as their floating IP."""
+        northbound = self._network.northbound
+        if northbound is None or (self._has_owner_nearby and self._to == self._trace.destination):
+            return []
+        (rules,) = native_rows(northbound, where(_NAT, "external_ip", self._to))
+        return sorted({nat["logical_ip"] for nat in rules if nat["type"] != "snat" and is_address(nat["logical_ip"])})
+
+    def only_receiver(self, named: Optional[str], floating_to: list[str]) -> Optional[Receiver]:
+        """Return the receiver without a load balancer; `None` if it is a router, or outside OVN."""
+        address = self._trace.destination
+        if floating_to and address == self._to:  # the packet has not got as far as the NAT rule
+            address = floating_to[0]
+
+        if named:
+            owner = self._network.find(named)
+        elif self._leaves_ovn and address == self._to:
+            owner = self.owners.near(address)
+        else:
+            owner = self.owners.anywhere(address)
+
+        receiver = self._receiver(owner or self._unlisted_owner(), address)
+        is_router = owner is not None and owner["type"] in ("patch", "l3gateway")
+        if (receiver.port and not is_router) or (floating_to and receiver.is_missing):
+            return replace(receiver, destination_port=self._trace.packet.destination_port)
+        return None
 
     def backend(self, backend: str, balancer: DestinationBalancer) -> Receiver:
         """Return a backend with the result of its health check."""
-        text, number = split_endpoint(backend)
-        address, packet = [*ips_of([text]), text][0], self._traced["packet"]
-        port = int(number) if number.isdecimal() else packet["destination_port"]
-        monitors = native_rows(self._southbound, where(_MONITORS, "ip", text))[0] if balancer.is_checked else []
-        states = [
-            row["status"]
-            for row in monitors
-            if row["port"] == port and (row["protocol"] or "tcp") == packet["protocol"] and row["status"]
-        ]
-        online = "online" in states if states else None
-        return self.receiver(self.owners.anywhere(address), address)._replace(
-            destination_port=port, online=online, backend=backend
+        written, number = split_endpoint(backend)
+        canonical = ips_of([written])
+        address = canonical[0] if canonical else written
+        port = int(number) if number.isdecimal() else self._trace.packet.destination_port
+        online = self._is_online(written, port) if balancer.is_checked else None
+        receiver = self._receiver(self.owners.anywhere(address), address)
+        return replace(receiver, destination_port=port, online=online, backend=backend)
+
+    def via(self, receivers: list[Receiver]) -> list[Receiver]:
+        """Return the next hops in OVN that are not receivers themselves."""
+        receiving_ports = {receiver.port for receiver in receivers if receiver.port}
+        hops = []
+        for address, because in self._next_hops().items():
+            hop = self._receiver(self.owners.near(address), address)
+            if (hop.port or hop.is_missing) and hop.port not in receiving_ports:
+                hops.append(replace(hop, because=because))
+        return hops
+
+    def _next_hops(self) -> dict[str, str]:
+        """Return the next hops of the last route or policy and of equal routes, each with the title of its route."""
+        trace = self._trace
+        route = trace.last_route
+        if route is None or trace.next_hop == trace.destination:
+            return {}
+
+        titles = dict.fromkeys([trace.next_hop, *next_hops_of(route.columns)], route.route_title)
+        if route.table == ROUTE and trace.has_equal_routes:
+            for equal in self._equal_routes(route):
+                titles.update(dict.fromkeys(next_hops_of(equal.columns), equal.route_title))
+        return titles
+
+    def _equal_routes(self, route: FlowRule) -> list[FlowRule]:
+        """Return the routes of the last router that have the prefix and the route table of one of them."""
+        equal = []
+        for row in read_router(self._network, self.owners.routers[0]).routes:
+            if row["ip_prefix"] != route.columns["ip_prefix"] or row["route_table"] != route.columns["route_table"]:
+                continue
+            if row["policy"] == "src-ip" or contains(row["ip_prefix"], self._trace.destination):
+                equal.append(
+                    FlowRule(ROUTE, row["_uuid"], f"{row['ip_prefix']} via {row['nexthop']}", route.parent, row)
+                )
+        return equal
+
+    def _unlisted_owner(self) -> Optional[Row]:
+        """Return the only workload that gets a packet for an address which no port lists."""
+        trace = self._trace
+        if trace.verdict not in (DELIVERED, UNRESOLVED) or trace.next_hop != trace.destination:
+            return None
+        delivery = trace.only_delivery
+        return self._network.find(delivery.port) if delivery and delivery.type == "" else None
+
+    def _receiver(self, owner: Optional[Row], ip: str) -> Receiver:
+        if owner is None:
+            return Receiver(ip, is_missing=self.owners.is_unused(ip))
+        return Receiver(
+            ip,
+            owner=owner,
+            port=owner["virtual_parent"] or owner["logical_port"],
+            chassis=self._chassis_name(owner["chassis"]),
+            mac=self._mac(owner, ip),
         )
 
-    def via(self) -> Iterator[Receiver]:
-        """Yield the next hops in OVN of the last route or policy, and of the routes that are equal to it."""
-        row = last_steering(self._traced)
-        if row is None or next_hop(self._traced) == destination(self._traced):
-            return
-        hops = {hop: title(row) for hop in (next_hop(self._traced), *hops_of(row["row"]))}
-        if row["table"] == ROUTE and self._traced["selected"]:
-            for route in read_router(self._network, self.owners.routers[0]).routes:
-                is_equal = all(route[column] == row["row"][column] for column in ("ip_prefix", "route_table"))
-                if is_equal and (
-                    route["policy"] == "src-ip" or contains(route["ip_prefix"], destination(self._traced))
-                ):
-                    hops |= {
-                        hop: title({**row, "name": f"{route['ip_prefix']} via {route['nexthop']}"})
-                        for hop in hops_of(route)
-                    }
-        for hop, because in hops.items():
-            one = self.receiver(self.owners.near(hop), hop)
-            if one.port or one.is_missing:
-                yield one._replace(because=because)
+    def _mac(self, owner: Row, ip: str) -> Optional[str]:
+        """Return the MAC address that a port lists with an IP address, or else its first one."""
+        addresses = self._network.addresses(owner)
+        for address in addresses:
+            if address.ip == ip:
+                return address.mac
+        return addresses[0].mac if addresses else None
+
+    def _chassis_name(self, uuid: Optional[str]) -> Optional[str]:
+        if uuid is None:
+            return None
+        if uuid not in self._chassis_names:
+            rows = rows_of(self._southbound, _CHASSIS, [uuid])
+            self._chassis_names[uuid] = rows[0]["name"] if rows else None
+        return self._chassis_names[uuid]
+
+    def _is_online(self, ip: str, port: Optional[int]) -> Optional[bool]:
+        """Return the result of the health check of a backend; `None` if it has none."""
+        (monitors,) = native_rows(self._southbound, where(_MONITORS, "ip", ip))
+        states = []
+        for monitor in monitors:
+            protocol = monitor["protocol"] or "tcp"
+            if monitor["port"] == port and protocol == self._trace.packet.protocol and monitor["status"]:
+                states.append(monitor["status"])
+        return "online" in states if states else None

@@ -5,156 +5,168 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Optional
 
-from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._base.ovsdb.client import Select
 from ..._ovn.fault import Code, Fault, Trait
 from ..._ovn.southbound.read import native_rows
 from ..._verify.trace.addressing import Request
 from ..._verify.trace.neighbors import STRANGER
 from ..._verify.trace.packet import EPHEMERAL
-from .drops import dropped
-from .hops import Row, Way
-from .internet import OUTSIDE
+from ..._verify.trace.verdict import DELIVERED, DROPPED, UNRESOLVED
+from .drops import cause_of_drop
+from .internet import is_internet
+from .path import ConnectionPath
 from .platforms import in_words_of_owner
 from .routes import detour
-from .steps import destination, entered, own_steps, source, source_mac
+from .trace import PacketTrace, SentPacket, TraceStep
 
-Trace = Callable[[Request], Row]  # traces a packet of an established connection
-
-
-def traced_reply(trace: Trace, request: Request) -> Optional[Row]:
-    """Return the trace of a reply; `None` if the receiver can use several routers, or OVN does not know its
-    addresses.
-    """
-    try:
-        return trace(request)
-    except (Ambiguous, InvalidValue, NotFound):
-        return None
+_ACTIONS = Select("ACL", (), ("action",))
+_OPTIONS = Select("NB_Global", (), ("options",))
+_ASK_WITH_ADDRESS = "If no host of the internet must connect, ask with from=ADDRESS of one that must."
 
 
-def replies(way: Way) -> Iterator[Request]:
+def reply_is_stopped(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if the reply does not reach the sender."""
+    observed = _observed_cause(path)
+    for simulated in _simulated_causes(path):
+        # ovn-trace knows more about routes than real packets do, but less about ACLs
+        if observed is None or (simulated.code is observed.code and simulated.code is not Code.ACL):
+            yield simulated
+    if observed:
+        yield observed
+
+
+def replies(path: ConnectionPath) -> Iterator[Request]:
     """Yield the reply where it starts.
 
     A simulation cannot undo NAT, so it also starts the reply again in the switch of the sender.
     """
-    traced = way.resolved
-    packet, to = traced["packet"], destination(traced)
+    trace = path.trace_to_exit
+    sent = trace.packet
+    for receiver in path.targets.receivers:
+        if receiver.port and receiver.address == trace.destination:
+            arrived = SentPacket(sent.protocol, trace.source, trace.destination, receiver.destination_port)
+            yield _reply_to(arrived, receiver.port)
 
-    def reply(
-        port: str,
-        address: str,
-        number: Optional[int],
-        client: str,
-        mac: Optional[str] = None,
-        client_mac: Optional[str] = None,
-    ) -> Request:
-        return Request(
-            port,
-            client,
-            packet["protocol"],
-            number,
-            EPHEMERAL if number else None,
-            source=address,
-            source_mac=mac,
-            destination_mac=client_mac,
+    for border in path.exits:
+        leaving = replace(
+            sent,
+            source=trace.source,
+            destination=trace.destination,
+            source_mac=trace.source_mac,
+            destination_mac=STRANGER,
         )
+        yield _reply_to(leaving, border.port)
 
-    for one in way.meant.receivers:
-        if one.port and one.address == to:
-            yield reply(one.port, to, one.destination_port, source(traced))
-    for output, _chassis in way.exits:
-        yield reply(output["port"], to, packet["destination_port"], source(traced), STRANGER, source_mac(traced))
-    for router in entered(way.network, traced, "router")[:1] if traced["nat"] or way.exits else ():
-        if peer := router["options"].get("peer"):
-            yield reply(
-                peer,
-                packet["destination"],
-                packet["destination_port"],
-                packet["source"],
-                packet["destination_mac"],
-                packet["source_mac"],
-            )
+    if trace.translations or path.exits:
+        router_port = trace.first_router_port(path.network)
+        if router_port and router_port["options"].get("peer"):
+            yield _reply_to(sent, router_port["options"]["peer"])
 
 
-def reply_causes(way: Way, trace: Trace) -> Iterator[Fault]:
-    """Yield the cause if the reply does not reach the sender."""
-    traced = way.traced
-    if traced["verdict"] not in ("delivered", "unresolved"):
+def _reply_to(packet: SentPacket, port: str) -> Request:
+    """Return the reply that a port sends. The MAC addresses that the packet lacks are chosen automatically."""
+    return Request(
+        port,
+        packet.source,
+        packet.protocol,
+        source_port=packet.destination_port,
+        destination_port=EPHEMERAL if packet.destination_port else None,
+        source=packet.destination,
+        source_mac=packet.destination_mac or None,
+        destination_mac=packet.source_mac or None,
+    )
+
+
+def _observed_cause(path: ConnectionPath) -> Optional[Fault]:
+    """Return the cause if a real request has arrived, and a flow has stopped its reply."""
+    answer = path.answer
+    if answer.verdict != DELIVERED or answer.decided_by is None:
+        return None
+    sent = path.trace.packet
+    packet = SentPacket(sent.protocol, source=path.trace.destination, destination=sent.source)
+    reply = replace(answer, verdict=DROPPED, packet=packet, steps=[], translations=[], balancing=[])
+    return _cause_of_drop(path, reply, answer.decided_by)
+
+
+def _simulated_causes(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield what stops the replies in ovn-trace, as far as that does not depend on tracked connections."""
+    if path.trace.verdict not in (DELIVERED, UNRESOLVED):
         return
-    is_plain = not (traced["nat"] or traced["load_balancing"] or way.exits or way.entrances or way.meant.via)
-    for request in replies(way):
-        is_needed = (
-            is_plain
-            or (way.entrances and request.sender in way.ends)
-            or (_is_stateless(way, request.sender) and _has_dropping_acls(way))
-        )
-        reply = traced_reply(trace, request) if is_needed else None
-        if reply and reply["verdict"] in ("dropped", "rejected") and (last := reply["decided_by"]):
-            cause = _cause(way, reply)
-            # later, the addresses depend on NAT
-            if is_plain or (cause.code == Code.ACL and last["datapath"] == reply["steps"][0]["datapath"]):
-                yield cause
-            # routes do not depend on tracked connections
-            elif way.entrances and request.sender in way.ends and cause.code.has(Trait.OF_ROUTING):
-                hint = " If no host of the internet must connect, ask with from=ADDRESS of one that must."
-                yield (
-                    replace(cause, remedy=cause.remedy + hint)
-                    if cause.code == Code.NO_ROUTE and request.to in OUTSIDE.values()
-                    else cause
-                )
-        elif reply and is_plain and way.ports[way.sender]["type"] == "":
-            yield from detour(way.network, reply, way.network.port(way.sender, "from"), "reply")
+    if _is_plain(path):
+        for request in replies(path):
+            yield from _causes_on_plain_path(path, request)
+    else:
+        for request in replies(path):
+            yield from _causes_before_nat(path, request)
 
 
-def _is_stateless(way: Way, port: str) -> bool:
+def _is_plain(path: ConnectionPath) -> bool:
+    """Return whether the packet stays inside OVN, goes straight to its receiver, and keeps its addresses."""
+    return not (path.trace.translations or path.trace.balancing or path.borders or path.targets.via)
+
+
+def _causes_on_plain_path(path: ConnectionPath, request: Request) -> Iterator[Fault]:
+    reply = path.tracer.later_packet(request)
+    if reply is None:
+        return
+    if reply.stopped_by:
+        yield _cause_of_drop(path, reply, reply.stopped_by)
+    elif path.sender.type == "":
+        yield from detour(path.network, reply, path.network.port(path.sender.name, "from"), "reply")
+
+
+def _causes_before_nat(path: ConnectionPath, request: Request) -> Iterator[Fault]:
+    """Yield the ACLs of the first switch that drop a reply, and missing routes to a sender outside OVN."""
+    goes_outside = path.entrance is not None and request.sender in path.ends
+    if not goes_outside and not (_is_stateless(path, request.sender) and _has_dropping_acls(path)):
+        return
+    reply = path.tracer.later_packet(request)
+    if reply is None or reply.stopped_by is None:
+        return
+
+    cause = _cause_of_drop(path, reply, reply.stopped_by)
+    # in later switches, the addresses depend on NAT
+    if cause.code is Code.ACL and reply.stopped_by.datapath == reply.steps[0].datapath:
+        yield cause
+    # routes do not depend on tracked connections
+    elif goes_outside and cause.code.has(Trait.OF_ROUTING):
+        if cause.code is Code.NO_ROUTE and is_internet(str(request.to)):
+            cause = replace(cause, remedy=f"{cause.remedy} {_ASK_WITH_ADDRESS}")
+        yield cause
+
+
+def _is_stateless(path: ConnectionPath, port: str) -> bool:
     """Return whether a port is on the switch of an end, and this switch has not tracked the request.
 
     Its ACLs then treat the reply as any other packet.
     """
-    switch = way.network.port(port, "from")["datapath"]
-    if port not in way.ends and switch != way.network.port(way.sender, "from")["datapath"]:
+    network = path.network
+    switch = network.port(port, "from")["datapath"]
+    if port not in path.ends and switch != network.port(path.sender.name, "from")["datapath"]:
         return False
-    steps = [
-        step
-        for step in own_steps(way.resolved)
-        if (step["datapath"], step["datapath_type"]) == way.network.datapath(switch)[:2]
-    ]
-    return not any("ct_commit" in action or "ct_lb" in action for step in steps for action in step["actions"])
+
+    name, datapath_type, _uuid = network.datapath(switch)
+    for step in path.trace_to_exit.own_steps:
+        if step.datapath == name and step.datapath_type == datapath_type and _commits(step):
+            return False
+    return True
 
 
-def _has_dropping_acls(way: Way) -> bool:
+def _commits(step: TraceStep) -> bool:
+    return any("ct_commit" in action or "ct_lb" in action for action in step.actions)
+
+
+def _has_dropping_acls(path: ConnectionPath) -> bool:
     """Return whether any ACL can drop a packet. This saves a trace, and the server returns equal rows only once."""
-    if way.network.northbound is None:
+    if path.network.northbound is None:
         return True
-    acls, (row,) = native_rows(
-        way.network.northbound, Select("ACL", (), ("action",)), Select("NB_Global", (), ("options",))
-    )
-    return "default_acl_drop" in row["options"] or any(acl["action"] in ("drop", "reject") for acl in acls)
+    acls, (settings,) = native_rows(path.network.northbound, _ACTIONS, _OPTIONS)
+    return "default_acl_drop" in settings["options"] or any(acl["action"] in ("drop", "reject") for acl in acls)
 
 
-def seen_reply_cause(way: Way) -> Optional[Fault]:
-    """Return the cause if a real request has arrived, and a flow has stopped its reply."""
-    answered, sent = way.answered, way.traced["packet"]
-    if answered["verdict"] != "delivered" or not answered["decided_by"]:
-        return None
-    packet = {
-        **sent,
-        "source": destination(way.traced),
-        "destination": sent["source"],
-        "source_mac": "",
-        "destination_mac": "",
-        "destination_port": None,
-    }
-    return _cause(
-        way, {**answered, "verdict": "dropped", "packet": packet, "steps": [], "nat": [], "load_balancing": []}
-    )
-
-
-def _cause(way: Way, reply: Row) -> Fault:
-    back = replace(way, traced=reply)
-    cause = in_words_of_owner(back, dropped(back, reply["decided_by"]), is_reply=True)
-    return replace(cause, text=cause.text.replace("the packet", "the reply"))
+def _cause_of_drop(path: ConnectionPath, reply: PacketTrace, step: TraceStep) -> Fault:
+    return in_words_of_owner(path, reply, cause_of_drop(path, reply, step, "the reply"), is_reply=True)

@@ -17,6 +17,11 @@ def capitalized(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
+def service_name(protocol: str, port: int | str | None) -> str:
+    """Return a protocol with its port, such as `tcp 443`."""
+    return f"{protocol} {port}" if port else protocol
+
+
 def lines(
     question: str, connects: Optional[bool], cause: Optional[Fault], fine: Iterable[str], notes: Iterable[str]
 ) -> list[str]:

@@ -6,61 +6,82 @@
 from __future__ import annotations
 
 from ..._base.ovsdb.client import Client
-from .exits import entrances, exits
-from .hops import Row, Way
-from .qos import qos
-from .reply import Trace
-from .workloads import hosts
+from ..._ovn.graph.ports import Row
+from .exits import entrance_result, exit_result
+from .path import ConnectionPath, PathChassis, PhysicalHop
+from .qos import qos_results
+from .receivers import Receiver
+from .workloads import host_results
 
-_SHOWN = ("verdict", "summary", "limits", "rows", "nat", "load_balancing", "packet", "command")
-_RECEIVER = ("port", "chassis", "address", "destination_port", "mac", "online")
+_KEYS_OF_TRACE = ("verdict", "summary", "limits", "rows", "nat", "load_balancing", "packet", "command")
 _LISTS = ("ports", "gateways", "chassis", "exits", "entrances", "crossings", "receivers", "via", "qos")
-NOTHING: Row = {**dict.fromkeys(_LISTS, ()), "hosts": {}, "balancer": None, "trace": None}  # if an end was not found
+NO_PATH: Row = {**dict.fromkeys(_LISTS, ()), "hosts": {}, "balancer": None, "trace": None}  # if an end was not found
 
 
-def results(southbound: Client, way: Way, trace: Trace) -> Row:
-    """Return the results."""
-    meant = way.meant
+def path_results(southbound: Client, path: ConnectionPath) -> Row:
+    """Return the results that describe the path."""
+    targets = path.targets
     return {
-        "ports": list(way.ports.values()),
-        "gateways": way.gateway_names,
-        "chassis": [_place(way, way.chassis[name]) for name in way.places],
-        "exits": exits(southbound, way),
-        "entrances": entrances(southbound, way),
-        "crossings": _crossings(way),
-        "receivers": [
-            {name: getattr(one, name) for name in _RECEIVER} for one in meant.receivers if one.port or one.backend
-        ],
-        "via": [{"port": one.port, "chassis": one.chassis, "because": one.because} for one in meant.via if one.port],
-        "qos": qos(way, trace),
-        "hosts": hosts(way),
-        "balancer": meant.balancer.name if meant.balancer else None,
-        "trace": {name: way.traced[name] for name in _SHOWN},
-        **{name: way.answered[name] for name in ("answered_by", "simulated_because")},
+        "ports": [port.result for port in path.ports.values()],
+        "gateways": [gateway.name for gateway in path.gateways],
+        "chassis": [_chassis(path, chassis) for chassis in _chassis_in_order(path)],
+        "exits": [exit_result(southbound, path, border) for border in path.exits],
+        "entrances": [entrance_result(southbound, path, path.entrance)] if path.entrance else [],
+        "crossings": [_crossing(hop) for hop in _used_crossings(path)],
+        "receivers": [_receiver(receiver) for receiver in targets.receivers if receiver.port or receiver.backend],
+        "via": [{"port": hop.port, "chassis": hop.chassis, "because": hop.because} for hop in targets.via if hop.port],
+        "qos": qos_results(path),
+        "hosts": host_results(path),
+        "balancer": targets.balancer.name if targets.balancer else None,
+        "trace": {key: path.trace.result[key] for key in _KEYS_OF_TRACE},
+        "answered_by": path.answer.answered_by,
+        "simulated_because": path.answer.simulated_because,
     }
 
 
-def _crossings(way: Way) -> list[Row]:
-    """Return the physical networks between two chassis. A chassis without the network uses the tunnel."""
-    found = {(port["options"].get("network_name"), start, end): port for port, start, end in way.crossings}
-    return [
-        {"network": network, "vlan": port["tag"], "port": port["logical_port"], "from": start, "to": end}
-        for (network, start, end), port in found.items()
-        if start in way.chassis and network in way.chassis[start]["bridge_mappings"]
-    ]
+def _receiver(receiver: Receiver) -> Row:
+    return {
+        "port": receiver.port,
+        "chassis": receiver.chassis,
+        "address": receiver.address,
+        "destination_port": receiver.destination_port,
+        "mac": receiver.mac,
+        "online": receiver.online,
+    }
 
 
-def _place(way: Way, chassis: Row) -> Row:
+def _used_crossings(path: ConnectionPath) -> list[PhysicalHop]:
+    """Return each physical network between two chassis once. A chassis without the network uses the tunnel."""
+    hops = {(hop.network, hop.start, hop.end): hop for hop in path.crossings}
+    return [hop for hop in hops.values() if path.has_mapping(hop.start, hop.network)]
+
+
+def _crossing(hop: PhysicalHop) -> Row:
+    port = hop.localnet
+    return {"network": hop.network, "vlan": port["tag"], "port": port["logical_port"], "from": hop.start, "to": hop.end}
+
+
+def _chassis_in_order(path: ConnectionPath) -> list[PathChassis]:
+    """Return the chassis in the order in which the packet meets them."""
+    names = dict.fromkeys(port.chassis for port in path.ports.values())
+    return [path.chassis[name] for name in names if name in path.chassis]
+
+
+def _chassis(path: ConnectionPath, chassis: PathChassis) -> Row:
     """Return what a chassis has on the path."""
-    name = chassis["name"]
-    networks = {output["network_name"] for output, place in (*way.entrances, *way.exits, *way.returns) if place == name}
-    networks |= {crossing["network"] for crossing in _crossings(way) if name in (crossing["from"], crossing["to"])}
-    own = [port for port in way.ports.values() if port["chassis"] == name and port["type"] == ""]
+    workloads = [port for port in path.ports.values() if port.chassis == chassis.name and port.type == ""]
     return {
-        "name": name,
-        "hostname": chassis["hostname"],
-        "encaps": chassis["encaps"],
-        "interfaces": [*dict.fromkeys(port["parent_port"] or port["logical_port"] for port in own)],
-        "gateways": [port["logical_port"] for port in way.gateways if port["chassis"] == name],
-        "networks": {network: bridge for network, bridge in chassis["bridge_mappings"].items() if network in networks},
+        "name": chassis.name,
+        "hostname": chassis.hostname,
+        "encaps": chassis.encaps,
+        "interfaces": list(dict.fromkeys(port.parent_port or port.name for port in workloads)),
+        "gateways": [gateway.name for gateway in path.gateways if gateway.chassis == chassis.name],
+        "networks": _used_bridges(path, chassis),
     }
+
+
+def _used_bridges(path: ConnectionPath, chassis: PathChassis) -> dict[str, str]:
+    """Return the bridge of each physical network that the packet uses on a chassis."""
+    used = {border.network for border in path.borders + path.reentries if border.chassis == chassis.name}
+    used |= {hop.network for hop in _used_crossings(path) if chassis.name in (hop.start, hop.end)}
+    return {network: bridge for network, bridge in chassis.bridges.items() if network in used}

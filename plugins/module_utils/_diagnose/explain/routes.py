@@ -7,245 +7,283 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from itertools import chain
 from typing import Optional
 
 from ..._base.errors import few
 from ..._ovn.fault import Code, Fault
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.ports import Address, Network, Row
 from ..._ovn.graph.routers import Router, localnet, physical_switches, reachable, read_router
-from .hops import Row, Way
+from ..._verify.trace.verdict import DELIVERED, DROPPED, UNRESOLVED
+from .internet import contains, is_private
 from .owners import WORKLOADS
+from .path import ConnectionPath
 from .report import capitalized
-from .steps import (
-    POLICY,
-    ROUTE,
-    contains,
-    destination,
-    entered,
-    is_private,
-    last_steering,
-    next_hop,
-    own_steps,
-    source,
-    steering,
-    title,
-)
+from .trace import POLICY, ROUTE, PacketTrace
 
 _MODULES = {ROUTE: "northbound.ovn.logical_router_static_route", POLICY: "northbound.ovn.logical_router_policy"}
 
 
-def _routers(network: Network, way: Way) -> dict[str, str]:
-    """Return the datapaths of the routers that the packet has entered, by name, the last one last."""
-    steps = [step for step in own_steps(way.traced) if step["datapath_type"] == "router"]
-    return {step["datapath"]: port["datapath"] for step in steps if (port := network.find(step["inport"] or ""))}
-
-
-def _last_router(network: Network, way: Way) -> Optional[Router]:
-    datapaths = [*_routers(network, way).values()]
-    return read_router(network, datapaths[-1]) if datapaths else None
-
-
-def wrong_routes(network: Network, way: Way) -> Iterator[Fault]:
-    """Yield the cause if a route or policy cannot work, whatever the hosts do."""
-    if way.traced["verdict"] == "delivered" and not way.exits:
+def routing_loop(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if routers send the packet to each other."""
+    trace = path.trace
+    if _arrives_inside(path) or not trace.routes:
         return
-    yield from _loop(way)
-    row, last = last_steering(way.traced), way.traced["decided_by"]
-    if row and row["of"] and (datapath := _routers(network, way).get(row["of"]["name"])):
-        router, hop = read_router(network, datapath), next_hop(way.traced)
-        if router.serves(hop) or any(address.ip == hop for own in router.ports.values() for address in own):
-            text = f"The next hop of {title(row)} is an address of this router itself."
-            remedy = f"Replace {hop} with the address of the next router: {_MODULES[row['table']]}."
-            yield Fault(
-                Code.WRONG_ROUTE, text, f"{hop} belongs to {router.name}, so no other host receives the packet.", remedy
-            )
-    if last and "ip_routing" in last["stage"] and way.traced["verdict"] == "dropped":
-        yield from _unusable(network, way, last)
+    visits = Counter((step.datapath, step.inport) for step in trace.own_steps if step.stage == "lr_in_ip_routing")
+    if max(visits.values(), default=0) <= 2:  # NAT and load balancers can send a packet through a router twice
+        return
 
-
-def _loop(way: Way) -> Iterator[Fault]:
-    entered = Counter(
-        (step["datapath"], step["inport"]) for step in own_steps(way.traced) if step["stage"] == "lr_in_ip_routing"
+    routers = dict.fromkeys(router for (router, _port), times in visits.items() if times > 1)
+    yield Fault(
+        Code.WRONG_ROUTE,
+        f"The packet is in a routing loop between {' and '.join(routers)}.",
+        f"It follows {' and '.join(route.route_title for route in trace.routes)} until its TTL expires.",
+        f"Correct one of them, or add a route to {trace.destination}: {_MODULES[ROUTE]}.",
     )
-    # NAT and load balancers can send a packet through a router twice
-    if steering(way.traced) and max(entered.values(), default=0) > 2:
-        text = (
-            "The packet is in a routing loop between "
-            f"{' and '.join(dict.fromkeys(router for (router, _port), times in entered.items() if times > 1))}."
-        )
-        seen = f"It follows {' and '.join(map(title, steering(way.traced)))} until its TTL expires."
+
+
+def next_hop_is_the_router_itself(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if the last route or policy leads to an address of its own router."""
+    route = path.trace.last_route
+    if _arrives_inside(path) or route is None or route.parent is None:
+        return
+    datapath = _routers_entered(path).get(route.parent)
+    if datapath is None:
+        return
+
+    router = read_router(path.network, datapath)
+    hop = path.trace.next_hop
+    if router.serves(hop) or _has_port_with(router, hop):
         yield Fault(
             Code.WRONG_ROUTE,
-            text,
-            seen,
-            f"Correct one of them, or add a route to {destination(way.traced)}: {_MODULES[ROUTE]}.",
+            f"The next hop of {route.route_title} is an address of this router itself.",
+            f"{hop} belongs to {router.name}, so no other host receives the packet.",
+            f"Replace {hop} with the address of the next router: {_MODULES[route.table]}.",
         )
 
 
-def _unusable(network: Network, way: Way, last: Row) -> Iterator[Fault]:
+def next_hop_is_in_no_network(path: ConnectionPath) -> Iterator[Fault]:
     """Yield the cause if a router has a route to the destination, and drops the packet all the same."""
-    router = _last_router(network, way)
+    last = path.trace.decided_by
+    if last is None or not last.is_in("ip_routing") or path.trace.verdict != DROPPED:
+        return
+    router = _last_router(path)
     if router is None:
         return
+
+    route_table = router.route_tables.get(last.inport, "")
     for route in router.routes:
-        applies = route["policy"] != "src-ip" and route["route_table"] == router.route_tables.get(last["inport"], "")
-        if applies and contains(route["ip_prefix"], destination(way.traced)) and _is_stranded(router, route):
-            text = (
-                f"The next hop of the route {route['ip_prefix']} via {route['nexthop']} of {router.name} is in no "
-                "network of this router."
-            )
+        if _leads_to(route, route_table, path.trace.destination) and _has_no_port(router, route):
             yield Fault(
                 Code.NO_ROUTE,
-                text,
-                way.traced["summary"],
+                f"The next hop of the route {route['ip_prefix']} via {route['nexthop']} of {router.name} is in no "
+                "network of this router.",
+                path.trace.summary,
                 f"Correct the next hop, or set output_port: {_MODULES[ROUTE]}.",
             )
 
 
-def _is_stranded(router: Router, route: Row) -> bool:
+def _arrives_inside(path: ConnectionPath) -> bool:
+    return path.trace.verdict == DELIVERED and not path.exits
+
+
+def _routers_entered(path: ConnectionPath) -> dict[str, str]:
+    """Return the datapaths of the routers that the packet has entered, by name, the last one last."""
+    datapaths = {}
+    for step in path.trace.own_steps:
+        port = path.network.find(step.inport) if step.datapath_type == "router" else None
+        if port:
+            datapaths[step.datapath] = port["datapath"]
+    return datapaths
+
+
+def _last_router(path: ConnectionPath) -> Optional[Router]:
+    datapaths = list(_routers_entered(path).values())
+    return read_router(path.network, datapaths[-1]) if datapaths else None
+
+
+def _has_port_with(router: Router, ip: str) -> bool:
+    return any(address.ip == ip for address in chain.from_iterable(router.ports.values()))
+
+
+def _leads_to(route: Row, route_table: str, destination: str) -> bool:
+    if route["policy"] == "src-ip" or route["route_table"] != route_table:
+        return False
+    return contains(route["ip_prefix"], destination)
+
+
+def _has_no_port(router: Router, route: Row) -> bool:
     return route["nexthop"] != "discard" and router.port_to(route["nexthop"], route["output_port"]) is None
 
 
-def without_neighbor(way: Way) -> Iterator[Fault]:
+def port_has_no_peer(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a packet ends at a port between a switch and a router."""
+    delivery = path.trace.only_delivery
+    if delivery is None or delivery.type not in ("patch", "l3gateway"):
+        return
+    port = path.network.find(delivery.port)
+    if port and not path.network.find(port["options"].get("peer", "")):
+        yield Fault(
+            Code.PORT_UNCONNECTED,
+            f"The port {delivery.port} of the {delivery.datapath_type} {delivery.datapath} is connected to nothing.",
+            "The packet ends there, and the Southbound has no peer for this port.",
+            "Check that a switch port of type router has the name of the router port in options:router-port.",
+        )
+
+
+def next_hop_does_not_answer(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a router requests a MAC address inside OVN, which no host can have."""
+    if path.trace.verdict == UNRESOLVED and not path.exits:
+        yield from next_hop_has_no_port(path)
+
+
+def next_hop_has_no_port(path: ConnectionPath) -> Iterator[Fault]:
     """Yield the cause if no host can have the address to which a router sends the packet."""
-    row, hop, meant = last_steering(way.traced), next_hop(way.traced), way.meant
-    if not meant.owners.is_unused(hop) or any(one.port for one in meant.via):
+    trace = path.trace
+    targets = path.targets
+    hop = trace.next_hop
+    if not targets.owners.is_unused(hop) or any(workload.port for workload in targets.via):
         return
-    role, module = "", "northbound.ovn.logical_switch_port"
-    balancer = meant.balancer if not row and way.traced["load_balancing"] else None
-    if row:
-        role, module = f", the next hop of {title(row)}", _MODULES[row["table"]]
+
+    route = trace.last_route
+    balancer = targets.balancer if trace.balancing and not route else None
+    if route:
+        role = f", the next hop of {route.route_title}"
+        module = _MODULES[route.table]
     elif balancer:
-        role, module = f", a backend of the {balancer.title}", "northbound.ovn.load_balancer"
-    elif meant.floating:
-        role, module = (
-            f", the logical_ip of the floating IP {way.traced['packet']['destination']}",
-            "northbound.ovn.nat",
-        )
-    remedy = f"Correct the address with {module}, or add the port that should have it."
-    if not any(port["type"] in WORKLOADS for port in way.network.members(meant.owners.switch_of(hop) or "")):
-        remedy = (
-            "If this host is outside OVN, its switch needs a port of type localnet, "
-            "which connects it to a physical network. Otherwise add its port."
-        )
-    found = (Code.NO_NEIGHBOR, f"No port has the address {hop}{role}.", way.traced["summary"], remedy)
-    yield balancer.cause(*found) if balancer else Fault(*found)
+        role = f", a backend of the {balancer.title}"
+        module = "northbound.ovn.load_balancer"
+    elif targets.floating_to:
+        role = f", the logical_ip of the floating IP {trace.packet.destination}"
+        module = "northbound.ovn.nat"
+    else:
+        role = ""
+        module = "northbound.ovn.logical_switch_port"
+
+    text = f"No port has the address {hop}{role}."
+    remedy = _how_to_add_next_hop(path, hop, module)
+    if balancer:
+        yield balancer.fault(Code.NO_NEIGHBOR, text, trace.summary, remedy)
+    else:
+        yield Fault(Code.NO_NEIGHBOR, text, trace.summary, remedy)
 
 
-def detour(network: Network, traced: Row, port: Row, kind: str = "packet") -> Iterator[Fault]:
-    """Yield the cause if a route or policy sends a packet for the workload at a port out of OVN, and nothing shows that
-    it returns.
-    """
-    row, to, hop, name = last_steering(traced), destination(traced), next_hop(traced), port["logical_port"]
-    physical = next((output["network_name"] for output in traced["delivered_to"] if output["type"] == "localnet"), None)
-    if row is None or hop == to or physical is None:
-        return
-    switch, seen = (
-        network.datapath(port["datapath"])[0],
-        f'The {kind} leaves OVN into the physical network "{physical}" by {title(row)}.',
-    )
-    routers = {router["datapath"] for router in entered(network, traced, "router")}
-    attached = [
-        own
-        for router, some in network.routers(port["datapath"])
-        if router["datapath"] in routers
-        for own in some
-        if not own.is_link_local
-    ]
-    if any(own.is_neighbor(to) for own in attached):
-        remedy = (
-            f"If this path is intended, check that {hop} forwards the {kind}. Otherwise correct it: "
-            f"{_MODULES[row['table']]}."
-        )
-        yield Fault(
-            Code.WRONG_ROUTE, f"{capitalized(title(row))} sends the {kind} to {hop} instead of {name}.", seen, remedy
-        )
-    elif attached:
-        text = (
-            f"The address {to} of {name} is in no subnet that the router has on the switch {switch}: "
-            f"{few(str(own.network.cidr) for own in attached)}."
-        )
-        yield Fault(Code.NO_ROUTE, text, seen, "Correct the address of the port, or the networks of the router port.")
-    elif not localnet(network, port["datapath"]):
-        outside = physical_switches(network)
-        connected = reachable(network, [port["datapath"]], stop_at=outside)
-        if not routers.isdisjoint(connected):
-            yield Fault(
-                Code.NO_ROUTE,
-                f"No route in OVN leads to {name} on the switch {switch}.",
-                seen,
-                f"Add a route to its subnet: {_MODULES[ROUTE]}.",
-            )
-        elif set(outside).isdisjoint(connected):
-            text = f"No router connects the switch {switch} of {name} to the path of the {kind}."
-            yield Fault(
-                Code.NO_ROUTE,
-                text,
-                seen,
-                f"If these networks should be connected, check the port of type router of {switch}, or add one.",
-            )
-
-
-def dead_end(way: Way) -> Iterator[Fault]:
-    """Yield the cause if a packet ends at a port between a switch and a router, because it has no peer."""
-    outputs = way.traced["delivered_to"]
-    port = (
-        way.network.find(outputs[0]["port"])
-        if len(outputs) == 1 and outputs[0]["type"] in ("patch", "l3gateway")
-        else None
-    )
-    if port and not way.network.find(port["options"].get("peer", "")):
-        text = (
-            f"The port {port['logical_port']} of the {outputs[0]['datapath_type']} {outputs[0]['datapath']} is "
-            "connected to nothing."
-        )
-        remedy = "Check that a switch port of type router has the name of the router port in options:router-port."
-        yield Fault(
-            Code.PORT_UNCONNECTED, text, "The packet ends there, and the Southbound has no peer for this port.", remedy
-        )
-
-
-def _keeps_private_source(way: Way) -> bool:
-    """Return whether a packet to the internet leaves OVN with the private address of its sender."""
-    own = way.traced["packet"]["source"]
+def _how_to_add_next_hop(path: ConnectionPath, hop: str, module: str) -> str:
+    switch = path.targets.owners.switch_of(hop) or ""
+    if any(port["type"] in WORKLOADS for port in path.network.members(switch)):
+        return f"Correct the address with {module}, or add the port that should have it."
     return (
-        bool(way.exits) and source(way.resolved) == own and is_private(own) and not is_private(destination(way.traced))
+        "If this host is outside OVN, its switch needs a port of type localnet, "
+        "which connects it to a physical network. Otherwise add its port."
     )
 
 
-def without_snat(way: Way) -> Iterator[Fault]:
-    """Yield the fault if a router sends a packet to the internet with the private address of its sender."""
-    if way.gateways and _keeps_private_source(way):
-        text = (
-            f"The packet leaves OVN with the private source address {source(way.resolved)}, "
-            "so the physical network must route or translate it."
+def route_leads_past_receiver(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if the packet for a workload leaves OVN."""
+    for receiver in path.targets.receivers:
+        if receiver.owner and receiver.address == path.trace.destination:
+            yield from detour(path.network, path.trace, receiver.owner, "packet")
+
+
+def detour(network: Network, trace: PacketTrace, port: Row, noun: str) -> Iterator[Fault]:
+    """Yield the cause if a route or policy sends a packet for a port out of OVN, and nothing shows that it returns.
+
+    :param noun: `packet` or `reply`.
+    """
+    route = trace.last_route
+    exits = [delivery.network for delivery in trace.deliveries if delivery.type == "localnet"]
+    if route is None or trace.next_hop == trace.destination or not exits or exits[0] is None:
+        return
+
+    name = port["logical_port"]
+    seen = f'The {noun} leaves OVN into the physical network "{exits[0]}" by {route.route_title}.'
+    routers = {router_port["datapath"] for router_port in trace.entered(network, "router")}
+    subnets = _addresses_on_switch(network, routers, port["datapath"])
+    if any(subnet.is_neighbor(trace.destination) for subnet in subnets):
+        yield Fault(
+            Code.WRONG_ROUTE,
+            f"{capitalized(route.route_title)} sends the {noun} to {trace.next_hop} instead of {name}.",
+            seen,
+            f"If this path is intended, check that {trace.next_hop} forwards the {noun}. Otherwise correct it: "
+            f"{_MODULES[route.table]}.",
         )
+    elif subnets:
+        yield Fault(
+            Code.NO_ROUTE,
+            f"The address {trace.destination} of {name} is in no subnet that the router has on the switch "
+            f"{_switch_name(network, port)}: {few(str(subnet.network.cidr) for subnet in subnets)}.",
+            seen,
+            "Correct the address of the port, or the networks of the router port.",
+        )
+    elif not localnet(network, port["datapath"]):
+        yield from _no_route_to_switch(network, routers, port, noun, seen)
+
+
+def _addresses_on_switch(network: Network, routers: set[str], switch: str) -> list[Address]:
+    """Return the addresses that some routers have on a switch."""
+    on_switch = []
+    for router_port, addresses in network.routers(switch):
+        if router_port["datapath"] in routers:
+            on_switch += [address for address in addresses if not address.is_link_local]
+    return on_switch
+
+
+def _no_route_to_switch(network: Network, routers: set[str], port: Row, noun: str, seen: str) -> Iterator[Fault]:
+    """Yield the cause if none of the routers of a packet is on the switch of its receiver."""
+    name = port["logical_port"]
+    switch = _switch_name(network, port)
+    outside = physical_switches(network)
+    connected = reachable(network, [port["datapath"]], stop_at=outside)
+    if not routers.isdisjoint(connected):
+        text = f"No route in OVN leads to {name} on the switch {switch}."
+        yield Fault(Code.NO_ROUTE, text, seen, f"Add a route to its subnet: {_MODULES[ROUTE]}.")
+    elif set(outside).isdisjoint(connected):
+        text = f"No router connects the switch {switch} of {name} to the path of the {noun}."
+        remedy = f"If these networks should be connected, check the port of type router of {switch}, or add one."
+        yield Fault(Code.NO_ROUTE, text, seen, remedy)
+
+
+def _switch_name(network: Network, port: Row) -> str:
+    name, _type, _uuid = network.datapath(port["datapath"])
+    return name
+
+
+def private_source_leaves(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the fault if a router sends a packet to the internet with the private address of its sender."""
+    if path.gateways and _keeps_private_source(path):
         yield Fault(
             Code.NO_SNAT,
-            text,
+            f"The packet leaves OVN with the private source address {path.trace.packet.source}, "
+            "so the physical network must route or translate it.",
             "No SNAT rule has translated it.",
             "Unless this is intended, add an SNAT rule for the subnet: northbound.ovn.nat.",
         )
 
 
-def inactive_snat(network: Network, way: Way) -> Iterator[Fault]:
-    """Yield the cause if a packet to the internet keeps its private source address, because the router with its SNAT
-    rule has no gateway.
-    """
-    own, to = way.traced["packet"]["source"], destination(way.traced)
-    if not _keeps_private_source(way):
+def snat_has_no_gateway(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a packet to the internet keeps its private source, since its router has no gateway."""
+    if not _keeps_private_source(path):
         return
-    router = _last_router(network, way)
-    if router is None or router.gateways or router.port_to(to):
+    router = _last_router(path)
+    if router is None or router.gateways or router.port_to(path.trace.destination):
         return
+
+    source = path.trace.packet.source
     for nat in router.nat:
-        if nat["type"] != "dnat" and contains(nat["logical_ip"], own):
-            text = f"SNAT to {nat['external_ip']} has no effect, because the router {router.name} has no gateway."
-            seen = (
-                f"The packet leaves OVN with the private source address {own}. "
-                "OVN applies NAT rules only at a gateway chassis."
-            )
-            port = router.port_to(next_hop(way.traced)) or "its port in the physical network"
+        if nat["type"] != "dnat" and contains(nat["logical_ip"], source):
+            port = router.port_to(path.trace.next_hop) or "its port in the physical network"
             yield Fault(
-                Code.NO_GATEWAY, text, seen, f"Set gateway_chassis of {port} with northbound.ovn.logical_router_port."
+                Code.NO_GATEWAY,
+                f"SNAT to {nat['external_ip']} has no effect, because the router {router.name} has no gateway.",
+                f"The packet leaves OVN with the private source address {source}. "
+                "OVN applies NAT rules only at a gateway chassis.",
+                f"Set gateway_chassis of {port} with northbound.ovn.logical_router_port.",
             )
+
+
+def _keeps_private_source(path: ConnectionPath) -> bool:
+    """Return whether a packet to the internet leaves OVN with the private address of its sender."""
+    source = path.trace.packet.source
+    if not path.exits or path.trace_to_exit.source != source:
+        return False
+    return is_private(source) and not is_private(path.trace.destination)

@@ -8,44 +8,45 @@ Test packets cannot show them, since they send no data to applications.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
-from functools import partial
+from typing import Optional
 
-from ..._base.ovsdb.client import Select
+from ..._base.ovsdb.client import Client, Select
 from ..._ovn.fault import Code, Fault
 from ..._ovn.southbound.read import native_rows, where
 from ..._verify.trace.addressing import Request
-from .drops import dropped
-from .hops import Row, Way
-from .reply import replies, traced_reply
+from .drops import cause_of_drop
+from .path import ConnectionPath
+from .reply import replies
 
-_FIELD = "tcp.flags"
-_DROPPING = (("ACL", "drop"), ("ACL", "reject"), ("Logical_Router_Policy", "drop"))
+_FLAGS = "tcp.flags"
+_DROPPING_RULES = (
+    where(Select("ACL", (), ("match",)), "action", "drop"),
+    where(Select("ACL", (), ("match",)), "action", "reject"),
+    where(Select("Logical_Router_Policy", (), ("match",)), "action", "drop"),
+)
 
 
-def dropped_data(way: Way, request: Request, trace: Callable[..., Row]) -> Iterator[Fault]:
-    """Yield the cause if a rule drops segments with data in one direction.
-
-    :param trace: traces a packet in a `state` of connection tracking.
-    """
-    if request.protocol != "tcp" or not _has_rules(way):
+def data_is_dropped(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if a rule drops segments with data in one direction."""
+    request = path.question.packet
+    if request.protocol != "tcp" or not _has_rules_about_flags(path.network.northbound):
         return
-    for packet, state, end in ((request, "est", "client"), *((reply, "est,rpl", "server") for reply in replies(way))):
-        traced = traced_reply(partial(trace, state=state), replace(packet, has_data=True))
-        last = traced["decided_by"] if traced and traced["verdict"] in ("dropped", "rejected") else None
-        if traced and last and _FIELD in last["match"]:
-            cause = dropped(replace(way, traced=traced), last)
-            yield replace(
-                cause,
-                code=Code.DATA_DROPPED,
-                text=cause.text.replace("the packet", f"the data of the {end}, after the handshake"),
-            )
+    yield from _dropped(path, request, "est", "client")
+    for reply in replies(path):
+        yield from _dropped(path, reply, "est,rpl", "server")
 
 
-def _has_rules(way: Way) -> bool:
-    selects = [where(Select(table, (), ("match",)), "action", action) for table, action in _DROPPING]
-    return bool(
-        way.network.northbound
-        and any(_FIELD in row["match"] for rows in native_rows(way.network.northbound, *selects) for row in rows)
-    )
+def _dropped(path: ConnectionPath, packet: Request, state: str, sender: str) -> Iterator[Fault]:
+    trace = path.tracer.later_packet(replace(packet, has_data=True), state)
+    if trace and trace.stopped_by and _FLAGS in trace.stopped_by.match:
+        cause = cause_of_drop(path, trace, trace.stopped_by, f"the data of the {sender}, after the handshake")
+        yield replace(cause, code=Code.DATA_DROPPED)
+
+
+def _has_rules_about_flags(northbound: Optional[Client]) -> bool:
+    if northbound is None:
+        return False
+    dropping, rejecting, policies = native_rows(northbound, *_DROPPING_RULES)
+    return any(_FLAGS in rule["match"] for rule in dropping + rejecting + policies)

@@ -10,21 +10,22 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import ips_of, split_endpoint
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.fault import Code, Fault
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.ports import Network, Row
 from ..._ovn.graph.routers import balancers_of
 from ..._ovn.southbound.read import native_rows, rows_of
 from .cluster_names import MARK
-from .owners import Owners
-from .steps import Row
+from .owners import AddressOwners
+from .trace import BackendChoice, PacketTrace, SentPacket
 
 _BALANCERS = Select("Load_Balancer", (), ("_uuid", "name", "vips", "protocol", "health_check", "external_ids"))
 _GROUPS = Select("Load_Balancer_Group", (), ("load_balancer",))
-_COLUMNS = ("load_balancer", "load_balancer_group")
+_SWITCHES = Select("Logical_Switch", (), ("load_balancer", "load_balancer_group"))
+_ROUTERS = Select("Logical_Router", (), ("load_balancer", "load_balancer_group"))
 _ENDPOINTS = (
     "Check the selector and targetPort of the Service, whether its pods are ready, and the Events of its EndpointSlices"
 )
-# Remedies by cause. The controller of a Kubernetes cluster undoes changes that are made in OVN.
-_FOR_SERVICE = {
+# The controller of a Kubernetes cluster undoes changes that are made in OVN.
+_REMEDIES_FOR_SERVICES = {
     Code.NO_BACKEND: f"{_ENDPOINTS}; with internalTrafficPolicy: Local, only those on the sender's node count.",
     Code.NO_NEIGHBOR: f"{_ENDPOINTS}.",
     Code.BACKEND_DOWN: "Check this pod and its node. Kubernetes takes it out of the Service once it is not ready.",
@@ -38,6 +39,7 @@ class DestinationBalancer(NamedTuple):
     """A load balancer with the destination address.
 
     :param vip: its entry for the packet; `None` if it only has `services` with other ports or protocols.
+    :param is_checked: whether it has health checks.
     :param is_attached: whether a switch or router on the path has it.
     :param mark: its Kubernetes object, such as `Service shop/web`; empty if it has none.
     """
@@ -55,69 +57,117 @@ class DestinationBalancer(NamedTuple):
         """Its kind and name, as the user knows them."""
         return self.mark or f"load balancer {self.name}"
 
-    def cause(self, code: Code, text: str, seen: str, remedy: str) -> Fault:
-        """Return a cause in this load balancer. For a Service, the remedy is that of Kubernetes."""
-        return Fault(code, text, seen, _FOR_SERVICE[code] if self.mark else remedy)
+    def fault(self, code: Code, text: str, seen: str, remedy: str) -> Fault:
+        """Return a fault of this load balancer. For a Service, the remedy is that of Kubernetes."""
+        if self.mark:
+            remedy = _REMEDIES_FOR_SERVICES.get(code, remedy)
+        return Fault(code, text, seen, remedy)
 
 
-def balancers(network: Network, traced: Row, owners: Owners, may_search: bool) -> list[DestinationBalancer]:
+def find_balancers(
+    network: Network, trace: PacketTrace, owners: AddressOwners, may_search: bool
+) -> list[DestinationBalancer]:
     """Return the load balancers with the destination address, first the one that the packet meets.
 
     :param may_search: whether to read all load balancers if the packet meets none.
     """
-    packet, chosen = traced["packet"], traced["load_balancing"]
-    passed = [_balancer(row["row"], packet, True) for row in traced["rows"] if row["table"] == "Load_Balancer"]
-    met = [one for one in passed if one.vip and (not chosen or one.name == (chosen[0]["load_balancer"] or one.name))]
+    met = _balancers_met(trace)
     if met:
         return met
-    if chosen:  # it is a template, follows NAT, or the Northbound is unknown
-        name = chosen[0]["load_balancer"] or ""
-        mark = next((one.mark for one in passed if one.name == name), "")
-        return [
-            DestinationBalancer(name, packet["destination"], ",".join(chosen[0]["backends"]), [], False, True, mark)
-        ]
-    if not may_search or network.northbound is None or any(change["type"] == "dnat" for change in traced["nat"]):
+    if not may_search or network.northbound is None or trace.translated("dnat"):
         return []
-    rows = [row for row in native_rows(network.northbound, _BALANCERS)[0] if _entries(row, packet)]
-    attached = _attached(network, network.northbound, owners) if rows else set()
-    return sorted(
-        (_balancer(row, packet, row["_uuid"] in attached) for row in rows),
-        key=lambda one: (not one.is_attached, not one.vip, one.name),
-    )
+
+    (rows,) = native_rows(network.northbound, _BALANCERS)
+    rows = [row for row in rows if _ports_by_vip(row, trace.packet.destination)]
+    if not rows:
+        return []
+    attached = _attached(network, network.northbound, owners)
+    balancers = [_balancer(row, trace.packet, is_attached=row["_uuid"] in attached) for row in rows]
+    return sorted(balancers, key=lambda balancer: (not balancer.is_attached, not balancer.vip, balancer.name))
 
 
-def _entries(row: Row, packet: Row) -> dict[str, str]:
-    """Return the port of each entry with the destination address; it is empty for all ports."""
-    return {
-        vip: split_endpoint(vip)[1] for vip in row["vips"] if packet["destination"] in ips_of([split_endpoint(vip)[0]])
-    }
+def _balancers_met(trace: PacketTrace) -> list[DestinationBalancer]:
+    """Return the load balancers whose flows have matched the packet."""
+    rules = [rule for rule in trace.rules if rule.table == "Load_Balancer"]
+    passed = [_balancer(rule.columns, trace.packet, is_attached=True) for rule in rules]
+    serving = [balancer for balancer in passed if balancer.vip]
+    if not trace.balancing:
+        return serving
+
+    choice = trace.balancing[0]
+    if choice.balancer:
+        serving = [balancer for balancer in serving if balancer.name == choice.balancer]
+    return serving or [_balancer_of_flow(choice, trace.packet, passed)]
 
 
-def _balancer(row: Row, packet: Row, is_attached: bool) -> DestinationBalancer:
-    protocol, entries = row["protocol"] or "tcp", _entries(row, packet)
-    wanted = [str(packet["destination_port"]), ""] if protocol == packet["protocol"] else [""]
-    vip = next((vip for port in wanted for vip in entries if entries[vip] == port), None)
-    services = [f"{protocol} {port}" for port in entries.values()]
+def _balancer_of_flow(
+    choice: BackendChoice, packet: SentPacket, passed: list[DestinationBalancer]
+) -> DestinationBalancer:
+    """Return a load balancer whose row does not show the destination.
+
+    It is a template or follows NAT, or the Northbound is unknown.
+    """
+    name = choice.balancer or ""
+    marks = [balancer.mark for balancer in passed if balancer.name == name]
     return DestinationBalancer(
-        row["name"],
-        vip,
-        row["vips"].get(vip, ""),
-        services,
-        bool(row["health_check"]),
-        is_attached,
-        row["external_ids"].get(MARK, ""),
+        name=name,
+        vip=packet.destination,
+        backends=",".join(choice.backends),
+        services=[],
+        is_checked=False,
+        is_attached=True,
+        mark=marks[0] if marks else "",
     )
 
 
-def _attached(network: Network, northbound: Client, owners: Owners) -> set[str]:
-    """Return the load balancers of the switches and routers on the path."""
-    tables = {"Logical_Switch": owners.switches, "Logical_Router": owners.routers}
-    uuids = {
-        table: [*filter(None, (network.datapath(datapath)[2] for datapath in datapaths))]
-        for table, datapaths in tables.items()
-    }
-    rows = [row for table, some in uuids.items() for row in rows_of(northbound, Select(table, (), _COLUMNS), some)]
-    groups = rows_of(northbound, _GROUPS, {uuid for row in rows for uuid in row["load_balancer_group"]})
-    return {
-        uuid for row in rows for uuid in balancers_of(row, {group["_uuid"]: group["load_balancer"] for group in groups})
-    }
+def _ports_by_vip(row: Row, destination: str) -> dict[str, str]:
+    """Return the port of each entry with the destination address; it is empty for all ports."""
+    ports = {}
+    for vip in row["vips"]:
+        address, port = split_endpoint(vip)
+        if destination in ips_of([address]):
+            ports[vip] = port
+    return ports
+
+
+def _balancer(row: Row, packet: SentPacket, is_attached: bool) -> DestinationBalancer:
+    protocol = row["protocol"] or "tcp"
+    ports = _ports_by_vip(row, packet.destination)
+    vips = []
+    if protocol == packet.protocol:
+        vips += [vip for vip, port in ports.items() if port == str(packet.destination_port)]
+    vips += [vip for vip, port in ports.items() if not port]
+    return DestinationBalancer(
+        name=row["name"],
+        vip=vips[0] if vips else None,
+        backends=row["vips"][vips[0]] if vips else "",
+        services=[f"{protocol} {port}" for port in ports.values()],
+        is_checked=bool(row["health_check"]),
+        is_attached=is_attached,
+        mark=row["external_ids"].get(MARK, ""),
+    )
+
+
+def _attached(network: Network, northbound: Client, owners: AddressOwners) -> set[str]:
+    """Return the uuids of the load balancers of the switches and routers on the path."""
+    rows = rows_of(northbound, _SWITCHES, northbound_uuids(network, owners.switches))
+    rows += rows_of(northbound, _ROUTERS, northbound_uuids(network, owners.routers))
+    group_uuids: set[str] = set()
+    for row in rows:
+        group_uuids.update(row["load_balancer_group"])
+    groups = {group["_uuid"]: group["load_balancer"] for group in rows_of(northbound, _GROUPS, group_uuids)}
+
+    attached: set[str] = set()
+    for row in rows:
+        attached.update(balancers_of(row, groups))
+    return attached
+
+
+def northbound_uuids(network: Network, datapaths: list[str]) -> set[str]:
+    """Return the uuids that the switches and routers of some datapaths have in the Northbound."""
+    uuids = set()
+    for datapath in datapaths:
+        _name, _type, uuid = network.datapath(datapath)
+        if uuid:
+            uuids.add(uuid)
+    return uuids

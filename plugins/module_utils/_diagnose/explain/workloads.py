@@ -5,63 +5,74 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Select
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.ports import Address, Network, Row
 from ..._ovn.southbound.read import native_rows, where
-from .hops import BACKENDS, Row, Way
+from .internet import version_of
+from .path import ConnectionPath
 
 _DHCP = Select("Logical_Switch_Port", (), ("dhcpv4_options", "dhcpv6_options"))
 _ADVERTISEMENTS = Select("Logical_Router_Port", (), ("ipv6_ra_configs",))
 
 
-def hosts(way: Way) -> dict[str, Row]:
-    """Return the hosts of the sender, the next hops and the receivers, by port."""
-    packet = way.traced["packet"]
-    found = {
-        one.port: _host(way.network, one.port, one.address, one.mac)
-        for one in (*way.meant.via, *way.meant.receivers[:BACKENDS])
-        if one.port
-    }
-    senders = filter(None, [way.sender, way.ports[way.sender]["virtual_parent"]])
-    return found | {
-        name: _host(way.network, name, packet["source"], packet["source_mac"], packet["destination_mac"])
-        for name in senders
-    }
+class _Gateway(NamedTuple):
+    """A router port, and its address in the subnet of a host."""
+
+    port: str
+    address: Address
 
 
-def _host(network: Network, name: str, address: str, mac: Optional[str], router_mac: Optional[str] = None) -> Row:
+def host_results(path: ConnectionPath) -> dict[str, Row]:
+    """Return the result `hosts`: the next hops, the receivers and the sender, by port."""
+    hosts = {}
+    for workload in path.targets.workloads:
+        if workload.port:
+            hosts[workload.port] = _host(path.network, workload.port, workload.address, workload.mac)
+
+    packet = path.trace.packet
+    for name in (path.sender.name, path.sender.virtual_parent):
+        if name:
+            hosts[name] = _host(path.network, name, packet.source, packet.source_mac, packet.destination_mac)
+    return hosts
+
+
+def _host(network: Network, name: str, ip: str, mac: Optional[str], router_mac: Optional[str] = None) -> Row:
     """Return a host.
 
     :param router_mac: that of the router port which it uses, if its switch has several.
     """
     port = network.port(name, "to")
-    near = [
-        (row["logical_port"], own)
-        for row, some in network.routers(port["datapath"])
-        for own in some
-        if own.is_neighbor(address)
-    ]
-    router, gateway = min(near, key=lambda one: one[1].mac != router_mac, default=(None, None))
+    gateway = _gateway(network, port["datapath"], ip, router_mac)
     return {
         "mac": mac,
-        "address": address,
-        "network": str(gateway.network.cidr) if gateway else None,
-        "gateway": gateway.ip if gateway else None,
-        "gateway_mac": gateway.mac if gateway else None,
-        "dhcp": _is_configured(network, name, router, 6 if ":" in address else 4),
+        "address": ip,
+        "network": str(gateway.address.network.cidr) if gateway else None,
+        "gateway": gateway.address.ip if gateway else None,
+        "gateway_mac": gateway.address.mac if gateway else None,
+        "dhcp": _is_configured(network, name, gateway, version_of(ip)),
         "parent": port["parent_port"],
         "vlan": port["tag"] if port["parent_port"] else None,
     }
 
 
-def _is_configured(network: Network, port: str, router: Optional[str], version: int) -> Optional[bool]:
+def _gateway(network: Network, switch: str, ip: str, router_mac: Optional[str]) -> Optional[_Gateway]:
+    """Return a router port in the subnet of an address, if possible the one with a MAC address."""
+    gateways = []
+    for router_port, addresses in network.routers(switch):
+        gateways += [_Gateway(router_port["logical_port"], address) for address in addresses if address.is_neighbor(ip)]
+    return min(gateways, key=lambda gateway: gateway.address.mac != router_mac, default=None)
+
+
+def _is_configured(network: Network, port: str, gateway: Optional[_Gateway], version: int) -> Optional[bool]:
     """Return whether OVN tells a host its addresses or routes; `None` without the Northbound."""
     if network.northbound is None:
         return None
-    routers = [where(_ADVERTISEMENTS, "name", router)] if router and version == 6 else []
-    own, *others = native_rows(network.northbound, where(_DHCP, "name", port), *routers)
-    return any(row[f"dhcpv{version}_options"] for row in own) or any(
-        "address_mode" in row["ipv6_ra_configs"] for rows in others for row in rows
-    )
+    (ports,) = native_rows(network.northbound, where(_DHCP, "name", port))
+    if any(row[f"dhcpv{version}_options"] for row in ports):
+        return True
+    if gateway is None or version != 6:
+        return False
+    (router_ports,) = native_rows(network.northbound, where(_ADVERTISEMENTS, "name", gateway.port))
+    return any("address_mode" in row["ipv6_ra_configs"] for row in router_ports)
