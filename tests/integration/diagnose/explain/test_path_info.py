@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import inside_host
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace import causes, verdict
 from ansible_collections.northbound.ovn.tests.support.network import nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
@@ -289,7 +290,7 @@ def test_senders_outside(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     site.settle("hv")
 
 
-class Fault(NamedTuple):
+class Breakage(NamedTuple):
     """One way to break the site, and the cause that the module must name.
 
     :param do: commands of ovn-nbctl that break it. `undo` repairs it.
@@ -308,92 +309,92 @@ class Fault(NamedTuple):
 OUTSIDE = "198.51.100.7"
 DEFAULT_ROUTE = ("lr-route-del edge", "lr-route-add edge 0.0.0.0/0 192.0.2.254")
 FAULTS = {
-    "an unknown host": Fault(
+    "an unknown host": Breakage(
         "not_found", (), (), ("No port has the name or address web-9", "Did you mean"), start="web-9"
     ),
-    "an address without a host": Fault("not_found", (), (), ("10.1.0.99",), end="10.1.0.99"),
-    "an address in two networks": Fault(
+    "an address without a host": Breakage("not_found", (), (), ("10.1.0.99",), end="10.1.0.99"),
+    "an address in two networks": Breakage(
         "ambiguous",
         ("ls-add other", "lsp-add other other-1", 'lsp-set-addresses other-1 "02:00:00:00:09:01 10.1.0.11"'),
         ("ls-del other",),
         ("2 ports", "other-1, web-1"),
         start="10.1.0.11",
     ),
-    "a disabled sender": Fault(
+    "a disabled sender": Breakage(
         "port_disabled", ("lsp-set-enabled web-1 disabled",), ("lsp-set-enabled web-1 enabled",), ("The port web-1",)
     ),
-    "a disabled receiver": Fault(
+    "a disabled receiver": Breakage(
         "port_disabled", ("lsp-set-enabled db-1 disabled",), ("lsp-set-enabled db-1 enabled",), ("The port db-1",)
     ),
-    "another address than port security allows": Fault(
+    "another address than port security allows": Breakage(
         "port_security",
         ('lsp-set-addresses web-1 "02:00:00:00:00:01 10.1.0.77"',),
         ('lsp-set-addresses web-1 "02:00:00:00:00:01 10.1.0.11"',),
         ("Port security of web-1", "10.1.0.77"),
     ),
-    "an ACL that drops": Fault(
+    "an ACL that drops": Breakage(
         "acl",
         ('--name=no-web acl-add db to-lport 1001 "tcp.dst == 80" drop',),
         ('acl-del db to-lport 1001 "tcp.dst == 80"',),
         ("no-web of db drops",),
     ),
-    "an ACL that rejects": Fault(
+    "an ACL that rejects": Breakage(
         "acl",
         ('--name=no-web acl-add web from-lport 1001 "tcp.dst == 80" reject',),
         ('acl-del web from-lport 1001 "tcp.dst == 80"',),
         ("no-web of web rejects",),
     ),
-    "an ACL that drops the reply": Fault(
+    "an ACL that drops the reply": Breakage(
         "acl",
         ("--name=no-db acl-add web to-lport 1001 'ip4.src == 10.2.0.0/24' drop",),
         ("acl-del web to-lport 1001 'ip4.src == 10.2.0.0/24'",),
         ("The ACL no-db of web drops the reply",),
     ),
-    "a missing route": Fault(
+    "a missing route": Breakage(
         "no_route",
         ("lr-route-del edge",),
         ("lr-route-add edge 0.0.0.0/0 192.0.2.254",),
         ("edge has no route to 198.51.100.7",),
         OUTSIDE,
     ),
-    "a route without its next hop": Fault(
+    "a route without its next hop": Breakage(
         "no_neighbor",
         ("lr-route-add edge 10.9.0.0/24 10.2.0.99",),
         ("lr-route-del edge 10.9.0.0/24",),
         ("next hop of the route 10.9.0.0/24",),
         "10.9.0.1",
     ),
-    "a policy without its next hop": Fault(
+    "a policy without its next hop": Breakage(
         "no_neighbor",
         ("lr-policy-add edge 9 ip4 reroute 10.2.0.99",),
         ("lr-policy-del edge 9",),
         ("10.2.0.99, the next hop of the routing policy 9",),
     ),
-    "a route to the router's own address": Fault(
+    "a route to the router's own address": Breakage(
         "wrong_route",
         (f"lr-route-add edge {OUTSIDE} 192.0.2.1",),
         (f"lr-route-del edge {OUTSIDE}",),
         ("via 192.0.2.1 of edge is an address of",),
         OUTSIDE,
     ),
-    "a route to the router's SNAT address": Fault(
+    "a route to the router's SNAT address": Breakage(
         "wrong_route",
         (f"lr-route-add edge {OUTSIDE} 192.0.2.10",),
         (f"lr-route-del edge {OUTSIDE}",),
         ("Replace 192.0.2.10",),
         OUTSIDE,
     ),
-    "a next hop in no network": Fault(
+    "a next hop in no network": Breakage(
         "no_route",
         ("lr-route-del edge", "lr-route-add edge 0.0.0.0/0 172.16.0.1"),
         DEFAULT_ROUTE,
         ("via 172.16.0.1 of edge is in no network",),
         OUTSIDE,
     ),
-    "a discard route": Fault(
+    "a discard route": Breakage(
         "no_route", (f"lr-route-add edge {OUTSIDE} discard",), DEFAULT_ROUTE, ("via discard of edge discards",), OUTSIDE
     ),
-    "a routing loop": Fault(
+    "a routing loop": Breakage(
         "wrong_route",
         (
             "lr-add two",
@@ -406,27 +407,27 @@ FAULTS = {
         ("routing loop between", "via 10.7.0.2 of edge", "via 10.7.0.1 of two"),
         OUTSIDE,
     ),
-    "SNAT without a gateway": Fault(
+    "SNAT without a gateway": Breakage(
         "no_gateway",
         ("lrp-del-gateway-chassis edge-public gw1",),
         ("lrp-set-gateway-chassis edge-public gw1 20",),
         ("SNAT to 192.0.2.10 has no effect", "gateway_chassis of edge-public"),
         OUTSIDE,
     ),
-    "a route whose BFD session is down": Fault(
+    "a route whose BFD session is down": Breakage(
         "bfd_down",
         ("lr-route-del edge", "--bfd lr-route-add edge 0.0.0.0/0 192.0.2.254 edge-public"),
         ("lr-route-del edge", "lr-route-add edge 0.0.0.0/0 192.0.2.254"),
         ("BFD session",),
         OUTSIDE,
     ),
-    "a routing policy": Fault(
+    "a routing policy": Breakage(
         "policy",
         ('lr-policy-add edge 100 "ip4.dst == 10.2.0.11" drop',),
         ("lr-policy-del edge 100 'ip4.dst == 10.2.0.11'",),
         ("ip4.dst == 10.2.0.11",),
     ),
-    "a public network without a physical one": Fault(
+    "a public network without a physical one": Breakage(
         "no_neighbor",
         ("lsp-del public-net",),
         (
@@ -438,14 +439,14 @@ FAULTS = {
         ("192.0.2.254, the next hop", "localnet"),
         OUTSIDE,
     ),
-    "a misspelt physical network": Fault(
+    "a misspelt physical network": Breakage(
         "no_bridge_mapping",
         ("lsp-set-options public-net network_name=pubilc",),
         ("lsp-set-options public-net network_name=public",),
         ('No chassis is connected to the physical network "pubilc"', "Correct network_name of public-net"),
         OUTSIDE,
     ),
-    "no gateway": Fault(
+    "no gateway": Breakage(
         "gateway_unbound",
         ("lrp-set-gateway-chassis edge-public gw9 30", "lrp-del-gateway-chassis edge-public gw1"),
         ("lrp-set-gateway-chassis edge-public gw1 20", "lrp-del-gateway-chassis edge-public gw9"),
@@ -477,6 +478,35 @@ def test_fault_in_the_northbound(site: Site, name: str, monkeypatch: pytest.Monk
             nbctl(site, *fault.undo)
             site.settle("hv")
     assert ask(site, "web-1", "db-1", 80)["cause"] is None
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "another address than port security allows",
+        "a missing route",
+        "a route whose BFD session is down",
+        "a public network without a physical one",
+    ],
+)
+def test_cause_does_not_depend_on_the_words_of_the_trace(
+    site: Site, name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    fault = FAULTS[name]
+    nbctl(site, *fault.do)
+    site.settle("hv")
+    try:
+        before = ask(site, fault.start, fault.end, fault.port)
+        for kind in verdict.REASONS:
+            monkeypatch.setitem(verdict.REASONS, kind, "other words")
+        monkeypatch.setattr(causes, "routes_down_reason", lambda routes: "other words")
+        after = ask(site, fault.start, fault.end, fault.port)
+    finally:
+        nbctl(site, *fault.undo)
+        site.settle("hv")
+    assert "other words" in after["trace"]["summary"]
+    assert after["cause"]["code"] == fault.code
+    assert (after["cause"]["text"], after["cause"]["remedy"]) == (before["cause"]["text"], before["cause"]["remedy"])
 
 
 def test_route_past_the_receiver(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -41,7 +41,8 @@ lb-add lost 10.3.0.1:80 10.2.0.99:80 -- ls-lb-add db lost -- lb-add spare 10.3.0
 ls-add lone -- lsp-add lone lone-1 -- lsp-set-addresses lone-1 "02:00:00:00:08:01 10.8.0.1"
 ls-add vlan -- lsp-add vlan vlan-net "" 9 -- lsp-set-type vlan-net localnet -- lsp-set-addresses vlan-net unknown
 lsp-set-options vlan-net network_name=public
-lsp-add vlan v1 -- lsp-set-addresses v1 "02:00:00:00:09:01 10.9.0.1" -- lsp-add vlan v2 -- lsp-set-addresses v2 "02:00:00:00:09:02 10.9.0.2"
+lsp-add vlan v1 -- lsp-set-addresses v1 "02:00:00:00:09:01 10.9.0.1"
+lsp-add vlan v2 -- lsp-set-addresses v2 "02:00:00:00:09:02 10.9.0.2"
 """
 PLACES = {"hv1": ("web-1", "six", "lone-1", "v2"), "hv2": ("db-1",), "gw1": ("db-2", "v1")}
 
@@ -183,7 +184,9 @@ def test_appliances(site: Site) -> None:
 
 
 def test_qos(site: Site) -> None:
-    rules = """qos-add db from-lport 100 'inport == "db-1"' rate=1 burst=2 -- qos-add web to-lport 9 'outport == "web-1"' dscp=3"""
+    limit = """qos-add db from-lport 100 'inport == "db-1"' rate=1 burst=2"""
+    mark = """qos-add web to-lport 9 'outport == "web-1"' dscp=3"""
+    rules = f"{limit} -- {mark}"
     option = "Logical_Switch_Port db-2 options"
     with changed(site, f"{rules} -- set {option}:qos_max_rate=2000000", f"qos-del db -- qos-del web -- clear {option}"):
         limited, other, outside = (ask(site, "web-1", end, 80)["qos"] for end in ("db-1", "db-2", "internet"))
