@@ -93,14 +93,19 @@ def lines(rules: Rules) -> str:
 def manage(module: AnsibleModule) -> dict[str, Any]:
     """Compare the rules of the active firewall, and change them."""
     wanted = desired(module.params["rules"])
-    tool = firewalld if firewalld.active(module.run_command) else ufw if ufw.active() else None
-    if not tool:
+    tool: Any
+    if firewalld.active(module.run_command):
+        tool = firewalld
+    elif ufw.active():
+        tool = ufw
+    else:
         return {"changed": False, "firewall": None, "closed": []}
     stores, others = tool.read(module.run_command)
-    after: Rules = {}
-    for rules in (wanted, *([] if module.params["prune"] else stores)):
-        for key, ports in rules.items():
-            after[key] = after.get(key, set()) | ports
+    after = dict(wanted)
+    if not module.params["prune"]:
+        for rules in stores:
+            for key, ports in rules.items():
+                after[key] = after.get(key, set()) | ports
     before = next((rules for rules in stores if rules != after), after)
     if after != before and not module.check_mode:
         tool.change(module.run_command, after)

@@ -132,7 +132,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.bac
     remove,
     store,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.content import read_content
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.content import Content, read_content
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
     ClusterError,
     Database,
@@ -156,49 +156,69 @@ def is_same(newest: Backup, digest: str) -> bool:
 
 def back_up(module: AnsibleModule, db: Database, work: str) -> dict[str, Any]:
     """Fetch the database, store it if its content is new, and remove old backups."""
-    params, directory = module.params, module.params["directory"]
-    server = ask_server(module.run_command, f"unix:{db.socket}", db.name, params["timeout"])
+    params = module.params
+    refuse_disconnected(module, db)
+    existing = backups(db, params["directory"])
+    intact = [backup for backup in existing if not backup.damage]
+    fetch(module.run_command, db, f"{work}/plain", params["timeout"])
+    content = read_content(f"{work}/plain")
+    is_new = params["force"] or not intact or not is_same(intact[-1], content.digest)
+    result: dict[str, Any] = {
+        "action": "made" if is_new else "kept",
+        "file": None,
+        "checksum": None,
+        "content": content.digest,
+        "tables": content.described(),
+        "schema_version": content.schema_version,
+        "damaged": {backup.file: backup.damage for backup in existing if backup.damage},
+    }
+    if not is_new:
+        result.update(file=intact[-1].file, checksum=intact[-1].checksum)
+    elif not module.check_mode:
+        result.update(store_verified(db, params["directory"], work, content))
+
+    result["removed"] = remove_old(module, intact, added=int(is_new))
+    before = [backup.file for backup in intact]
+    after = [file for file in before if file not in result["removed"]]
+    if is_new:
+        after.append(result["file"] or "a new backup")
+    result["changed"] = is_new or bool(result["removed"])
+    result["diff"] = {"before": {"backups": before}, "after": {"backups": after}}
+    return result
+
+
+def refuse_disconnected(module: AnsibleModule, db: Database) -> None:
+    """Refuse to back up a member whose data may be out of date."""
+    server = ask_server(module.run_command, f"unix:{db.socket}", db.name, module.params["timeout"])
     if not server["connected"]:
         raise ClusterError(
             f"{db.name}: this member is disconnected from its cluster, so its data may be out of date. "
             "Make the backup on another member."
         )
-    there = backups(db, directory)
-    whole = [backup for backup in there if not backup.damage]
-    fetch(module.run_command, db, f"{work}/plain", params["timeout"])
-    content = read_content(f"{work}/plain")
-    newest = whole[-1] if whole else None
-    result: dict[str, Any] = {
-        "action": "kept",
-        "file": newest.file if newest else None,
-        "checksum": newest.checksum if newest else None,
-        "content": content.digest,
-        "tables": content.described(),
-        "schema_version": content.schema_version,
-        "damaged": {backup.file: backup.damage for backup in there if backup.damage},
-    }
-    if params["force"] or newest is None or not is_same(newest, content.digest):
-        result.update(action="made", file=None, checksum=None)
-        if not module.check_mode:
-            result["checksum"] = compress(f"{work}/plain", f"{work}/packed")
-            if read_content(f"{work}/packed") != content:
-                raise ClusterError(
-                    f"{db.name}: the backup in {directory} differs from the database when it is read back. "
-                    "Check the disk."
-                )
-            result["file"] = store(f"{work}/packed", result["checksum"], db, directory)
-    made = 1 if result["action"] == "made" else 0
-    old = whole[: max(0, len(whole) + made - params["keep"])] if params["keep"] else []
-    result["removed"] = [backup.file for backup in old]
+
+
+def store_verified(db: Database, directory: str, work: str, content: Content) -> dict[str, str]:
+    """Compress the fetched database, read it back, and store it. Return the results `file` and `checksum`."""
+    checksum = compress(f"{work}/plain", f"{work}/packed")
+    if read_content(f"{work}/packed") != content:
+        raise ClusterError(
+            f"{db.name}: the backup in {directory} differs from the database when it is read back. Check the disk."
+        )
+    return {"file": store(f"{work}/packed", checksum, db, directory), "checksum": checksum}
+
+
+def remove_old(module: AnsibleModule, intact: list[Backup], added: int) -> list[str]:
+    """Remove the oldest backups, so that `keep` remain with the added ones, and return their files."""
+    keep = module.params["keep"]
+    surplus = len(intact) + added - keep
+    if not keep or surplus <= 0:
+        return []
+    old = intact[:surplus]
     if not module.check_mode:
         for backup in old:
             remove(backup)
-        if old:
-            sync_directory(directory)
-    kept = [backup.file for backup in whole if backup not in old]
-    after = kept + ([result["file"] or "a new backup"] if made else [])
-    diff = {"before": {"backups": [backup.file for backup in whole]}, "after": {"backups": after}}
-    return {**result, "changed": bool(made or old), "diff": diff}
+        sync_directory(module.params["directory"])
+    return [backup.file for backup in old]
 
 
 def work_beside(module: AnsibleModule) -> dict[str, Any]:

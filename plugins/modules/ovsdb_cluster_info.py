@@ -277,8 +277,10 @@ def ask_status(run: Run, db: Database) -> dict[str, Any]:
 
 def gather(run: Run, db: Database, params: dict[str, Any]) -> dict[str, dict[str, Any]]:
     """The state that each member reports, or why it cannot be read."""
-    options = (("private_key", "-p"), ("certificate", "-c"), ("ca_cert", "-C"))
-    tls = [word for option, flag in options if params[option] for word in (flag, params[option])]
+    tls = []
+    for option, flag in (("private_key", "-p"), ("certificate", "-c"), ("ca_cert", "-C")):
+        if params[option]:
+            tls += [flag, params[option]]
     members = {}
     for remote in params["remotes"]:
         member: dict[str, Any] = dict.fromkeys(
@@ -310,21 +312,17 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         cluster = look(module.run_command, db, params)
         problems = member_problems(db.name, cluster)
     except ClusterError as error:
-        cluster, problems = {"running": False, "status": None}, [str(error)]
-    status, file = cluster["status"], None
+        cluster = {"running": False, "status": None}
+        problems = [str(error)]
+    file = None
     suspect = not os.path.exists(db.file) if cluster["running"] else alive.fault == liveness.STOPPED
-    if suspect or gave_up(status) or params["check_file"]:
+    if suspect or gave_up(cluster["status"]) or params["check_file"]:
         file, damage = file_state(module.run_command, db)
-        problems += (
-            [
-                (
-                    f"{db.name}: {db.file} is damaged: {damage}. Run northbound.ovn.replace_member, "
-                    "or restore a standalone database."
-                )
-            ]
-            if damage
-            else []
-        )
+        if damage:
+            problems.append(
+                f"{db.name}: {db.file} is damaged: {damage}. Run northbound.ovn.replace_member, "
+                "or restore a standalone database."
+            )
     members = gather(module.run_command, db, params)
     problems += member_differences(db.name, cluster["status"], members)
     result: dict[str, Any] = {"changed": False, "cluster": cluster, "members": members, "problems": problems}

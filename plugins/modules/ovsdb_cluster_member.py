@@ -139,7 +139,8 @@ def list_servers(status: dict[str, Any], without: Optional[str] = None) -> list[
 
 def result(action: str, status: dict[str, Any], sid: str) -> dict[str, Any]:
     """Return the module's result for a server that left or was removed."""
-    before, after = list_servers(status), list_servers(status, sid[:4])
+    before = list_servers(status)
+    after = list_servers(status, without=sid[:4])
     return {
         "action": action,
         "changed": True,
@@ -161,14 +162,15 @@ def let_leave(module: AnsibleModule, db: Database) -> dict[str, Any]:
 
 def remove(module: AnsibleModule, db: Database) -> dict[str, Any]:
     """Remove an unreachable server if this member is the leader, and wait until it is no longer in the cluster."""
-    params, run = module.params, module.run_command
-    sid, address = params["sid"].lower() if params["sid"] else None, params["address"]
+    params = module.params
+    run = module.run_command
+    sid = params["sid"].lower() if params["sid"] else None
     began = time.monotonic()
     deadline = began + params["timeout"]
     removed = None
     while True:
         status = member_status(run, db)
-        server, refusal = find(db.name, status, removed["sid"] if removed else sid, address)
+        server, refusal = find(db.name, status, removed["sid"] if removed else sid, params["address"])
         if refusal:
             raise ClusterError(refusal)
         if server is None:
@@ -212,11 +214,11 @@ def remove_or_leave(module: AnsibleModule) -> dict[str, Any]:
     remedy = "name the server to remove with sid or address, or set leave: true to let the member on this host leave"
     named = [option for option in ("sid", "address") if params[option] is not None]
     if named and params["leave"]:
-        raise InvalidValue(f"{named[0]} and leave: only one of them can be given", remedy=remedy)
+        raise InvalidValue("only one of them can be given", option=f"{named[0]} and leave", remedy=remedy)
     if not named and not params["leave"]:
         raise InvalidValue("one of them is required", option="sid, address, leave", remedy=remedy)
     if "" in (params["sid"], params["address"]):
-        raise InvalidValue(f"{named[0]}: must not be empty", remedy=remedy)
+        raise InvalidValue("must not be empty", option=named[0], remedy=remedy)
     if params["sid"] and not re.fullmatch(
         r"[0-9a-fA-F]{4}([0-9a-fA-F]{4})?|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}", params["sid"]
     ):

@@ -114,6 +114,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.guard import (
     FILE,
     TABLE,
+    Guard,
     extended,
     loaded,
     parse,
@@ -127,20 +128,33 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.gu
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
-def manage(module: AnsibleModule) -> dict[str, Any]:
-    """Compare the rules of the file and of the kernel with the options, and replace them."""
-    before = stored(FILE)
-    earlier, after = parse(before), wanted(module.params["ports"], module.params["refused"])
-    if not module.params["prune"]:
-        after = extended(earlier, after)
-    connected = peers(module.run_command, module.get_bin_path("ss", required=True)) if after.admitted else {}
-    refused, spared = [], []
+def check_connections(module: AnsibleModule, earlier: Guard, after: Guard) -> tuple[list[str], list[str]]:
+    """Return the connected peers that the new rules refuse, and those that they spare.
+
+    A port that is about to close to unlisted peers stays open in `after` while such peers are connected.
+    """
+    if not after.admitted:
+        return [], []
+    connected = peers(module.run_command, module.get_bin_path("ss", required=True))
+    refused = []
+    spared = []
     for port in after.admitted:
         listed, others = strangers(after, port, connected.get(port, ()))
         refused += [f"{peer} at {port}" for peer in listed]
         if others and port not in earlier.closed:
             after.closed.remove(port)
             spared += [f"{peer} at {port}" for peer in others]
+    return refused, spared
+
+
+def manage(module: AnsibleModule) -> dict[str, Any]:
+    """Compare the rules of the file and of the kernel with the options, and replace them."""
+    before = stored(FILE)
+    earlier = parse(before)
+    after = wanted(module.params["ports"], module.params["refused"])
+    if not module.params["prune"]:
+        after = extended(earlier, after)
+    refused, spared = check_connections(module, earlier, after)
 
     text = render(after)
     result: dict[str, Any] = {
@@ -156,8 +170,8 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
         return {**result, "unsupported": "nft is not installed" if text else ""}
     if text == before and loaded(module.run_command, nft, text):
         return result
+    command = [nft, "--check", "--file", "-"] if module.check_mode else [nft, "--file", "-"]
     # An empty table is created first, so that it can be deleted in any case.
-    command = [nft, *(["--check"] if module.check_mode else []), "--file", "-"]
     status, _output, error = module.run_command(command, data=text or f"table {TABLE}\ndelete table {TABLE}\n")
     if status:
         return {**result, "unsupported": error.strip().splitlines()[0] if text else ""}
@@ -165,10 +179,8 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
         save(module, text)
     if module._diff:
         result["diff"] = {"before": before, "after": text, "before_header": FILE, "after_header": FILE}
-    added, removed = (
-        sorted(turned_away(after) - turned_away(earlier)),
-        sorted(turned_away(earlier) - turned_away(after)),
-    )
+    added = sorted(turned_away(after) - turned_away(earlier))
+    removed = sorted(turned_away(earlier) - turned_away(after))
     return {**result, "changed": True, "added": added, "removed": removed, "refused": refused}
 
 

@@ -118,7 +118,9 @@ def replace(module: AnsibleModule, files: Files, paths: list[str]) -> dict[str, 
     inspect(module.run_command, later)
     if later.problems:
         raise InvalidValue(f"Nothing was changed. {' '.join(later.problems)}")
-    for path in waiting if not module.check_mode else ():
+    if module.check_mode:
+        return waiting
+    for path in waiting:
         kept = os.stat(f"{path}.new")
         if os.path.exists(path):
             keep_old(path)

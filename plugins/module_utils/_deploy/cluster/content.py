@@ -95,11 +95,11 @@ def open_backup(file: str) -> Iterator[IO[bytes]]:
 def _read(stream: IO[bytes]) -> Content:
     records = read_records(stream, STANDALONE)
     schema: dict[str, Any] = json.loads(next(records, b"{}"))
-    found = [json.loads(text, object_pairs_hook=_digester(schema)) for text in records]
-    if not found:
+    digests = [json.loads(text, object_pairs_hook=_digester(schema)) for text in records]
+    if not digests:
         raise ValueError(f"it has {1 if schema else 0} records instead of at least two, the schema and the rows")
-    tables = found[-1] if isinstance(found[-1], dict) else {}
-    return Content(schema["name"], schema["version"], _hash([schema, found]), tables)
+    tables = digests[-1] if isinstance(digests[-1], dict) else {}
+    return Content(schema["name"], schema["version"], _hash([schema, digests]), tables)
 
 
 def _digester(schema: Mapping[str, Any]) -> Callable[[list[tuple[str, Any]]], Any]:
@@ -107,9 +107,10 @@ def _digester(schema: Mapping[str, Any]) -> Callable[[list[tuple[str, Any]]], An
 
     All rows of a database can be in one record. This way only a few parsed rows are in memory at a time.
     """
-    left_out = frozenset().union(*(columns_of_daemons(schema["name"], table) for table in schema["tables"]))
-    types = [(name, column["type"]) for table in schema["tables"].values() for name, column in table["columns"].items()]
-    optional = {name for name, type_ in types if isinstance(type_, dict) and type_.get("min") == 0}
+    left_out: set[str] = set()
+    for table in schema["tables"]:
+        left_out.update(columns_of_daemons(schema["name"], table))
+    optional = _optional_columns(schema)
 
     def is_set(column: str, value: Any) -> bool:
         """A conversion to a newer schema adds columns with their defaults, which changes no row."""
@@ -129,6 +130,16 @@ def _digester(schema: Mapping[str, Any]) -> Callable[[list[tuple[str, Any]]], An
         return _Row(_hash(shown))
 
     return digest
+
+
+def _optional_columns(schema: Mapping[str, Any]) -> set[str]:
+    """The names of the columns that may be empty, in any table."""
+    names = set()
+    for table in schema["tables"].values():
+        for name, column in table["columns"].items():
+            if isinstance(column["type"], dict) and column["type"].get("min") == 0:
+                names.add(name)
+    return names
 
 
 def _hash(value: Any) -> str:

@@ -26,28 +26,18 @@ def _set_aside(run: Run, db: Database, member: Row, params: Row, why: str) -> st
     return move_aside(db, why)
 
 
+def _wanted_storage(params: Row) -> str:
+    if params["relay"]:
+        return "none"
+    return "clustered" if params["address"] else "standalone"
+
+
 def _make_file(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:
     """Create or join a cluster if the host has no member yet."""
-    wanted = "clustered" if params["address"] else "standalone"
-    if member["storage"] == wanted:
+    if params["relay"] or member["storage"] == _wanted_storage(params):
         return {"action": "kept"}
-    if member["storage"] in ("clustered", "broken"):
-        raise ClusterError(
-            f"{db.file} is {member['storage']} ({member['detail'] or member['cid']}); it stays unchanged."
-        )
-    if not params["join"] and not params["create"]:
-        raise ClusterError(
-            f"{db.file}: no {wanted} database exists. Set 'join' to join a cluster, or 'create' if none exists yet; "
-            "a second cluster would split the database."
-        )
+    _check_new_file(db, member, params)
     result: dict[str, Any] = {"action": "joined" if params["join"] else "created"}
-    if params["backup"] and not params["join"]:
-        if member["storage"] == "standalone":
-            raise ClusterError(
-                f"{db.file} already exists. Move away the database that the new cluster should not use.",
-                option="backup",
-            )
-        read_backup(params["backup"], db.name)
     if check_mode:
         return result
     aside = _set_aside(run, db, member, params, member["storage"])
@@ -57,39 +47,59 @@ def _make_file(run: Run, db: Database, member: dict[str, Any], params: Row, chec
         join(run, db, params["address"], params["join"], params["cid"])
     elif params["backup"]:
         restore(run, db, params["address"], params["election_timer"], params["backup"])
+    elif aside and member["storage"] == "standalone":
+        create(run, db, params["address"], params["election_timer"], aside)
     else:
-        schema = params["schema"] or db.schema
-        contents = aside if aside and member["storage"] == "standalone" else schema
-        create(run, db, params["address"], params["election_timer"], contents)
+        create(run, db, params["address"], params["election_timer"], params["schema"] or db.schema)
     return result
+
+
+def _check_new_file(db: Database, member: Row, params: Row) -> None:
+    """Refuse to make a database file that would lose data or split the database, or from a damaged backup."""
+    if member["storage"] in ("clustered", "broken"):
+        raise ClusterError(
+            f"{db.file} is {member['storage']} ({member['detail'] or member['cid']}); it stays unchanged."
+        )
+    if not params["join"] and not params["create"]:
+        raise ClusterError(
+            f"{db.file}: no {_wanted_storage(params)} database exists. Set 'join' to join a cluster, "
+            "or 'create' if none exists yet; a second cluster would split the database."
+        )
+    if params["backup"] and not params["join"]:
+        if member["storage"] == "standalone":
+            raise ClusterError(
+                f"{db.file} already exists. Move away the database that the new cluster should not use.",
+                option="backup",
+            )
+        read_backup(params["backup"], db.name)
 
 
 def keep(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:
     """Ensure the file, the election timer and the listeners."""
-    result = {"action": "kept"} if params["relay"] else _make_file(run, db, member, params, check_mode)
+    result = _make_file(run, db, member, params, check_mode)
     before: dict[str, Any] = {"storage": member["storage"]}
-    after: dict[str, Any] = {
-        "storage": "none" if params["relay"] else "clustered" if params["address"] else "standalone"
-    }
+    after: dict[str, Any] = {"storage": _wanted_storage(params)}
     changed = result["action"] != "kept"
     if params["election_timer"] and member["status"] and not changed:
         before["election_timer"] = member["status"].get("election_timer")
-        timed = set_election_timer(run, db, member, params["election_timer"], check_mode)
-        after["election_timer"] = params["election_timer"] if timed else before["election_timer"]
-        changed = changed or timed
+        changed = set_election_timer(run, db, member, params["election_timer"], check_mode)
+        after["election_timer"] = params["election_timer"] if changed else before["election_timer"]
     if params["listeners"] is not None:
         online = member["running"] and not result.get("moved") and served(run, db)
         current = read_listeners(run, db, online)
         wanted = listener_rows(params["listeners"])
-        operations = listener_operations(current, wanted)
-        before["listeners"] = [
-            {key: value for key, value in current[target].items() if key != "_uuid"} for target in sorted(current)
-        ]
+        before["listeners"] = [_without_uuid(current[target]) for target in sorted(current)]
         after["listeners"] = sorted(wanted, key=lambda row: row["target"])
-        if operations and not check_mode:
-            write_listeners(run, db, online, operations)
-        changed = changed or bool(operations)
+        operations = listener_operations(current, wanted)
+        if operations:
+            changed = True
+            if not check_mode:
+                write_listeners(run, db, online, operations)
     return {**result, "changed": changed, "diff": {"before": before, "after": after}}
+
+
+def _without_uuid(row: Row) -> dict[str, Any]:
+    return {column: value for column, value in row.items() if column != "_uuid"}
 
 
 def retire(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:

@@ -32,11 +32,10 @@ def group_of(database: str) -> str:
 
 def member_problems(name: str, cluster: Cluster) -> list[str]:
     """Problems of a running member, and of the cluster as this member sees it."""
-    return [
-        *write_problems(name, cluster),
-        *schema_problems(name, cluster),
-        *(status_problems(name, cluster["status"]) if cluster["status"] else []),
-    ]
+    problems = write_problems(name, cluster) + schema_problems(name, cluster)
+    if cluster["status"]:
+        problems += status_problems(name, cluster["status"])
+    return problems
 
 
 def write_problems(name: str, cluster: Cluster) -> list[str]:
@@ -71,69 +70,83 @@ def schema_problems(name: str, cluster: Cluster) -> list[str]:
 
 def status_problems(name: str, status: Status) -> list[str]:
     """Problems of the cluster as one member sees it."""
-    found = [_no_leader(name, "this member", status)] if not status["quorate"] and not gave_up(status) else []
-    found += server_problems(name, status)
-    running = [server for server in status["servers"] if server["alive"]]
-    if len(running) == quorum(len(status["servers"])) and len(status["servers"]) > 2:
-        found.append(
-            f"{name}: only {len(running)} of {len(status['servers'])} servers are running. If one more stops, "
-            "nothing can be written."
+    problems = []
+    if not status["quorate"] and not gave_up(status):
+        problems.append(_no_leader(name, "this member", status))
+    problems += server_problems(name, status)
+    total = len(status["servers"])
+    running = len([server for server in status["servers"] if server["alive"]])
+    if total > 2 and running == quorum(total):
+        problems.append(
+            f"{name}: only {running} of {total} servers are running. If one more stops, nothing can be written."
         )
-    return found
+    return problems
 
 
 def server_problems(name: str, status: Status) -> list[str]:
     """The other servers that one member misses."""
-    found = []
+    problems = []
     left_behind = ghosts(status)
     for server in status["servers"]:
         if server["sid"] in left_behind:
-            found.append(_ghost(name, server))
+            problems.append(_ghost(name, server))
         elif not server["alive"]:
-            last = (
-                f"was last heard from {server['silent_ms']} ms ago"
-                if server["silent_ms"] is not None
-                else "does not respond"
-            )
-            # A server that is still joining looks like one that has just stopped.
-            remedy = (
-                "Start it, or remove it with northbound.ovn.remove_member."
-                if server["alive"] is False
-                else "It may still be starting; check again."
-            )
-            found.append(f"{name}: the server {server['sid']} at {server['address']} {last}. {remedy}")
-    return found
+            problems.append(_unreachable(name, server))
+    return problems
+
+
+def _unreachable(name: str, server: Mapping[str, Any]) -> str:
+    if server["silent_ms"] is None:
+        state = "does not respond"
+    else:
+        state = f"was last heard from {server['silent_ms']} ms ago"
+    if server["alive"] is False:
+        remedy = "Start it, or remove it with northbound.ovn.remove_member."
+    else:  # a server that is still joining looks like one that has just stopped
+        remedy = "It may still be starting; check again."
+    return f"{name}: the server {server['sid']} at {server['address']} {state}. {remedy}"
 
 
 def member_differences(name: str, status: Status | None, members: Mapping[str, Mapping[str, Any]]) -> list[str]:
     """Differences between what the members report, and from the status of this host's member."""
-    found = [
-        f"{name}: {remote} does not respond: {member['error']}" for remote, member in members.items() if member["error"]
-    ]
-    responding = {remote: member for remote, member in members.items() if not member["error"]}
-    for column, words in (("cid", "are in different clusters"), ("schema_version", "have different schemas")):
-        values: dict[str, list[str]] = {}
-        for remote, member in responding.items():
-            values.setdefault(str(member[column]), []).append(remote)
-        if len(values) > 1:
-            found.append(_split(name, words, values))
-    found += [
-        f"{name}: {remote} is disconnected from its cluster."
-        for remote, member in responding.items()
-        if not member["connected"]
-    ]
+    problems = []
+    responding = {}
+    for remote, member in members.items():
+        if member["error"]:
+            problems.append(f"{name}: {remote} does not respond: {member['error']}")
+        else:
+            responding[remote] = member
+    problems += _disagreement(name, responding, "cid", "are in different clusters")
+    problems += _disagreement(name, responding, "schema_version", "have different schemas")
+    for remote, member in responding.items():
+        if not member["connected"]:
+            problems.append(f"{name}: {remote} is disconnected from its cluster.")
     leaders = [remote for remote, member in responding.items() if member["leader"]]
-    found += _several_leaders(name, leaders)
+    problems += _several_leaders(name, leaders)
     if status:
         known = {server["sid"] for server in status["servers"]}
-        found += [
-            f"{name}: {remote} is the server {member['sid']}, which is not in the cluster of this host."
-            for remote, member in responding.items()
-            if member["sid"] and member["sid"][:4] not in known
-        ]
+        problems += _foreign_servers(name, responding, known)
         if len(members) == len(known) and not leaders and responding:
-            found.append(f"{name}: no member is the leader.")
-    return found
+            problems.append(f"{name}: no member is the leader.")
+    return problems
+
+
+def _disagreement(name: str, members: Mapping[str, Mapping[str, Any]], key: str, words: str) -> list[str]:
+    """A problem if the members report different values for a key."""
+    remotes_by_value: dict[str, list[str]] = {}
+    for remote, member in members.items():
+        remotes_by_value.setdefault(str(member[key]), []).append(remote)
+    if len(remotes_by_value) > 1:
+        return [_split(name, words, remotes_by_value)]
+    return []
+
+
+def _foreign_servers(name: str, members: Mapping[str, Mapping[str, Any]], known_sids: set[str]) -> list[str]:
+    return [
+        f"{name}: {remote} is the server {member['sid']}, which is not in the cluster of this host."
+        for remote, member in members.items()
+        if member["sid"] and member["sid"][:4] not in known_sids
+    ]
 
 
 def inventory_problems(
@@ -144,33 +157,33 @@ def inventory_problems(
     :param addresses: the Raft address of every host that should have a member.
     :param members: what ovsdb_member_info found on the hosts that this run reaches.
     """
-    found: list[str] = []
+    problems: list[str] = []
     clusters: dict[str, list[str]] = {}
     for host, member in members.items():
         if member["cid"]:
             clusters.setdefault(member["cid"], []).append(host)
         status = member["status"]
         if not status:
-            found.append(
+            problems.append(
                 f"{name}: the server on {host} does not respond as a member of a cluster. "
                 "Check /var/log/ovn/ovsdb-server-*.log and the journal on that host."
             )
         elif not status["quorate"]:
-            found.append(
+            problems.append(
                 f"{_no_leader(name, host, status)} Check that the Raft ports are open between the central hosts."
             )
         else:
-            found += _server_problems(name, addresses, host, status)
-            found += election_timer_problems(name, status, election_timer)
+            problems += _server_problems(name, addresses, host, status)
+            problems += election_timer_problems(name, status, election_timer)
     if len(clusters) > 1:
-        found.append(_split(name, "are in different clusters", clusters))
+        problems.append(_split(name, "are in different clusters", clusters))
     leaders = [
         host for host, member in members.items() if member["status"] and member["status"].get("role") == "leader"
     ]
-    found += _several_leaders(name, leaders)
+    problems += _several_leaders(name, leaders)
     if not leaders and len(members) == len(addresses):
-        found.append(f"{name}: no member is the leader.")
-    return list(dict.fromkeys(found))
+        problems.append(f"{name}: no member is the leader.")
+    return list(dict.fromkeys(problems))
 
 
 def election_timer_problems(name: str, status: Status, wanted: int) -> list[str]:
@@ -192,59 +205,59 @@ def restart_problems(clusters: Mapping[str, Sequence[Mapping[str, Any]]]) -> lis
 
     :param clusters: by host, the results of ovsdb_cluster_info for each database, which is the `item` of the loop.
     """
-    found = []
-    known = {
-        result["cluster"]["status"]["address"]
-        for results in clusters.values()
-        for result in results
-        if result["cluster"]["status"]
-    }
-    unknown: dict[str, str] = {}
+    problems = []
+    statuses = []  # each with the name of its database
     for host, results in clusters.items():
         for result in results:
-            name, cluster = result["item"], result["cluster"]
-            if not cluster["running"]:
-                found += [f"{host}: {problem}" for problem in result["problems"]]
-                continue
-            status = cluster["status"]
-            if status:
-                # Every member is asked itself. One that is just starting, so that others cannot tell its state, counts
-                # as running.
-                servers = [{**server, "alive": server["alive"] is not False} for server in status["servers"]]
-                status = {**status, "servers": servers}
-                unknown.update(
-                    (server["address"], _unknown(name, server)) for server in servers if server["address"] not in known
-                )
-            problems = [
-                *write_problems(name, {**cluster, "status": status}),
-                *(status_problems(name, status) if status else []),
-            ]
-            found += [f"{host}: {problem}" for problem in problems]
-    return [*found, *unknown.values()]
+            problems += [f"{host}: {problem}" for problem in _member_restart_problems(result)]
+            if result["cluster"]["status"]:
+                statuses.append((result["item"], result["cluster"]["status"]))
+    known_addresses = {status["address"] for _name, status in statuses}
+    unknown = {}
+    for name, status in statuses:
+        for server in status["servers"]:
+            if server["address"] not in known_addresses:
+                unknown[server["address"]] = _unknown(name, server)
+    return [*problems, *unknown.values()]
+
+
+def _member_restart_problems(result: Mapping[str, Any]) -> list[str]:
+    """The problems of one member, from its result of ovsdb_cluster_info."""
+    cluster = result["cluster"]
+    if not cluster["running"]:
+        return list(result["problems"])
+    problems = write_problems(result["item"], cluster)
+    status = cluster["status"]
+    if status:
+        # Every member is asked itself. One that is just starting, so that others cannot tell its state, counts as
+        # running.
+        servers = [{**server, "alive": server["alive"] is not False} for server in status["servers"]]
+        problems += status_problems(result["item"], {**status, "servers": servers})
+    return problems
 
 
 def _server_problems(name: str, addresses: Mapping[str, str], host: str, status: Status) -> list[str]:
     """Compare the servers of a cluster with the inventory."""
-    found = []
+    problems = []
     servers: dict[str, list[Mapping[str, Any]]] = {}
     for server in status["servers"]:
         servers.setdefault(server["address"], []).append(server)
-    for address, there in servers.items():
+    for address, at_address in servers.items():
         if address not in addresses.values():
-            found += [_unknown(name, server) for server in there]
-        elif len(there) > 1:
-            sids = ", ".join(server["sid"] for server in there)
-            found.append(
-                f"{name}: {len(there)} servers have the address {address}: {sids}. Only one is running; "
+            problems += [_unknown(name, server) for server in at_address]
+        elif len(at_address) > 1:
+            sids = ", ".join(server["sid"] for server in at_address)
+            problems.append(
+                f"{name}: {len(at_address)} servers have the address {address}: {sids}. Only one is running; "
                 "remove the others with ovsdb_cluster_member."
             )
     missing = [other for other, address in addresses.items() if address not in servers]
     if missing:
-        found.append(
+        problems.append(
             f"{name}: {', '.join(missing)} not in the cluster of {host}. "
             "Run northbound.ovn.deploy for all central hosts."
         )
-    return found
+    return problems
 
 
 def _no_leader(name: str, member: str, status: Status) -> str:

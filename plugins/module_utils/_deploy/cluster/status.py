@@ -36,36 +36,50 @@ _SILENT = re.compile(r" last msg (\d+) ms ago")
 
 def parse_status(text: str) -> dict[str, Any]:
     """Parse the output of cluster/status. It names each server by the first four digits of its server id."""
-    found: dict[str, Any] = {"servers": []}
+    status: dict[str, Any] = {"servers": []}
     for line in text.splitlines():
         server = _SERVER.match(line)
-        if server:
-            silent = _SILENT.search(server["rest"])
-            row = {"sid": server["sid"], "address": server["address"], "self": bool(server["self"])}
-            found["servers"].append({**row, "silent_ms": int(silent[1]) if silent else None})
-            continue
         label, separator, value = line.partition(": ")
-        if not separator or label not in _FIELDS:
-            continue
-        key = _FIELDS[label]
-        uuid = _UUID.search(value) if key in ("cid", "sid") else None
-        if key == "election_timer":
-            changing = _CHANGING.search(value)
-            found["election_timer_next"] = int(changing[1]) if changing else None
-        found[key] = uuid[1] if uuid else int(value.split()[0]) if key in _NUMBERS else value.strip()
-    if found.get("status") == "failed":  # After a disk error a server still reports its last role.
-        found["role"] = None
-    found["quorate"] = found.get("status") == "cluster member" and found.get("leader", "unknown") != "unknown"
-    connections = found.pop("connections", "").split()
-    won = found.pop("won", None)
-    for server in found["servers"]:
-        server["alive"] = _alive(found, server, connections, won)
-    return found
+        if server:
+            status["servers"].append(_parse_server(server))
+        elif separator and label in _FIELDS:
+            key = _FIELDS[label]
+            if key == "election_timer":
+                changing = _CHANGING.search(value)
+                status["election_timer_next"] = int(changing[1]) if changing else None
+            status[key] = _parse_value(key, value)
+    if gave_up(status):  # after a disk error a server still reports its last role
+        status["role"] = None
+    status["quorate"] = status.get("status") == "cluster member" and status.get("leader", "unknown") != "unknown"
+    connections = status.pop("connections", "").split()
+    leader_for_ms = status.pop("won", 0)
+    for row in status["servers"]:
+        row["alive"] = _alive(status, row, connections, leader_for_ms)
+    return status
+
+
+def _parse_server(line: re.Match[str]) -> dict[str, Any]:
+    silent = _SILENT.search(line["rest"])
+    return {
+        "sid": line["sid"],
+        "address": line["address"],
+        "self": bool(line["self"]),
+        "silent_ms": int(silent[1]) if silent else None,
+    }
+
+
+def _parse_value(key: str, text: str) -> str | int:
+    if key in _NUMBERS:
+        return int(text.split()[0])
+    if key in ("cid", "sid"):
+        uuid = _UUID.search(text)
+        if uuid:
+            return uuid[1]
+    return text.strip()
 
 
 def parse_sync(text: str) -> str:
-    """Parse the output of ovsdb-server/sync-status: whether the server is active, replicates the active server, or has
-    no contact with it.
+    """Parse the output of ovsdb-server/sync-status into `active`, `replicating` or `disconnected`.
 
     Newer releases describe each of the server's databases, older ones all together.
     """
@@ -75,49 +89,66 @@ def parse_sync(text: str) -> str:
     return "replicating" if text.count("\nreplicating: ") == text.count("state: ") else "disconnected"
 
 
-def _alive(status: dict[str, Any], server: dict[str, Any], connections: list[str], won: int | None) -> bool | None:
+def _alive(status: dict[str, Any], server: dict[str, Any], connections: list[str], leader_for_ms: int) -> bool | None:
     """Whether a server is running, as far as this member can tell; None if it cannot tell.
 
-    A leader receives messages from every running server three times within an election timer. A follower receives them
-    only from the leader; of the other servers it knows the connections. If two servers have the same address,
-    connections do not tell which of them is running.
+    In `connections`, `->SID` is outgoing, `<-SID` is incoming, and `(->SID)` is not established.
     """
-    sid, timer = server["sid"], status.get("election_timer", 0)
     if server["self"]:
         return True
     if status.get("role") == "leader":
-        if _succeeded(status, server, won or 0):
-            return False
-        if server["silent_ms"] is not None and server["silent_ms"] <= timer:
-            # A server without a connection has just stopped, or is about to reconnect.
-            return None if f"(->{sid})" in connections else True
-        return False if (won or 0) > timer else None
+        return _alive_for_leader(status, server, connections, leader_for_ms)
+    return _alive_for_follower(status, server, connections)
+
+
+def _alive_for_leader(
+    status: dict[str, Any], server: dict[str, Any], connections: list[str], leader_for_ms: int
+) -> bool | None:
+    """A leader receives messages from every running server three times within an election timer."""
+    timer = status.get("election_timer", 0)
+    if _is_replaced(status, server, leader_for_ms):
+        return False
+    if server["silent_ms"] is not None and server["silent_ms"] <= timer:
+        if f"(->{server['sid']})" in connections:  # it has just stopped, or is about to reconnect
+            return None
+        return True
+    if leader_for_ms > timer:
+        return False
+    return None
+
+
+def _alive_for_follower(status: dict[str, Any], server: dict[str, Any], connections: list[str]) -> bool | None:
+    """A follower receives messages only from the leader; of the other servers it knows the connections."""
+    sid = server["sid"]
     if sid == status.get("leader") or f"<-{sid}" in connections:
         return True
-    if any(other["address"] == server["address"] and other["sid"] != sid for other in status["servers"]):
+    if _others_at_address(status, server):  # a connection does not tell which of them is running
         return None
+    if f"->{sid}" in connections:
+        return True
     # "->0000" is a connection to a server that has not identified itself yet.
-    return (
-        True
-        if f"->{sid}" in connections
-        else False
-        if f"(->{sid})" in connections or "->0000" not in connections
-        else None
-    )
+    if "->0000" in connections and f"(->{sid})" not in connections:
+        return None
+    return False
 
 
-def _succeeded(status: dict[str, Any], server: dict[str, Any], won: int) -> bool:
+def _others_at_address(status: dict[str, Any], server: dict[str, Any]) -> list[dict[str, Any]]:
+    return [
+        other for other in status["servers"] if other["address"] == server["address"] and other["sid"] != server["sid"]
+    ]
+
+
+def _is_replaced(status: dict[str, Any], server: dict[str, Any], leader_for_ms: int) -> bool:
     """Whether another server at the same address has sent messages since. Only one server can listen there.
 
     Only messages since this member became the leader count, because from then on it receives messages from all servers.
     """
-    silent = server["silent_ms"]
-    later = [
-        other["silent_ms"]
-        for other in status["servers"]
-        if other["address"] == server["address"] and other["sid"] != server["sid"]
-    ]
-    return any(other is not None and other < won and (silent is None or other < silent) for other in later)
+    for other in _others_at_address(status, server):
+        if other["silent_ms"] is None or other["silent_ms"] >= leader_for_ms:
+            continue
+        if server["silent_ms"] is None or other["silent_ms"] < server["silent_ms"]:
+            return True
+    return False
 
 
 def leads(member: Mapping[str, Any]) -> bool:

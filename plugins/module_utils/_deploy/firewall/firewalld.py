@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
@@ -31,13 +31,16 @@ def active(run: Run) -> bool:
 
 
 def read(run: Run) -> tuple[list[Rules], list[Opening]]:
-    """The own rules of both stores, which differ after an interrupted run, and the present rules of the
-    administrator.
-    """
-    policies = [_blocks(run, [*store, "--list-all-policies"]) for store in _STORES]
-    others = [text for name, text in policies[-1].items() if name != POLICY and re.search("egress-zones: .*HOST", text)]
-    zones = _blocks(run, ["--list-all-zones"]).values()
-    return [_own(found) for found in policies], [opening for text in (*zones, *others) for opening in parse(text)]
+    """Our rules in both stores, which differ after an interrupted run, and the present rules of the administrator."""
+    permanent, present = (_blocks(run, [*store, "--list-all-policies"]) for store in _STORES)
+    descriptions = list(_blocks(run, ["--list-all-zones"]).values())
+    for name, text in present.items():
+        if name != POLICY and re.search("egress-zones: .*HOST", text):
+            descriptions.append(text)
+    openings: list[Opening] = []
+    for text in descriptions:
+        openings += parse(text)
+    return [_own(permanent), _own(present)], openings
 
 
 def _blocks(run: Run, options: list[str]) -> dict[str, str]:
@@ -45,19 +48,19 @@ def _blocks(run: Run, options: list[str]) -> dict[str, str]:
 
     Not all releases separate them by empty lines, but all indent their contents.
     """
-    return {
-        text.split()[0]: text
-        for text in re.split(r"^(?=\S)", run_firewall(run, ["firewall-cmd", *options]), flags=re.MULTILINE)
-        if text.strip()
-    }
+    output = run_firewall(run, ["firewall-cmd", *options])
+    blocks = re.split(r"^(?=\S)", output, flags=re.MULTILINE)
+    return {text.split()[0]: text for text in blocks if text.strip()}
 
 
 def _own(policies: dict[str, str]) -> Rules:
-    """The own rules. They have no effect in a policy without its zones."""
-    own: Rules = {}
-    for source, port, _last, protocol, portless in _RULE.findall(policies[POLICY]) if _is_complete(policies) else ():
-        own.setdefault((protocol or portless, source), set()).add(int(port or 0))
-    return own
+    """The rules of our policy. They have no effect in a policy without its zones."""
+    if not _is_complete(policies):
+        return {}
+    rules: Rules = {}
+    for opening in _rich_rules(policies[POLICY]):
+        rules.setdefault((opening.protocol, opening.source), set()).add(opening.first)
+    return rules
 
 
 def _is_complete(policies: dict[str, str]) -> bool:
@@ -69,28 +72,47 @@ def parse(zone: str) -> Iterator[Opening]:
     """What a zone or policy admits, given its description. All that are in use count, whichever has the interface."""
     if not re.match(r"\s*\S+ \(.*(active|default)", zone):
         return
-    values = dict(re.findall(r"^  ([\w-]+): (.*)$", zone, re.M))
-    bound = values.get("sources", "").split()
-    sources = [source for source in bound if _ADDRESS.match(source)] if bound and not values.get("interfaces") else [""]
-    ports = [("", "", "")] if values.get("target") == "ACCEPT" else []
-    ports += [
-        (protocol, first, last)
-        for first, last, protocol in re.findall(r"(\d+)(?:-(\d+))?/(\w+)", values.get("ports", ""))
-    ]
-    ports += [(protocol, "", "") for protocol in values.get("protocols", "").split()]
-    services = values.get("services", "").split()
-    for service in services:
+    settings = dict(re.findall(r"^  ([\w-]+): (.*)$", zone, re.M))
+    openings = list(_ports(settings))
+    for source in _sources(settings):
+        for opening in openings:
+            yield opening._replace(source=source)
+    yield from _rich_rules(zone)
+
+
+def _sources(settings: Mapping[str, str]) -> list[str]:
+    """The addresses to which a zone applies; an empty one stands for all."""
+    sources = settings.get("sources", "").split()
+    if not sources or settings.get("interfaces"):
+        return [""]
+    return [source for source in sources if _ADDRESS.match(source)]
+
+
+def _ports(settings: Mapping[str, str]) -> Iterator[Opening]:
+    """What the target, ports, protocols and services of a zone admit."""
+    if settings.get("target") == "ACCEPT":
+        yield _opening("")
+    for first, last, protocol in re.findall(r"(\d+)(?:-(\d+))?/(\w+)", settings.get("ports", "")):
+        yield _opening(protocol, first, last)
+    for protocol in settings.get("protocols", "").split():
+        yield _opening(protocol)
+    services = settings.get("services", "").split()
+    for service in services:  # the list grows by the services that these include
         text = _description(service)
-        ports += [(protocol or portless, first, last) for protocol, first, last, portless in _PORT.findall(text)]
-        services += [
-            included for included in re.findall(r'<include service="([^"]+)"', text) if included not in services
-        ]
-    found = [(source, *port) for source in sources for port in ports]
-    found += [
-        (source, protocol or portless, first, last) for source, first, last, protocol, portless in _RULE.findall(zone)
-    ]
-    for source, protocol, first, last in found:
-        yield Opening(protocol, int(first or 0), int(last or first or 65535), source)
+        for protocol, first, last, portless in _PORT.findall(text):
+            yield _opening(protocol or portless, first, last)
+        included = re.findall(r'<include service="([^"]+)"', text)
+        services += [name for name in included if name not in services]
+
+
+def _rich_rules(description: str) -> Iterator[Opening]:
+    for source, first, last, protocol, portless in _RULE.findall(description):
+        yield _opening(protocol or portless, first, last, source)
+
+
+def _opening(protocol: str, first: str = "", last: str = "", source: str = "") -> Opening:
+    """An opening for a range of ports, for one without `last`, or for all without `first`."""
+    return Opening(protocol, int(first or 0), int(last or first or 65535), source)
 
 
 def _description(service: str) -> str:
@@ -108,16 +130,8 @@ def change(run: Run, after: Rules) -> None:
         _create(run)
     for store in _STORES:
         before = _own(_blocks(run, [*store, "--list-all-policies"]))
-        added = [
-            f"--add-rich-rule={_rule(key, port)}"
-            for key in after
-            for port in sorted(after[key] - before.get(key, set()))
-        ]
-        removed = [
-            f"--remove-rich-rule={_rule(key, port)}"
-            for key in before
-            for port in sorted(before[key] - after.get(key, set()))
-        ]
+        added = [f"--add-rich-rule={rule}" for rule in _only_in(after, before)]
+        removed = [f"--remove-rich-rule={rule}" for rule in _only_in(before, after)]
         for options in filter(None, (added, removed)):
             run_firewall(run, ["firewall-cmd", *store, f"--policy={POLICY}", *options])
         # With several options, firewall-cmd reports success although some fail.
@@ -126,6 +140,13 @@ def change(run: Run, after: Rules) -> None:
                 f"the policy {POLICY} does not have all rules. Its log in the journal has the reason.",
                 option="firewalld",
             )
+
+
+def _only_in(rules: Rules, others: Rules) -> Iterator[str]:
+    """The rich rules for what `rules` admit and `others` do not."""
+    for key, ports in rules.items():
+        for port in sorted(ports - others.get(key, set())):
+            yield _rule(key, port)
 
 
 def _create(run: Run) -> None:

@@ -15,7 +15,7 @@ from .rules import Opening, Rules, run_firewall
 
 NAME = "ufw"
 MARK = "northbound.ovn"
-_ALL = (0, 65535)
+_ALL_PORTS = "0:65535"
 
 
 def active() -> bool:
@@ -28,16 +28,13 @@ def active() -> bool:
 
 def _setting(path: str, name: str) -> str:
     try:
-        return next(
-            (
-                line.partition("=")[2].strip(' "')
-                for line in read_text(path).splitlines()
-                if line.startswith(f"{name}=")
-            ),
-            "",
-        )
+        lines = read_text(path).splitlines()
     except FileNotFoundError:
         return ""
+    for line in lines:
+        if line.startswith(f"{name}="):
+            return line.partition("=")[2].strip(' "')
+    return ""
 
 
 def read(run: Run) -> tuple[list[Rules], list[Opening]]:
@@ -71,11 +68,11 @@ def parse(words: Sequence[str]) -> Iterator[Opening]:
             return
         pairs = {}
     source = pairs.get("from", "any")
+    if source == "any":
+        source = ""
     for part in ports.split(","):
-        first, _colon, last = part.partition(":")
-        yield Opening(
-            protocol, *((int(first), int(last or first)) if part else _ALL), "" if source == "any" else source
-        )
+        first, _colon, last = (part or _ALL_PORTS).partition(":")
+        yield Opening(protocol, int(first), int(last or first), source)
 
 
 def change(run: Run, after: Rules) -> None:
@@ -91,12 +88,7 @@ def change(run: Run, after: Rules) -> None:
 
 def _words(key: tuple[str, str], ports: set[int]) -> list[str]:
     protocol, source = key
-    return [
-        "proto",
-        protocol,
-        "from",
-        source,
-        "to",
-        "any",
-        *(["port", ",".join(map(str, sorted(ports)))] if ports != {0} else []),
-    ]
+    words = ["proto", protocol, "from", source, "to", "any"]
+    if ports != {0}:
+        words += ["port", ",".join(map(str, sorted(ports)))]
+    return words

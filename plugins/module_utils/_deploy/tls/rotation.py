@@ -17,6 +17,8 @@ from ..._base.errors import few
 from ..._base.program.run import Run
 from .files import PEM, Files, certificates, fingerprint
 
+TlsInfo = Mapping[str, Any]  # what the module tls_info returns about the files of a host
+
 
 def staged(path: str) -> str:
     """The new file beside this one, or this one if there is none."""
@@ -25,13 +27,10 @@ def staged(path: str) -> str:
 
 def after(files: Files) -> Files | None:
     """The files after all new ones have replaced the old ones; None if there is no new one."""
-    later = Files(staged(files.private_key), staged(files.certificate), staged(files.ca_cert))
-    return (
-        later
-        if (later.private_key, later.certificate, later.ca_cert)
-        != (files.private_key, files.certificate, files.ca_cert)
-        else None
-    )
+    paths = [files.private_key, files.certificate, files.ca_cert]
+    if all(staged(path) == path for path in paths):
+        return None
+    return Files(staged(files.private_key), staged(files.certificate), staged(files.ca_cert))
 
 
 def accepts_current(run: Run, files: Files) -> bool:
@@ -41,10 +40,8 @@ def accepts_current(run: Run, files: Files) -> bool:
     """
     if staged(files.certificate) == files.certificate:
         return False
-    return (
-        run(["openssl", "verify", "-CAfile", staged(files.ca_cert), "-untrusted", files.ca_cert, files.certificate])[0]
-        == 0
-    )
+    command = ["openssl", "verify", "-CAfile", staged(files.ca_cert), "-untrusted", files.ca_cert, files.certificate]
+    return run(command)[0] == 0
 
 
 def untrusted(ca_cert: str) -> list[str]:
@@ -62,7 +59,7 @@ def keep_old(path: str) -> None:
 
 
 def plan(
-    found: Mapping[str, Mapping[str, Any]],
+    found: Mapping[str, TlsInfo],
     hosts: Collection[str],
     age: int = 0,
     authorities: str = "",
@@ -80,47 +77,65 @@ def plan(
     :param leaked: whether no current certificate may be valid afterwards.
     """
     signers = [fingerprint(pem) for pem in PEM.findall(authorities)]
-    certified = {host: one for host, one in found.items() if one["authorities"]}
-    later = {host: one["next"] if one["next"] and host in hosts else one for host, one in certified.items()}
-    waits = any(one["next"] and _trusted(one["next"]) != _trusted(one) for one in certified.values())
-    ages = [
-        known["days_old"]
-        for one in certified.values()
-        for known in one["authorities"]
-        if known["fingerprint"] == one["authority"]
-    ]
-    made: dict[str, Any] = {
-        "replaces": len(signers) > 1 or waits,  # also continues an interrupted replacement
-        "authority": replace and len(signers) == 1 and not waits and min(ages, default=age) >= age,
-        "trust": [],
-        "certificates": [],
-        "problems": _problems(later, [host for host in hosts if host in certified and certified[host]["next"]]),
-    }
+    current = {host: info for host, info in found.items() if info["authorities"]}
+    rotating = [host for host in hosts if host in current]
+    with_new_files = [host for host in rotating if current[host]["next"]]
+    later = {**current, **{host: current[host]["next"] for host in with_new_files}}
+
+    has_next_ca = len(signers) > 1
+    # An interrupted replacement of the CA is continued.
+    has_new_ca_file = any(_has_new_ca_file(info) for info in current.values())
+    replaces_ca = has_next_ca or has_new_ca_file
+    creates_ca = replace and bool(signers) and not replaces_ca and _cas_have_age(current.values(), age)
+
+    problems = _problems(later, with_new_files)
     if leaked:
-        made["problems"] += _still_valid(later, waits or bool(signers))
-    if len(signers) > 1:
-        made["trust"] = [host for host in hosts if host in later and _trusted(later[host]) != signers[1:]]
-        made["certificates"] = [
-            host
-            for host in hosts
-            if host in later and (later[host]["authority"] != signers[1] or later[host]["problems"])
-        ]
-    elif signers and not waits and not made["authority"]:
-        # An interrupted run can leave a new key without its certificate.
-        aged = [
-            host
-            for host, one in certified.items()
-            if (one["next"]["problems"] if one["next"] else one["days_old"] >= age)
-        ]
-        made["certificates"] = [host for host in hosts if host in aged]
-    return made
+        problems += _still_valid(later, has_new_ca_file or bool(signers))
+
+    need_ca_file = []
+    need_certificate = []
+    if has_next_ca:
+        for host in rotating:
+            if _trusted(later[host]) != signers[1:]:
+                need_ca_file.append(host)
+            if later[host]["authority"] != signers[1] or later[host]["problems"]:
+                need_certificate.append(host)
+    elif signers and not replaces_ca and not creates_ca:
+        need_certificate = [host for host in rotating if _is_due(current[host], age)]
+    return {
+        "replaces": replaces_ca,
+        "authority": creates_ca,
+        "trust": need_ca_file,
+        "certificates": need_certificate,
+        "problems": problems,
+    }
 
 
-def _trusted(one: Mapping[str, Any]) -> list[str]:
-    return [known["fingerprint"] for known in one["authorities"]]
+def _trusted(info: TlsInfo) -> list[str]:
+    return [ca["fingerprint"] for ca in info["authorities"]]
 
 
-def _still_valid(later: Mapping[str, Mapping[str, Any]], replaced: bool) -> list[str]:
+def _has_new_ca_file(info: TlsInfo) -> bool:
+    return bool(info["next"]) and _trusted(info["next"]) != _trusted(info)
+
+
+def _cas_have_age(infos: Iterable[TlsInfo], age: int) -> bool:
+    """Whether each CA that has signed a current certificate is at least so many days old."""
+    for info in infos:
+        for ca in info["authorities"]:
+            if ca["fingerprint"] == info["authority"] and ca["days_old"] < age:
+                return False
+    return True
+
+
+def _is_due(info: TlsInfo, age: int) -> bool:
+    """Whether a host needs another certificate of the same CA."""
+    if info["next"]:  # an interrupted run can leave a new key without its certificate
+        return bool(info["next"]["problems"])
+    return bool(info["days_old"] >= age)
+
+
+def _still_valid(later: Mapping[str, TlsInfo], replaced: bool) -> list[str]:
     """Reasons why current certificates would remain valid."""
     remedy = (
         "OVN's daemons read no revocation lists. Create a new root CA, sign the certificates of all hosts with it, "
@@ -128,35 +143,31 @@ def _still_valid(later: Mapping[str, Mapping[str, Any]], replaced: bool) -> list
     )
     if not replaced:
         return [f"No host has a new CA file, so a compromised certificate would remain valid. {remedy}"]
-    accepting = [host for host, one in later.items() if one.get("accepts_current")]
-    return (
-        [
-            (
-                f"{few(accepting)}: the new CA file accepts the current certificate, "
-                f"so a compromised one would remain valid. {remedy}"
-            )
-        ]
-        if accepting
-        else []
-    )
+    accepting = [host for host, info in later.items() if info.get("accepts_current")]
+    if not accepting:
+        return []
+    return [
+        f"{few(accepting)}: the new CA file accepts the current certificate, "
+        f"so a compromised one would remain valid. {remedy}"
+    ]
 
 
-def _problems(later: Mapping[str, Mapping[str, Any]], changing: Iterable[str]) -> list[str]:
+def _problems(later: Mapping[str, TlsInfo], changing: Iterable[str]) -> list[str]:
     """Problems of the new files, and CAs that some hosts would not trust."""
-    problems = [f"{host}: {problem}" for host in changing for problem in later[host]["problems"]]
-    signed: dict[str, list[str]] = {}
-    for host, one in later.items():
-        if one["authority"]:
-            signed.setdefault(one["authority"], []).append(host)
-    for authority, owners in signed.items():
-        others = [host for host, one in later.items() if one["authorities"] and authority not in _trusted(one)]
-        if others:
-            name = next(
-                known["common_name"] for known in later[owners[0]]["authorities"] if known["fingerprint"] == authority
-            )
+    problems = []
+    for host in changing:
+        problems += [f"{host}: {problem}" for problem in later[host]["problems"]]
+    hosts_by_ca: dict[str, list[str]] = {}
+    for host, info in later.items():
+        if info["authority"]:
+            hosts_by_ca.setdefault(info["authority"], []).append(host)
+    for authority, owners in hosts_by_ca.items():
+        distrusting = [host for host, info in later.items() if info["authorities"] and authority not in _trusted(info)]
+        if distrusting:
+            name = next(ca["common_name"] for ca in later[owners[0]]["authorities"] if ca["fingerprint"] == authority)
             problems.append(
                 f"{few(owners)}: the new certificate is signed by the CA '{name}' (SHA-256 {authority[:16]}...), which"
-                f" {few(others)} would not trust. Add this CA to the new CA file of every host, "
+                f" {few(distrusting)} would not trust. Add this CA to the new CA file of every host, "
                 "or sign all certificates with the same CA."
             )
     return problems

@@ -17,14 +17,12 @@ from ..._base.program.run import Run
 
 
 def tls_problem(run: Run, unit: str) -> str:
-    """Return why no client could use the TLS files in the command line of a unit; empty if there is no reason, or if it
-    names no files.
+    """Return why no client could use the TLS files in the command line of a unit.
+
+    The text is empty if clients could, or if the unit names no files.
     """
-    options = dict(
-        re.findall(
-            r" --(private-key|certificate|ca-cert)=(/\S+)", run(["systemctl", "show", "--property=ExecStart", unit])[1]
-        )
-    )
+    command_line = run(["systemctl", "show", "--property=ExecStart", unit])[1]
+    options = dict(re.findall(r" --(private-key|certificate|ca-cert)=(/\S+)", command_line))
     if len(options) < len(Tls._fields):
         return ""
     tls = Tls(options["private-key"], options["certificate"], options["ca-cert"])
@@ -32,8 +30,7 @@ def tls_problem(run: Run, unit: str) -> str:
         tls.check()
     except TlsFailed as e:
         return e.message
-    expired = (
-        shutil.which("openssl")
-        and "will expire" in run(["openssl", "x509", "-checkend", "0", "-in", tls.certificate])[1]
-    )
-    return f"certificate {tls.certificate} has expired" if expired else ""
+    check_expiry = ["openssl", "x509", "-checkend", "0", "-in", tls.certificate]
+    if shutil.which("openssl") and "will expire" in run(check_expiry)[1]:
+        return f"certificate {tls.certificate} has expired"
+    return ""

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Optional
 
@@ -33,7 +33,9 @@ class Device:
 
 def at(netns: str, *arguments: str) -> Command:
     """Return an ip command for a network namespace."""
-    return [*(["-netns", netns] if netns else []), *arguments]
+    if netns:
+        return ["-netns", netns, *arguments]
+    return list(arguments)
 
 
 def delete(name: str, netns: str) -> Command:
@@ -56,20 +58,25 @@ def parse(netns: str, outputs: list[str], advertised: bool = True) -> Device:
     :param advertised: whether to include the addresses and routes that the kernel has learned from router
         advertisements.
     """
-    links, *routes = (json.loads(output or "[]") for output in outputs)
-    (link,) = (entry for entry in links if entry)
-    addresses = [a for a in link.get("addr_info", []) if a.get("scope") == "global"]
+    links, ipv4_routes, ipv6_routes = (json.loads(output or "[]") for output in outputs)
+    (link,) = filter(None, links)
+    addresses = [entry for entry in link.get("addr_info", []) if entry.get("scope") == "global"]
+    routes = [route for route in ipv4_routes + ipv6_routes if "gateway" in route]
     if not advertised:
-        addresses = [a for a in addresses if not (a.get("dynamic") and ":" in a["local"])]
-        routes = [[route for route in family if route.get("protocol") != "ra"] for family in routes]
+        addresses = [entry for entry in addresses if not _is_autoconfigured(entry)]
+        routes = [route for route in routes if route.get("protocol") != "ra"]
     return Device(
         netns=netns,
         mac=link["address"],
         mtu=link["mtu"],
         up="UP" in link["flags"],
-        addresses=tuple(f"{a['local']}/{a['prefixlen']}" for a in addresses),
-        gateways=tuple(route["gateway"] for family in routes for route in family if "gateway" in route),
+        addresses=tuple(f"{entry['local']}/{entry['prefixlen']}" for entry in addresses),
+        gateways=tuple(route["gateway"] for route in routes),
     )
+
+
+def _is_autoconfigured(address: Mapping[str, Any]) -> bool:
+    return bool(address.get("dynamic")) and ":" in address["local"]
 
 
 def plan(name: str, wanted: Device, now: Device, namespaces: list[str]) -> tuple[list[Command], Device]:
@@ -80,37 +87,53 @@ def plan(name: str, wanted: Device, now: Device, namespaces: list[str]) -> tuple
     commands: list[Command] = []
     if wanted.netns and wanted.netns not in namespaces:
         commands += [["netns", "add", wanted.netns], at(wanted.netns, "link", "set", "dev", "lo", "up")]
-    if wanted.netns is not None and wanted.netns != now.netns:
+    if _differs(wanted.netns, now.netns):
         commands.append(at(now.netns or "", "link", "set", "dev", name, "netns", wanted.netns or "1"))
         # the kernel resets these when it moves a device
         now = replace(now, netns=wanted.netns, up=False, addresses=(), gateways=())
-    netns = now.netns or ""
-
-    def change(*arguments: str) -> None:
-        commands.append(at(netns, *arguments, "dev", name))
-
-    if wanted.mac is not None and wanted.mac != now.mac:
-        commands.append(at(netns, "link", "set", "dev", name, "address", wanted.mac))
-    if wanted.mtu is not None and wanted.mtu != now.mtu:
-        commands.append(at(netns, "link", "set", "dev", name, "mtu", str(wanted.mtu)))
-    gateways, addresses = now.gateways or (), now.addresses or ()
-    lost = False  # when an address is deleted, the kernel may also delete other addresses of its network, and routes
-    if wanted.gateways is not None:
-        for gateway in sorted({*gateways} - {*wanted.gateways}):
-            change("route", "delete", "default", "via", gateway)
-    if wanted.addresses is not None:
-        for address in [a for a in reversed(addresses) if a not in wanted.addresses]:
-            change("address", "delete", address)
-            lost = True
-        for address in [a for a in wanted.addresses if lost or a not in addresses]:
-            change("address", "replace", address, *(["nodad"] if ":" in address else []))
-    if wanted.up is not None and wanted.up != now.up:
-        commands.append(at(netns, "link", "set", "dev", name, "up" if wanted.up else "down"))
-    if wanted.gateways is not None:
-        for gateway in [g for g in wanted.gateways if lost or g not in gateways]:
-            change("route", "replace", "default", "via", gateway)
-    managed: Mapping[str, Any] = {n: v for n, v in vars(wanted).items() if v is not None}
+    commands += [at(now.netns or "", *command) for command in _configure(name, wanted, now)]
+    managed: Mapping[str, Any] = {key: value for key, value in vars(wanted).items() if value is not None}
     return commands, replace(now, **managed)
+
+
+def _differs(wanted: object, now: object) -> bool:
+    """Return whether a property is managed, and has another value."""
+    return wanted is not None and wanted != now
+
+
+def _configure(name: str, wanted: Device, now: Device) -> Iterator[Command]:
+    """Yield the commands for a device that is in its namespace already."""
+    if _differs(wanted.mac, now.mac):
+        yield ["link", "set", "dev", name, "address", str(wanted.mac)]
+    if _differs(wanted.mtu, now.mtu):
+        yield ["link", "set", "dev", name, "mtu", str(wanted.mtu)]
+
+    for gateway in sorted(set(_surplus(now.gateways, wanted.gateways))):
+        yield ["route", "delete", "default", "via", gateway, "dev", name]
+    surplus_addresses = _surplus(now.addresses, wanted.addresses)
+    for address in reversed(surplus_addresses):
+        yield ["address", "delete", address, "dev", name]
+    if surplus_addresses:
+        # With an address, the kernel may also delete other addresses of its network, and routes.
+        now = replace(now, addresses=(), gateways=())
+
+    for address in _missing(now.addresses, wanted.addresses):
+        flags = ["nodad"] if ":" in address else []
+        yield ["address", "replace", address, *flags, "dev", name]
+    if _differs(wanted.up, now.up):
+        yield ["link", "set", "dev", name, "up" if wanted.up else "down"]
+    for gateway in _missing(now.gateways, wanted.gateways):
+        yield ["route", "replace", "default", "via", gateway, "dev", name]
+
+
+def _surplus(now: Optional[Sequence[str]], wanted: Optional[Sequence[str]]) -> list[str]:
+    if wanted is None:
+        return []
+    return [item for item in now or () if item not in wanted]
+
+
+def _missing(now: Optional[Sequence[str]], wanted: Optional[Sequence[str]]) -> list[str]:
+    return [item for item in wanted or () if item not in (now or ())]
 
 
 # devices that the kernel creates in every namespace

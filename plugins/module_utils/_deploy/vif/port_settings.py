@@ -122,7 +122,9 @@ def recorded(ids: Mapping[str, str], port: Port) -> Port:
     port.subnets = [
         (str(network), next((str(hop) for hop in hops if hop.version == network.version), None)) for network in networks
     ]
-    port.mtu, port.dns, port.domains = mtu[0] if mtu else "", [str(ipaddress.ip_address(word)) for word in dns], domains
+    port.mtu = mtu[0] if mtu else ""
+    port.dns = [str(ipaddress.ip_address(word)) for word in dns]
+    port.domains = domains
     return port
 
 
@@ -130,14 +132,22 @@ def choose_addresses(entries: Sequence[str], wanted: Wanted) -> tuple[str, Seque
     """The MAC and IP addresses of a workload, from the addresses of its port and the settings of the platform."""
     if any("dynamic" in entry for entry in entries):
         raise Problem("the port has dynamic addresses, which only the Northbound contains; set fixed ones")
-    mac, *words = next((entry.split() for entry in entries if re.match(r"\s*([0-9a-fA-F]{1,2}:){5}", entry)), [""])
-    mac = mac and ":".join(part.zfill(2) for part in mac.lower().split(":"))
-    ips = [str(ipaddress.ip_interface(word).ip) for word in words]  # OVN ignores a prefix length
+    mac, ips = _first_addresses(entries)
     if mac and wanted.mac and wanted.mac.lower() != mac:
         raise Problem(f"the port has {mac}, not {wanted.mac}", "mac")
     if ips and {ipaddress.ip_address(ip) for ip in wanted.ips} - {ipaddress.ip_address(ip) for ip in ips}:
         raise Problem(f"the port has {', '.join(ips)}, not {', '.join(wanted.ips)}", "ip")
     return mac or wanted.mac, ips or wanted.ips
+
+
+def _first_addresses(entries: Sequence[str]) -> tuple[str, list[str]]:
+    """The canonical MAC and IP addresses of the first entry that has any."""
+    for entry in entries:
+        if re.match(r"\s*([0-9a-fA-F]{1,2}:){5}", entry):
+            mac, *words = entry.split()
+            mac = ":".join(part.zfill(2) for part in mac.lower().split(":"))
+            return mac, [str(ipaddress.ip_interface(word).ip) for word in words]  # OVN ignores a prefix length
+    return "", []
 
 
 def with_gateway(ip: str, wanted: Wanted, port: Port) -> Row:

@@ -37,9 +37,10 @@ def wanted_files(now: Files, netns: str, servers: Sequence[str], domains: Sequen
     path = str(_DIRECTORY / netns / "resolv.conf")
     if not netns or not servers or (path not in now and os.path.lexists(path)):
         return {}
-    return {
-        path: [*(f"nameserver {server}" for server in servers), *([f"search {' '.join(domains)}"] if domains else [])]
-    }
+    lines = [f"nameserver {server}" for server in servers]
+    if domains:
+        lines.append(f"search {' '.join(domains)}")
+    return {path: lines}
 
 
 def write(interface: str, now: Files, wanted: Files) -> None:
@@ -52,12 +53,15 @@ def write(interface: str, now: Files, wanted: Files) -> None:
             path.unlink()
             with suppress(OSError):  # it has other files
                 path.parent.rmdir()
-        for path in (Path(name) for name, lines in wanted.items() if lines != now.get(name)):
+        for name, lines in wanted.items():
+            if lines == now.get(name):
+                continue
+            path = Path(name)
             for directory in (_DIRECTORY, path.parent):
                 if not directory.exists():
                     directory.mkdir(exist_ok=True)
                     directory.chmod(0o755)
-            path.write_text("\n".join([_header(interface), *wanted[str(path)], ""]), encoding="utf-8")
+            path.write_text("\n".join([_header(interface), *lines, ""]), encoding="utf-8")
             path.chmod(0o644)
     except OSError as e:
         raise OvsdbError(

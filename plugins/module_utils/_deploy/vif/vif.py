@@ -21,6 +21,7 @@ DEVICE = ("netns", "mac", "mtu", "addresses", "gateways")  # options that config
 # the type of the interface in the database, by that of the module
 KINDS = {"internal": "internal", "system": "", "vhost-user": "dpdkvhostuserclient"}
 SOCKET = "vhost-server-path"  # key in the options of an interface
+_TYPE_NAMES = {stored: name for name, stored in KINDS.items()}
 DAEMON_KEYS = ("iface-id", "ovn-installed", "ovn-installed-ts")
 
 
@@ -60,28 +61,33 @@ def validate(params: Mapping[str, Any]) -> Vif:
                 result[option] = check(params[option])
             except ValueError as e:
                 raise _invalid(option, str(e)) from e
-    if params["state"] == "present" and not params.get("iface_id"):
-        raise _invalid("iface_id", "empty; set it to the name of the logical switch port")
-    given = [option for option in DEVICE if params.get(option) is not None]
-    kind = params["type"]
     if params["state"] == "present":
-        if given and kind != "internal":
-            raise _invalid(given[0], f"only valid for type internal; the workload configures a device of type {kind}")
-        if bool(params.get("socket")) != (kind == "vhost-user"):
-            raise _invalid(
-                "socket",
-                "required for type vhost-user, and only valid for it; set it to the path that QEMU has for this device",
-            )
-    wanted = Device(up=params["up"], **{option: result.get(option) for option in DEVICE})
+        _check_combination(params)
     return Vif(
-        result["name"],
-        KINDS[kind],
-        params.get("iface_id") or "",
-        result.get("bridge"),
-        result.get("external_ids") or {},
-        wanted,
-        result.get("socket"),
+        name=result["name"],
+        kind=KINDS[params["type"]],
+        iface_id=params.get("iface_id") or "",
+        bridge=result.get("bridge"),
+        external_ids=result.get("external_ids") or {},
+        link=Device(up=params["up"], **{option: result.get(option) for option in DEVICE}),
+        socket=result.get("socket"),
     )
+
+
+def _check_combination(params: Mapping[str, Any]) -> None:
+    """Refuse options that an interface of this type needs and lacks, or cannot have."""
+    if not params.get("iface_id"):
+        raise _invalid("iface_id", "empty", "set it to the name of the logical switch port")
+    kind = params["type"]
+    given = [option for option in DEVICE if params.get(option) is not None]
+    if given and kind != "internal":
+        raise _invalid(given[0], f"only valid for type internal; the workload configures a device of type {kind}")
+    if bool(params.get("socket")) != (kind == "vhost-user"):
+        raise _invalid(
+            "socket",
+            "required for type vhost-user, and only valid for it",
+            "set it to the path that QEMU has for this device",
+        )
 
 
 def _namespace(value: str) -> str:
@@ -105,10 +111,8 @@ def _mtu(value: int) -> int:
 def _external_ids(value: Mapping[str, Any]) -> dict[str, Optional[str]]:
     for key in DAEMON_KEYS:
         if key in value:
-            raise ValueError(
-                f'"{key}" is {"set by the option iface_id" if key == "iface-id" else "written by ovn-controller"}; '
-                "remove it from the task"
-            )
+            source = "set by the option iface_id" if key == "iface-id" else "written by ovn-controller"
+            raise ValueError(f'"{key}" is {source}; remove it from the task')
     return {key: None if item is None else syntax.map_text(item) for key, item in value.items()}
 
 
@@ -169,16 +173,39 @@ def find(client: Client, vif: Vif) -> VifRows:
 
 def again(vif: Vif, keys: Mapping[str, str]) -> Vif:
     """Return the options that add an interface again, which had these `external_ids`."""
-    return replace(
-        vif, external_ids={**{key: value for key, value in keys.items() if key not in DAEMON_KEYS}, **vif.external_ids}
-    )
+    kept = {key: value for key, value in keys.items() if key not in DAEMON_KEYS}
+    return replace(vif, external_ids={**kept, **vif.external_ids})
 
 
 def present(vif: Vif, found: VifRows) -> Attempt:
     """Return the operations that create the interface or change its keys."""
-    wanted: dict[str, Optional[str]] = {**vif.external_ids, "iface-id": vif.iface_id}
+    _refuse_unfit_rows(vif, found)
     row = found.interface
-    names = {stored: name for name, stored in KINDS.items()}
+    wanted: dict[str, Optional[str]] = {**vif.external_ids, "iface-id": vif.iface_id}
+    current = row["external_ids"] if row else {}
+    merged = {key: value for key, value in {**current, **wanted}.items() if value is not None}
+
+    if row is None:
+        external_ids = ["map", [[key, value] for key, value in sorted(merged.items())]]
+        operations = plug(found.bridge, vif.name, type=vif.kind, **_socket_column(vif), external_ids=external_ids)
+        before = {}
+    else:
+        operations = _update(vif, row, wanted)
+        before = _shown(vif, found.bridge, {key: current.get(key) for key in wanted}, row["options"].get(SOCKET))
+    if operations:
+        operations = [*found.snapshot.guards, *operations, *notify()]
+    result = {
+        "name": vif.name,
+        "bridge": found.bridge,
+        "type": _TYPE_NAMES[vif.kind],
+        "iface_id": vif.iface_id,
+        "external_ids": merged,
+    }
+    return Attempt(operations, before, _shown(vif, found.bridge, wanted, vif.socket), result)
+
+
+def _refuse_unfit_rows(vif: Vif, found: VifRows) -> None:
+    """Refuse a missing bridge, and an existing interface of another type."""
     if found.bridge not in found.snapshot.rows["Bridge"]:
         raise NotFound(
             f"{found.bridge} does not exist",
@@ -187,62 +214,55 @@ def present(vif: Vif, found: VifRows) -> Attempt:
             table="Bridge",
             object=found.bridge,
         )
+    row = found.interface
     if row and row["type"] != vif.kind:
         raise Conflict(
-            f"{vif.name} already exists with type {names.get(row['type'], row['type'])}",
+            f"{vif.name} already exists with type {_TYPE_NAMES.get(row['type'], row['type'])}",
             option="type",
             remedy="remove it first (state: absent)",
             table="Interface",
             object=vif.name,
         )
-    now = row["external_ids"] if row else {}
-    mutations = map_mutations("external_ids", now, {k: v for k, v in wanted.items() if now.get(k) != v})
-    merged = {k: v for k, v in {**now, **wanted}.items() if v is not None}
-    options: dict[str, Any] = {"options": ["map", [[SOCKET, vif.socket]]]} if vif.socket else {}
-    own = [["name", "==", vif.name]]
+
+
+def _socket_column(vif: Vif) -> dict[str, Any]:
+    if not vif.socket:
+        return {}
+    return {"options": ["map", [[SOCKET, vif.socket]]]}
+
+
+def _update(vif: Vif, row: Mapping[str, Any], wanted: Mapping[str, Optional[str]]) -> list[dict[str, Any]]:
+    """Return the operations that change the keys and the socket of an existing interface."""
+    where = [["name", "==", vif.name]]
+    current = row["external_ids"]
+    changed = {key: value for key, value in wanted.items() if current.get(key) != value}
+    mutations = map_mutations("external_ids", current, changed)
     operations: list[dict[str, Any]] = []
-    if row is None:
-        operations = plug(
-            found.bridge,
-            vif.name,
-            type=vif.kind,
-            **options,
-            external_ids=["map", [[k, v] for k, v in sorted(merged.items())]],
-        )
-    else:
-        operations += (
-            [{"op": "mutate", "table": "Interface", "where": own, "mutations": mutations}] if mutations else []
-        )
-        operations += (
-            [{"op": "update", "table": "Interface", "where": own, "row": options}]
-            if vif.socket != row["options"].get(SOCKET)
-            else []
-        )
-    before = {"bridge": found.bridge, "external_ids": {k: now[k] for k in sorted(wanted) if k in now}} if row else {}
-    after = {"bridge": found.bridge, "external_ids": {k: v for k, v in sorted(wanted.items()) if v is not None}}
+    if mutations:
+        operations.append({"op": "mutate", "table": "Interface", "where": where, "mutations": mutations})
+    if vif.socket != row["options"].get(SOCKET):
+        operations.append({"op": "update", "table": "Interface", "where": where, "row": _socket_column(vif)})
+    return operations
+
+
+def _shown(vif: Vif, bridge: str, keys: Mapping[str, Optional[str]], socket: Optional[str]) -> dict[str, Any]:
+    """Return one side of the diff."""
+    external_ids = {key: value for key, value in sorted(keys.items()) if value is not None}
+    shown: dict[str, Any] = {"bridge": bridge, "external_ids": external_ids}
     if vif.socket:
-        before.update({"socket": row["options"].get(SOCKET)} if row else {})
-        after["socket"] = vif.socket
-    shown = {
-        "name": vif.name,
-        "bridge": found.bridge,
-        "type": names[vif.kind],
-        "iface_id": vif.iface_id,
-        "external_ids": merged,
-    }
-    return Attempt([*found.snapshot.guards, *operations, *notify()] if operations else [], before, after, shown)
+        shown["socket"] = socket
+    return shown
 
 
 def absent(found: VifRows) -> Attempt:
     """Return the operations that remove the interface from its bridge."""
     if not found.port:
         return Attempt([], {}, {}, {})
-    row = found.interface or {"external_ids": {}}
+    keys = found.interface["external_ids"] if found.interface else {}
     operations = [*found.snapshot.guards, unplug(found.bridge, found.port["_uuid"]), *notify()]
-    return Attempt(
-        operations, {"bridge": found.bridge, "external_ids": dict(sorted(row["external_ids"].items()))}, {}, {}
-    )
+    before = {"bridge": found.bridge, "external_ids": dict(sorted(keys.items()))}
+    return Attempt(operations, before, {}, {})
 
 
-def _invalid(option: str, reason: str) -> InvalidValue:
-    return InvalidValue(reason, option=option, table="Interface", object=option)
+def _invalid(option: str, problem: str, remedy: Optional[str] = None) -> InvalidValue:
+    return InvalidValue(problem, option=option, remedy=remedy, table="Interface", object=option)

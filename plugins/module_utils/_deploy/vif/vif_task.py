@@ -15,17 +15,17 @@ from ..._base.ovsdb.connection import Tls
 from ..._base.ovsdb.poll import wait_until
 from ..._base.program.run import Run
 from ..ovs import controller_status, interfaces, snapshot
-from . import link as _link
-from . import resolver, vif_port
-from . import vif as _vif
+from . import link, resolver, vif_port
 from .devices import Devices
 from .ingress_filter import IngressFilter
 from .port_settings import Port
+from .vif import Vif, absent, again, find, present
 
 
-def _wait_installed(client: Client, vif: _vif.Vif, before: str | None) -> dict[str, str]:
-    """Wait until ovn-controller reports that the flows of the port are installed; `before` is the time of a previous
-    installation to ignore.
+def _wait_installed(client: Client, vif: Vif, before: str | None) -> dict[str, str]:
+    """Wait until ovn-controller reports that the flows of the port are installed.
+
+    :param before: the time of a previous installation, which does not count.
     """
     select = Select("Interface", (("name", "==", vif.name),), ("external_ids",))
     keys: dict[str, str] = {}
@@ -53,13 +53,13 @@ def _wait_installed(client: Client, vif: _vif.Vif, before: str | None) -> dict[s
     return keys
 
 
-def _has_lost_device(client: Client, vif: _vif.Vif, devices: Devices) -> bool:
+def _has_lost_device(client: Client, vif: Vif, devices: Devices) -> bool:
     """Whether Open vSwitch still uses a device that was recreated, or that ended with its network namespace."""
     if vif.kind == "internal":
-        return _vif.find(client, vif).interface is not None and devices.find(vif.name, vif.link.netns)[0] is None
+        return find(client, vif).interface is not None and devices.find(vif.name, vif.link.netns)[0] is None
     if vif.kind or devices.receives(vif.name):
         return False
-    found = _vif.find(client, vif)
+    found = find(client, vif)
     return found.interface is not None and found.userspace
 
 
@@ -74,63 +74,84 @@ class VifTask:
     check_mode: bool
     show_warnings: Callable[[Iterable[str]], None]
 
-    def apply(self, vif: _vif.Vif, tls: Optional[Tls]) -> dict[str, Any]:
+    def apply(self, vif: Vif, tls: Optional[Tls]) -> dict[str, Any]:
         """Bring the interface into the state of the options, and return the module's result."""
         if self.params["state"] == "absent":
             return self._with_resolver(vif, Port(), self._unplug(vif))
-        return self._plug_port(vif, tls) if self.params["port"] and vif.kind == "internal" else self._plug(vif)
+        if self.params["port"] and vif.kind == "internal":
+            return self._plug_port(vif, tls)
+        return self._plug(vif)
 
-    def _protect_host(self, vif: _vif.Vif, wanted: bool) -> tuple[bool, bool]:
-        """Add or remove the ingress filter of a device, and return whether it has one before and afterwards."""
-        own = IngressFilter(self.devices.tc, vif.name)
-        before = own.is_set() if wanted else own.exists()
-        if not self.check_mode and wanted != own.exists():
+    def _protect_host(self, vif: Vif, wanted: bool) -> bool:
+        """Add or remove the ingress filter of a device, and return whether it had one before."""
+        ingress_filter = IngressFilter(self.devices.tc, vif.name)
+        had_filter = ingress_filter.is_set() if wanted else ingress_filter.exists()
+        if not self.check_mode and wanted != ingress_filter.exists():
             if wanted:
-                self.show_warnings(filter(None, [own.add()]))
+                self.show_warnings(filter(None, [ingress_filter.add()]))
             else:
-                own.remove()
-        return before, wanted
+                ingress_filter.remove()
+        return had_filter
 
-    def _plug(self, vif: _vif.Vif) -> dict[str, Any]:
+    def _plug(self, vif: Vif) -> dict[str, Any]:
         """Create and configure the interface and its device."""
-        installed_before: list[str | None] = []
-        if not vif.kind and self.devices.read("", vif.name) is None:
+        is_system_device = not vif.kind
+        if is_system_device and self.devices.read("", vif.name) is None:
             raise NotFound(
                 f"this host has no device {vif.name}",
                 option="name",
                 remedy="create it first, or use type internal",
                 object=vif.name,
             )
+        changed, done, earlier_installation = self._add(vif)
+        row = dict(done.row)
+        before = dict(done.before)
+        after = dict(done.after)
 
+        had_filter = needs_filter = False
+        if is_system_device:
+            needs_filter = find(self.client, vif).userspace
+            had_filter = self._protect_host(vif, needs_filter)
+        if not vif.socket and self._configure(vif, row, before, after):
+            changed = True
+        if had_filter or needs_filter:
+            if before:
+                before["ingress_filter"] = had_filter
+            after["ingress_filter"] = needs_filter
+        if had_filter != needs_filter:
+            changed = True
+        if self.params["wait_installed"] and not self.check_mode:
+            row["external_ids"] = _wait_installed(self.client, vif, earlier_installation)
+        return {"changed": changed, "row": row, "diff": {"before": before, "after": after}}
+
+    def _add(self, vif: Vif) -> tuple[bool, snapshot.Attempt, Optional[str]]:
+        """Add the interface to its bridge, or change its keys.
+
+        :returns: whether rows changed, the transaction, and when ovn-controller installed the flows of another logical
+            port that the interface had before.
+        """
         stale = _has_lost_device(self.client, vif, self.devices)
         if stale:
             _changed, removed = self._remove(vif)
-            vif = _vif.again(vif, removed.before["external_ids"])
+            vif = again(vif, removed.before["external_ids"])
+        earlier_installation = None
 
         def attempt() -> snapshot.Attempt:
-            found = _vif.find(self.client, vif)
+            nonlocal earlier_installation
+            rows = find(self.client, vif)
             if stale:  # still there in check mode
-                found = replace(found, interface=None, port=None)
-            same = found.interface and found.interface["external_ids"].get("iface-id") == vif.iface_id
-            installed_before.append(None if same or not found.interface else found.installed_ts)
-            return _vif.present(vif, found)
+                rows = replace(rows, interface=None, port=None)
+            same_port = rows.interface and rows.interface["external_ids"].get("iface-id") == vif.iface_id
+            earlier_installation = None if same_port else rows.installed_ts
+            return present(vif, rows)
 
         changed, done = snapshot.change(self.client, attempt, f"ansible northbound.ovn.vif {vif.name}", self.check_mode)
         if changed and not self.check_mode:
             snapshot.wait_applied(self.client)
             interfaces.refuse_broken(interfaces.read(self.client, [vif.name]), "name")
-        row, before, after = dict(done.row), dict(done.before), dict(done.after)
-        filtered = (False, False) if vif.kind else self._protect_host(vif, _vif.find(self.client, vif).userspace)
-        if not vif.socket:
-            changed = self._configure(vif, row, before, after) or changed
-        if any(filtered):
-            before.update({"ingress_filter": filtered[0]} if before else {})
-            after["ingress_filter"], changed = filtered[1], changed or not all(filtered)
-        if self.params["wait_installed"] and not self.check_mode:
-            row["external_ids"] = _wait_installed(self.client, vif, installed_before[-1])
-        return {"changed": changed, "row": row, "diff": {"before": before, "after": after}}
+        return changed, done, earlier_installation
 
-    def _configure(self, vif: _vif.Vif, row: dict[str, Any], before: dict[str, Any], after: dict[str, Any]) -> bool:
+    def _configure(self, vif: Vif, row: dict[str, Any], before: dict[str, Any], after: dict[str, Any]) -> bool:
         """Configure the device in the kernel, add it to the result and the diff, and return whether it changed."""
         now, stale = self.devices.find(vif.name, vif.link.netns)
         if now is None and not self.check_mode:
@@ -140,21 +161,24 @@ class VifTask:
                 remedy="see /var/log/openvswitch/ovs-vswitchd.log",
                 object=vif.name,
             )
-        commands, then = _link.plan(vif.name, vif.link, now or _link.Device(), self.devices.namespaces())
+        commands, then = link.plan(vif.name, vif.link, now or link.Device(), self.devices.namespaces())
         if stale:
-            commands.insert(0, _link.delete(vif.name, vif.link.netns or ""))
+            commands.insert(0, link.delete(vif.name, vif.link.netns or ""))
         if not self.check_mode:
             self.devices.run(commands)
-        before.update(now.to_diff(vif.link) if now and before else {})
+        if now and before:
+            before.update(now.to_diff(vif.link))
         after.update(then.to_diff(vif.link))
-        row.update({k: list(v) if isinstance(v, tuple) else v for k, v in vars(then).items() if v is not None})
+        for name, value in vars(then).items():
+            if value is not None:
+                row[name] = list(value) if isinstance(value, tuple) else value
         return bool(commands)
 
-    def _remove(self, vif: _vif.Vif) -> tuple[bool, snapshot.Attempt]:
+    def _remove(self, vif: Vif) -> tuple[bool, snapshot.Attempt]:
         """Remove the interface from its bridge."""
         changed, done = snapshot.change(
             self.client,
-            lambda: _vif.absent(_vif.find(self.client, vif)),
+            lambda: absent(find(self.client, vif)),
             f"ansible northbound.ovn.vif {vif.name}",
             self.check_mode,
         )
@@ -162,20 +186,21 @@ class VifTask:
             snapshot.wait_applied(self.client)
         return changed, done
 
-    def _unplug(self, vif: _vif.Vif) -> dict[str, Any]:
+    def _unplug(self, vif: Vif) -> dict[str, Any]:
         """Remove the interface from its bridge, and its namespace if nothing else is in it."""
         changed, done = self._remove(vif)
         before = dict(done.before)
-        if changed and self._protect_host(vif, wanted=False)[0]:
+        if changed and self._protect_host(vif, wanted=False):
             before["ingress_filter"] = True
         netns = vif.link.netns
         if netns and netns in self.devices.namespaces() and self.devices.contains_only(netns, vif.name):
-            changed, before["netns"] = True, netns
+            changed = True
+            before["netns"] = netns
             if not self.check_mode:
                 self.devices.run([["netns", "delete", netns]])
         return {"changed": changed, "row": {}, "diff": {"before": before, "after": {}}}
 
-    def _plug_port(self, vif: _vif.Vif, tls: Optional[Tls]) -> dict[str, Any]:
+    def _plug_port(self, vif: Vif, tls: Optional[Tls]) -> dict[str, Any]:
         """Create an internal interface with the settings of its port."""
         status = controller_status.local_status(self.client)
         try:
@@ -185,22 +210,14 @@ class VifTask:
         except NotFound as missing:
             if not self.check_mode:
                 raise
-            self.show_warnings(
-                [
-                    (
-                        f"{missing.message}. The task fails unless an earlier one creates the port; "
-                        "the diff lacks its settings."
-                    )
-                ]
-            )
+            consequence = "The task fails unless an earlier one creates the port; the diff lacks its settings."
+            self.show_warnings([f"{missing.message}. {consequence}"])
             return self._plug(vif)
         result = self._plug(replace(vif, link=vif_port.complete(vif.link, port, vif.iface_id)))
         return self._with_resolver(vif, port, result)
 
-    def _with_resolver(self, vif: _vif.Vif, port: Port, result: dict[str, Any]) -> dict[str, Any]:
-        """Give the namespace the DNS settings of a port, remove other files of the interface, and add both to the
-        result.
-        """
+    def _with_resolver(self, vif: Vif, port: Port, result: dict[str, Any]) -> dict[str, Any]:
+        """Write the DNS settings of a port, remove other files of the interface, and add both to the result."""
         now = resolver.own_files(vif.name)
         wanted = resolver.wanted_files(now, vif.link.netns or "", port.dns, port.domains)
         if not self.check_mode:

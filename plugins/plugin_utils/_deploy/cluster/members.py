@@ -12,7 +12,7 @@ as a dead server, and its file is moved aside.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import quorum
@@ -39,13 +39,11 @@ def prepare(
     result: dict[str, list[str]] = {"leave": [], "aside": [], "remove": [], "refusals": [], "notes": []}
     try:
         status = _view(operation, hosts, addresses, seen)
-        for host in hosts if operation != "add" else []:
-            _plan_removal(operation, host, addresses[host], seen, status, result)
-        staying = {
-            host: addresses[host]
-            for host in addresses
-            if host in seen and not (operation == "remove" and host in hosts)
-        }
+        if operation != "add":
+            for host in hosts:
+                _plan_removal(operation, host, addresses[host], seen, status, result)
+        removed_hosts = hosts if operation == "remove" else []
+        staying = {host: address for host, address in addresses.items() if host in seen and host not in removed_hosts}
         if not staying:
             raise _Refused(
                 "no member would be left, so the data would be lost. To remove OVN from all hosts, "
@@ -78,17 +76,20 @@ def _view(
             f"this run does not reach {', '.join(lost)}. Members change only if all other central hosts are reachable."
             " Start the host, or remove its member first."
         )
-    found: list[Mapping[str, Any]] = [
+    statuses: list[Mapping[str, Any]] = [
         member["status"]
         for member in seen.values()
         if member["status"] and member["status"]["quorate"] and not member["stranded"]
     ]
-    if not found:
+    if not statuses:
         raise _Refused(
             "no member is in contact with a majority. Start the servers first. To create a new cluster, "
             "run northbound.ovn.deploy."
         )
-    return next((status for status in found if status["role"] == "leader"), found[0])
+    for status in statuses:
+        if status["role"] == "leader":
+            return status
+    return statuses[0]
 
 
 def _sid(member: Member) -> str:
@@ -104,40 +105,55 @@ def _plan_removal(
     result: dict[str, list[str]],
 ) -> None:
     """Plan how the member of one host goes, and which dead servers at its addresses are removed."""
-    member, own, places = seen.get(host), None, {address}
-    if member and (
-        member["storage"] == "broken"
-        or (member["storage"] == "clustered" and member["stranded"] and member["address"] != address)
-    ):
-        own = _sid(member)
+    member = seen.get(host)
+    sid = None
+    addresses = {address}
+    if member and _cannot_leave(member, address):
+        sid = _sid(member)
         result["aside"].append(host)
-        result["remove"] += [server["sid"] for server in status["servers"] if server["sid"] == own]
+        result["remove"] += [server["sid"] for server in status["servers"] if server["sid"] == sid]
     elif member and member["storage"] == "clustered":
-        if not (member["status"] and member["status"]["quorate"]):
-            raise _Refused(
-                f"{host} has the database file {member['file']}, but its server is not in contact with the other "
-                "members. Start the server. If that is not possible, stop it, move the file away, "
-                "and run the playbook again."
-            )
-        own = _sid(member)
-        places.add(member["address"])
+        _refuse_disconnected(host, member)
+        sid = _sid(member)
+        addresses.add(member["address"])
         if operation == "remove" or member["address"] != address:
             result["leave"].append(host)
-    dead = [server for server in status["servers"] if server["address"] in places and server["sid"] != own]
-    for server in dead:
-        if server["alive"]:
-            reason = "is unreachable for Ansible" if member is None else "has no member's file"
-            raise _Refused(
-                f"{host} {reason}, but the server {server['sid']} at {server['address']} is running. "
-                "Make the host reachable, or stop that server."
-            )
-    result["remove"] += [server["sid"] for server in dead]
-    if (
-        dead
-        and member is None
-        and operation == "replace"
-        and all(other["storage"] == "clustered" for other in seen.values())
-    ):
+
+    leftovers = [server for server in status["servers"] if server["address"] in addresses and server["sid"] != sid]
+    for server in leftovers:
+        _refuse_running(host, member, server)
+        result["remove"].append(server["sid"])
+    if leftovers and member is None and operation == "replace":
+        _require_replacement(host, seen)
+
+
+def _cannot_leave(member: Member, address: str) -> bool:
+    """Whether the file of a member is damaged, or its host has lost its address and has another one now."""
+    if member["storage"] == "broken":
+        return True
+    return bool(member["storage"] == "clustered" and member["stranded"] and member["address"] != address)
+
+
+def _refuse_disconnected(host: str, member: Member) -> None:
+    if not member["status"] or not member["status"]["quorate"]:
+        raise _Refused(
+            f"{host} has the database file {member['file']}, but its server is not in contact with the other "
+            "members. Start the server. If that is not possible, stop it, move the file away, "
+            "and run the playbook again."
+        )
+
+
+def _refuse_running(host: str, member: Optional[Member], server: Server) -> None:
+    if server["alive"]:
+        reason = "is unreachable for Ansible" if member is None else "has no member's file"
+        raise _Refused(
+            f"{host} {reason}, but the server {server['sid']} at {server['address']} is running. "
+            "Make the host reachable, or stop that server."
+        )
+
+
+def _require_replacement(host: str, seen: Mapping[str, Member]) -> None:
+    if all(other["storage"] == "clustered" for other in seen.values()):
         raise _Refused(
             f"{host} is unreachable, and there is no other host to replace it. Reinstall it, "
             "or add another host to the group ovn_central. To remove it without a replacement, "
@@ -204,44 +220,46 @@ def restart(database: str, hosts: Sequence[str], seen: Mapping[str, Member]) -> 
 
     seen: what ovsdb_member_info found on every host of the inventory; empty for hosts that this run does not reach.
     """
-    result: dict[str, list[Any]] = {"order": [], "refusals": []}
-    down = [host for host in {**dict.fromkeys(hosts), **seen} if not seen.get(host) or not seen[host]["running"]]
+    down = [host for host in dict.fromkeys([*hosts, *seen]) if not seen.get(host) or not seen[host]["running"]]
     if down:
-        result["refusals"].append(
+        refusal = (
             f"{database}: no running server found on {', '.join(down)}. Start the server, or remove its member first."
         )
-        return result
-    clustered = {host: member["status"] for host, member in seen.items() if member["status"]}
-    leading = [host for host, status in clustered.items() if status["quorate"] and status["role"] == "leader"]
-    if clustered and not leading:
-        result["refusals"].append(
-            f"{database}: none of {', '.join(clustered)} is a leader with a majority. Start the other servers first."
-        )
-    for host in leading:
-        silent = [
-            f"{server['sid']} at {server['address']}" for server in clustered[host]["servers"] if not server["alive"]
-        ]
-        result["refusals"] += [
-            f"{database}: the server {server} does not respond to the leader. Start it, or remove it first."
-            for server in silent
-        ]
-    for host in sorted(hosts, key=lambda host: host in leading or seen[host].get("replication") == "active"):
-        result["order"].append({"host": host, "name": database, "unit": seen[host]["unit"]})
-        result["refusals"] += restart_obstacles(database, host, seen[host])
-    return result
+        return {"order": [], "refusals": [refusal]}
+    statuses = {host: member["status"] for host, member in seen.items() if member["status"]}
+    leaders = [host for host, status in statuses.items() if status["quorate"] and status["role"] == "leader"]
+    refusals = list(_cluster_obstacles(database, statuses, leaders))
+    order = []
+    for host in sorted(hosts, key=lambda host: host in leaders or seen[host].get("replication") == "active"):
+        order.append({"host": host, "name": database, "unit": seen[host]["unit"]})
+        refusals += restart_obstacles(database, host, seen[host])
+    return {"order": order, "refusals": refusals}
+
+
+def _cluster_obstacles(database: str, statuses: Mapping[str, Any], leaders: Sequence[str]) -> Iterator[str]:
+    """Yield why a cluster cannot spare a server: it has no leader, or a server is unreachable already."""
+    if statuses and not leaders:
+        yield f"{database}: none of {', '.join(statuses)} is a leader with a majority. Start the other servers first."
+    for host in leaders:
+        for server in statuses[host]["servers"]:
+            if not server["alive"]:
+                yield (
+                    f"{database}: the server {server['sid']} at {server['address']} does not respond to the leader. "
+                    "Start it, or remove it first."
+                )
 
 
 def restart_obstacles(database: str, host: str, member: Mapping[str, Any]) -> list[str]:
     """Return why a running server would not work after a restart."""
-    found = []
+    obstacles = []
     if member.get("tls_problem"):
-        found.append(
+        obstacles.append(
             f"{database}: after a restart, the server on {host} would refuse all clients: {member['tls_problem']}. "
             "Run northbound.ovn.deploy first."
         )
     if member.get("file_state", "ok") != "ok":
         remedy = "Run northbound.ovn.backup now. Then stop this server, and follow the advice of northbound.ovn.health."
-        found.append(
+        obstacles.append(
             f"{database}: {member['file']} on {host} is {member['file_state']}, so a restart would lose data. {remedy}"
         )
-    return found
+    return obstacles

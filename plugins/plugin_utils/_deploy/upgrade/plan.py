@@ -54,19 +54,20 @@ class HostState:
 
     def offered(self, source: str) -> str:
         """The release that would be installed."""
-        return next(
-            (
-                release(package["offered"])
-                for package in self.packages
-                if package["source"] == source and package["offered"]
-            ),
-            "",
-        )
+        for package in self.packages:
+            if package["source"] == source and package["offered"]:
+                return release(package["offered"])
+        return ""
 
     def versions(self, source: str) -> list[str]:
         """The known versions of a source. The sources of dnf keep hundreds of builds, so only their releases count."""
-        known = {version for package in self.packages if package["source"] == source for version in package["versions"]}
-        return sorted(known) if self.manager == "apt" else sorted(set(map(release, known)), key=numbers)
+        known: set[str] = set()
+        for package in self.packages:
+            if package["source"] == source:
+                known.update(package["versions"])
+        if self.manager == "apt":
+            return sorted(known)
+        return sorted(set(map(release, known)), key=numbers)
 
     def oldest(self, source: str) -> str:
         """The oldest release of a source that is installed or still running."""
@@ -80,9 +81,31 @@ class HostState:
     @property
     def encap_types(self) -> set[str]:
         """The tunnel types in its keys."""
-        return {
-            kind for key, value in self.keys.items() if key.startswith("ovn-encap-type") for kind in value.split(",")
-        }
+        types: set[str] = set()
+        for key, value in self.keys.items():
+            if key.startswith("ovn-encap-type"):
+                types.update(value.split(","))
+        return types
+
+    @property
+    def is_pinned(self) -> bool:
+        """Whether ovn-controller waits for an ovn-northd of its own version."""
+        return "true" in (self.keys.get(PIN), self.keys.get(f"{PIN}-{self.keys.get('system-id')}"))
+
+    @property
+    def has_old_schema(self) -> bool:
+        """Whether one of its databases must be converted."""
+        return any(result["cluster"]["schema"]["needs_conversion"] for result in self.clusters)
+
+    @property
+    def has_raft(self) -> bool:
+        """Whether one of its databases is clustered."""
+        return any(result["cluster"].get("model") == "clustered" for result in self.clusters)
+
+    @property
+    def has_interconnect(self) -> bool:
+        """Whether it runs a daemon of OVN Interconnection."""
+        return any(daemon.startswith(("ovn-ic", "ovn_ic")) for daemon in self.daemons)
 
     @property
     def outdated(self) -> bool:
@@ -100,8 +123,8 @@ def _changes(package: Mapping[str, Any]) -> bool:
 
 def release(version: str) -> str:
     """The release in the version of a package, such as 25.03.0 in 25.03.0-1."""
-    found = re.match(r"(?:\d+:)?(\d+(?:\.\d+)*)", version)
-    return found[1] if found else ""
+    match = re.match(r"(?:\d+:)?(\d+(?:\.\d+)*)", version)
+    return match[1] if match else ""
 
 
 def numbers(version: str) -> list[int]:
@@ -124,63 +147,54 @@ def plan(
         return {"refusals": refusals, **nothing}
     old = min((host.oldest("ovn") for host in hosts.values()), key=numbers)
     new = next(iter(hosts.values())).offered("ovn")
-    servers = (
-        _leaders_last(central)
-        if any(host.outdated or host.runs_old(_CENTRAL) or _is_behind(host) for host in central.values())
-        else []
-    )
-    names = _CHASSIS + (_SWITCH if restart_switch else ())
-    others = [name for name, host in chassis.items() if host.outdated or host.runs_old(names) or HELD in host.keys]
-    pinned = [
-        name
-        for name, host in chassis.items()
-        if "true" in (host.keys.get(PIN), host.keys.get(f"{PIN}-{host.keys.get('system-id')}"))
-    ]
-    result = {"refusals": [], "from": old, "to": new, **nothing, "central": servers}
-    if not servers and not others:
+    due_central = _due_central(central)
+    due_chassis = _due_chassis(chassis, restart_switch)
+    result = {"refusals": [], "from": old, "to": new, **nothing, "central": due_central}
+    if not due_central and not due_chassis:
         return result
-    if not servers or (can_roll(old, new) and not pinned):
-        return {**result, "procedure": "rolling", "first": others}
-    return {
-        **result,
-        "procedure": "fail-safe",
-        "pin": [name for name in chassis if name not in pinned],
-        "last": list(chassis),
-    }
+    unpinned = [name for name, host in chassis.items() if not host.is_pinned]
+    if not due_central or (can_roll(old, new) and len(unpinned) == len(chassis)):
+        return {**result, "procedure": "rolling", "first": due_chassis}
+    return {**result, "procedure": "fail-safe", "pin": unpinned, "last": list(chassis)}
 
 
-def describe(found: Mapping[str, Any], hosts: Mapping[str, HostState]) -> str:
+def _due_central(central: Mapping[str, HostState]) -> list[str]:
+    """All central hosts, the leaders last, if any of them needs the upgrade."""
+    if not any(host.outdated or host.runs_old(_CENTRAL) or host.has_old_schema for host in central.values()):
+        return []
+    return sorted(central, key=lambda name: sum(leads(result["cluster"]) for result in central[name].clusters))
+
+
+def _due_chassis(chassis: Mapping[str, HostState], restart_switch: bool) -> list[str]:
+    """The chassis that need the upgrade, or that an interrupted one has pinned."""
+    daemons = _CHASSIS + _SWITCH if restart_switch else _CHASSIS
+    return [name for name, host in chassis.items() if host.outdated or host.runs_old(daemons) or HELD in host.keys]
+
+
+def describe(planned: Mapping[str, Any], hosts: Mapping[str, HostState]) -> str:
     """Describe the plan in one line."""
-    if found["refusals"]:
-        return "\n".join(found["refusals"])
-    if found["procedure"] != "none":
-        steps = (
-            ("chassis", found["first"]),
-            ("pin", found["pin"]),
-            ("central", found["central"]),
-            ("chassis", found["last"]),
-        )
-        listed = ", then ".join(f"{what} {', '.join(names)}" for what, names in steps if names)
-        return f"From OVN {found['from']} to {found['to']}, {found['procedure']}: {listed}."
-    text = f"All hosts run OVN {found['to']}."
-    first = next(iter(hosts.values()))
-    if first.manager == "dnf" and numbers(first.versions("ovn")[-1])[:2] > numbers(found["to"])[:2]:
-        text += f" The package sources also have {first.versions('ovn')[-1]}; ovn_release selects the release."
-    stale = [
-        f"{name} on {host.name}"
-        for host in hosts.values()
-        for name, daemon in host.daemons.items()
-        if daemon["replaced"]
-    ]
-    return f"{text} Restart these to use their new release: {', '.join(stale)}." if stale else text
+    if planned["refusals"]:
+        return "\n".join(planned["refusals"])
+    if planned["procedure"] == "none":
+        return _describe_up_to_date(planned["to"], hosts)
+    titles = {"first": "chassis", "pin": "pin", "central": "central", "last": "chassis"}
+    steps = [f"{title} {', '.join(planned[step])}" for step, title in titles.items() if planned[step]]
+    return f"From OVN {planned['from']} to {planned['to']}, {planned['procedure']}: {', then '.join(steps)}."
 
 
-def _is_behind(host: HostState) -> bool:
-    return any(seen["cluster"]["schema"]["needs_conversion"] for seen in host.clusters)
-
-
-def _leaders_last(central: Mapping[str, HostState]) -> list[str]:
-    return sorted(central, key=lambda name: sum(leads(seen["cluster"]) for seen in central[name].clusters))
+def _describe_up_to_date(running: str, hosts: Mapping[str, HostState]) -> str:
+    text = f"All hosts run OVN {running}."
+    any_host = next(iter(hosts.values()))
+    if any_host.manager == "dnf":
+        newest = any_host.versions("ovn")[-1]
+        if numbers(newest)[:2] > numbers(running)[:2]:
+            text += f" The package sources also have {newest}; ovn_release selects the release."
+    stale = []
+    for host in hosts.values():
+        stale += [f"{name} on {host.name}" for name, daemon in host.daemons.items() if daemon["replaced"]]
+    if stale:
+        text += f" Restart these to use their new release: {', '.join(stale)}."
+    return text
 
 
 def _refuse(central: Mapping[str, HostState], chassis: Mapping[str, HostState]) -> list[str]:
@@ -188,117 +202,106 @@ def _refuse(central: Mapping[str, HostState], chassis: Mapping[str, HostState]) 
     bare = [name for name, host in hosts.items() if not host.installed("ovn")]
     if bare:
         return [f"{', '.join(bare)}: OVN is not installed. Run northbound.ovn.deploy first."]
-    found = []
+    refusals = []
     offers: dict[str, list[str]] = {}
     for name, host in hosts.items():
         offers.setdefault(host.offered("ovn"), []).append(name)
-        found += _refuse_host(host)
+        refusals += _refuse_host(host)
     lacking = offers.pop("", [])
     if lacking:
-        found.append(
+        refusals.append(
             f"{', '.join(lacking)}: the package sources do not have this release of OVN, "
             f"only {', '.join(hosts[lacking[0]].versions('ovn'))}."
         )
     if len(offers) > 1:
         listed = "; ".join(f"{offer} on {', '.join(names)}" for offer, names in offers.items())
         same = "sources and ovn_release" if any(host.manager == "dnf" for host in hosts.values()) else "sources"
-        found.append(
+        refusals.append(
             f"The hosts' package sources offer different releases of OVN: {listed}. Give all hosts the same {same}, "
             "or set ovn_upgrade_release."
         )
-    return (
-        found
-        + _refuse_barriers(central, chassis)
-        + restart_problems({name: host.clusters for name, host in central.items()})
-    )
+    refusals += _refuse_barriers(central, chassis)
+    refusals += restart_problems({name: host.clusters for name, host in central.items()})
+    return refusals
 
 
 def _refuse_host(host: HostState) -> list[str]:
-    found = []
+    refusals = []
     for source, title in _TITLES.items():
         offer = host.offered(source)
         newest = max(host.installed(source), key=numbers, default="")
         if offer and numbers(offer) < numbers(newest):
             keep = f"Set {_VARIABLES[source]} to the installed release. " if host.manager == "dnf" else ""
-            found.append(
+            refusals.append(
                 f"{host.name}: {title} {newest} is installed, and {offer} is older. A downgrade is not possible. {keep}"
                 "To roll back, restore a backup into a new deployment."
             )
-    found += _refuse_apt(host) if host.manager == "apt" else _refuse_dnf(host)
+    refusals += _refuse_apt(host) if host.manager == "apt" else _refuse_dnf(host)
     if host.needed > host.free:
-        found.append(
+        refusals.append(
             f"{host.name}: the upgrade needs {host.needed >> 20} MiB of disk space, "
             f"but only {host.free >> 20} MiB are free."
         )
-    return found
+    return refusals
 
 
 def _refuse_apt(host: HostState) -> list[str]:
-    found = []
+    refusals = []
     held = [package["name"] for package in host.packages if package["held"] and _changes(package)]
     if held:
-        found.append(
+        refusals.append(
             f"{host.name}: packages on hold: {', '.join(held)}. To allow the upgrade, "
             f"run apt-mark unhold {' '.join(held)}."
         )
     # Old libraries are replaced by new ones. Any other package may be needed.
     lost = [name for name in host.removed if not name.startswith("lib")]
     if lost:
-        found.append(
+        refusals.append(
             f"{host.name}: apt would remove {', '.join(lost)}. "
             f"Find out why with 'apt-get --simulate install {host.packages[0]['name']}'."
         )
-    return found
+    return refusals
 
 
 def _refuse_dnf(host: HostState) -> list[str]:
-    found = []
+    refusals = []
     for source, variable in _VARIABLES.items():
         lacking = [
             package["successor"] for package in host.packages if package["source"] == source and not package["offered"]
         ]
         if lacking and host.offered("ovn"):  # otherwise one refusal names all hosts
-            found.append(
+            refusals.append(
                 f"{host.name}: the package sources do not have {', '.join(lacking)}. Add a source, change {variable}, "
                 "or remove the old package."
             )
     held = [package["successor"] for package in host.packages if package["held"] and _changes(package)]
     if held:
-        found.append(
+        refusals.append(
             f"{host.name}: dnf excludes {', '.join(held)}. To allow the upgrade, "
             "change excludepkgs in the settings of dnf, or its versionlock."
         )
     if host.removed:
-        found.append(
+        refusals.append(
             f"{host.name}: dnf would remove {', '.join(host.removed)} with the old packages. "
             "Update or remove these packages first."
         )
-    return found
+    return refusals
 
 
 def _refuse_barriers(central: Mapping[str, HostState], chassis: Mapping[str, HostState]) -> list[str]:
     concerned = {
         "stt": [name for name, host in chassis.items() if "stt" in host.encap_types],
-        "ic": [
-            name
-            for name, host in central.items()
-            if any(daemon.startswith(("ovn-ic", "ovn_ic")) for daemon in host.daemons)
-        ],
-        "raft": [
-            name
-            for name, host in central.items()
-            if any(seen["cluster"].get("model") == "clustered" for seen in host.clusters)
-        ],
+        "ic": [name for name, host in central.items() if host.has_interconnect],
+        "raft": [name for name, host in central.items() if host.has_raft],
     }
-    found = []
+    hosts = {**chassis, **central}
+    refusals = []
     for barrier in BARRIERS:
-        hosts = [
-            name
-            for name in concerned[barrier.concerns]
-            for host in [central.get(name) or chassis[name]]
-            if host.offered(barrier.program)
-            and barrier.stands_between(host.oldest(barrier.program), host.offered(barrier.program))
-        ]
-        if hosts:
-            found.append(f"{', '.join(hosts)}: {barrier.remedy}.")
-    return found
+        blocked = []
+        for name in concerned[barrier.concerns]:
+            offer = hosts[name].offered(barrier.program)
+            if offer and barrier.stands_between(hosts[name].oldest(barrier.program), offer):
+                blocked.append(name)
+        if blocked:
+            refusals.append(f"{', '.join(blocked)}: {barrier.remedy}.")
+    return refusals

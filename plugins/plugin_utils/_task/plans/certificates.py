@@ -79,11 +79,12 @@ def _issuing(settings: Mapping[str, Any]) -> Iterator[str]:
 
 def pki_problems(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> list[str]:
     """One message for each problem."""
-    problems = [
-        *_chosen_by_the_host(facts),
-        *(_address(facts, str(settings["address"])) if settings.get("address") else ()),
-    ]
-    return problems + ([*_issuing(settings)] if settings.get("mode") == "authority" else [])
+    problems = list(_chosen_by_the_host(facts))
+    if settings.get("address"):
+        problems += _address(facts, str(settings["address"]))
+    if settings.get("mode") == "authority":
+        problems += _issuing(settings)
+    return problems
 
 
 def pki_endpoints(

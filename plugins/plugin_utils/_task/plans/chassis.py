@@ -13,6 +13,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import offload
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.chassis_plan import plan
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.physical_interfaces import address_entries
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.mtu import overhead
 
 
@@ -24,8 +25,8 @@ def chassis_names(hosts: Iterable[str], hostvars: Mapping[str, Any]) -> list[str
 def _name(host: str, hostvars: Mapping[str, Any]) -> str:
     if host not in hostvars:  # hostvars.get() would return an undefined value instead of None
         return host
-    said = hostvars[host]
-    return str(said.get("ovn_controller_system_id") or said.get("ovn_system_id") or host)
+    variables = hostvars[host]
+    return str(variables.get("ovn_controller_system_id") or variables.get("ovn_system_id") or host)
 
 
 def chassis_plan(facts: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any]:
@@ -42,16 +43,16 @@ def _items(keys: Mapping[str, str], name: str) -> list[str]:
     return [item for item in keys.get(name, "").split(",") if item]
 
 
-def _room(facts: Mapping[str, Any], ips: list[str]) -> int:
+def _smallest_mtu(facts: Mapping[str, Any], ips: list[str]) -> int:
     """The smallest MTU of the interfaces that have the addresses; 0 if unknown."""
-    found = []
+    mtus = []
     for name in facts.get("interfaces") or []:
         fact = facts.get(name.replace("-", "_")) or {}
-        entries = [fact.get("ipv4") or {}, *(fact.get("ipv4_secondaries") or []), *(fact.get("ipv6") or [])]
-        own = {str(ipaddress.ip_address(entry["address"])) for entry in entries if entry.get("address")}
-        if own & set(ips) and fact.get("mtu"):
-            found.append(int(fact["mtu"]))
-    return min(found, default=0)
+        entries = address_entries(fact)
+        addresses = {str(ipaddress.ip_address(entry["address"])) for entry in entries if entry.get("address")}
+        if addresses & set(ips) and fact.get("mtu"):
+            mtus.append(int(fact["mtu"]))
+    return min(mtus, default=0)
 
 
 def _too_large(old: int, new: int, room: int, interfaces: list[Mapping[str, Any]]) -> Iterator[str]:
@@ -68,16 +69,18 @@ def encap_steps(
     facts: Mapping[str, Any],
     interfaces: list[Mapping[str, Any]],
 ) -> dict[str, Any]:
-    """The steps. They do not depend on how many of them are already done."""
-    old_types, old_ips = _items(keys, "ovn-encap-type"), _items(keys, "ovn-encap-ip")
+    """Plan the steps to other tunnel types and addresses. They do not depend on how many of them are already done."""
+    old_types = _items(keys, "ovn-encap-type")
+    old_ips = _items(keys, "ovn-encap-ip")
     default = keys.get("ovn-encap-ip-default", "")
-    moves = set(old_ips) != set(ips)
     both = {
         "types": types + [kind for kind in old_types if kind not in types],
         "ips": old_ips + [ip for ip in ips if ip not in old_ips],
     }
     problems = []
-    room, old, new = _room(facts, ips), overhead(old_types or types, old_ips), overhead(types, ips)
+    room = _smallest_mtu(facts, ips)
+    old = overhead(old_types or types, old_ips)
+    new = overhead(types, ips)
     large = sorted(_too_large(old, new, room, interfaces))
     if large:
         problems.append(
@@ -85,9 +88,15 @@ def encap_steps(
             f"which is too much for {', '.join(large)}. Increase the MTU of the network between the chassis, "
             f"or set the MTU of these interfaces to {room - new}."
         )
+    if set(old_ips) == set(ips):
+        return {
+            "problems": problems,
+            "beside": {**both, "default": default},
+            "last": {"types": types, "ips": ips, "default": default},
+        }
     return {
         "problems": problems,
-        "beside": {**both, "default": (default or old_ips[0]) if moves else default},
-        **({"prefer": {**both, "default": ips[0]}} if moves else {}),
-        "last": {"types": types, "ips": ips, "default": "" if moves else default},
+        "beside": {**both, "default": default or old_ips[0]},
+        "prefer": {**both, "default": ips[0]},
+        "last": {"types": types, "ips": ips, "default": ""},
     }

@@ -29,91 +29,100 @@ def chassis_differences(found: Found) -> dict[str, Any]:
 def central_differences(
     found: Found, members: Mapping[str, Mapping[str, str]], mode: str, election_timer: int, backup: bool = True
 ) -> dict[str, Any]:
-    """Return whether the central hosts need their roles, which plan for all of them together, and which of them need
-    the role ovn_firewall.
+    """Return whether the central hosts need their roles, and which of them need the role ovn_firewall.
+
+    The other roles plan for all central hosts together.
 
     :param members: the Raft address of every host that should have a member, by database.
     :param backup: whether the site wants backups.
     """
     hosts = list(next(iter(members.values())))
-    whole = set(hosts) <= set(found)
+    reaches_all = set(hosts) <= set(found)
     notes = list(_notes(found, "central host", "central hosts"))
-    deploy = any(there["differences"] is None for there in found.values()) or bool(
-        _needing(found, "certificate") + _needing(found, "central")
-    )
+    deploy = _may_differ(found)
     if not deploy:
-        seen = {host: there["members"] for host, there in found.items()}
+        seen = {host: result["members"] for host, result in found.items()}
         plan = cluster_plan(members, mode, seen)
-        problems = [
-            *_northd(found, whole),
-            *(cluster_problems(members, seen, election_timer) if mode == "raft" else _stopped(seen)),
-        ]
-        deploy = bool(problems) or _has_work(plan)
-        notes += ["The databases or ovn-northd need attention."] if deploy else plan["notes"]
+        problems = cluster_problems(members, seen, election_timer) if mode == "raft" else _stopped(seen)
+        deploy = _northd_needs_attention(found, reaches_all) or bool(problems) or _has_work(plan)
+        if deploy:
+            notes.append("The databases or ovn-northd need attention.")
+        else:
+            notes += plan["notes"]
+    needs_backup = backup and reaches_all and not any(result["backed_up"] for result in found.values())
     return {
         "deploy": deploy,
         "firewall": _needing(found, "firewall"),
-        "first": all(there["new"] for there in found.values()),
+        "first": all(result["new"] for result in found.values()),
         # The first host has created the cluster, and leads it. A leader does not respond while it writes a backup.
-        "backup": hosts[-1:] if backup and whole and not any(there["backed_up"] for there in found.values()) else [],
+        "backup": hosts[-1:] if needs_backup else [],
         "notes": notes,
-        "refusals": list(_lost(found, mode)) if whole else [],
+        "refusals": list(_lost(found, mode)) if reaches_all else [],
     }
+
+
+def _may_differ(found: Found) -> bool:
+    """Return whether a central host differs in more than its firewall, or could not be compared."""
+    if any(result["differences"] is None for result in found.values()):
+        return True
+    return bool(_needing(found, "certificate") or _needing(found, "central"))
 
 
 def _lost(found: Found, mode: str) -> Iterator[str]:
     """Refuse to replace the lost databases of deployed hosts with empty ones while there are backups."""
-    kept = ", ".join(host for host, there in found.items() if there["backed_up"] and not there["new"])
-    for database in _RESTORED.get(mode, ()) if kept else ():
-        members = [there["members"][database] for there in found.values() if database in there["members"]]
+    with_backups = [host for host, result in found.items() if result["backed_up"] and not result["new"]]
+    if not with_backups:
+        return
+    for database in _RESTORED.get(mode, ()):
+        members = [result["members"][database] for result in found.values() if database in result["members"]]
         if members and not any(member["running"] or member["storage"] != "none" for member in members):
             yield (
-                f"{database}: all central hosts have lost its file, but there are backups on {kept}. "
-                "Run northbound.ovn.restore. To start with an empty network instead, run northbound.ovn.remove first."
+                f"{database}: all central hosts have lost its file, but there are backups on "
+                f"{', '.join(with_backups)}. Run northbound.ovn.restore. To start with an empty network instead, "
+                "run northbound.ovn.remove first."
             )
 
 
 def _has_work(plan: Mapping[str, Any]) -> bool:
     """Return whether the plan of the role ovn_databases changes something, or has something to say."""
-    actions = {one["action"] for hosts in plan["actions"].values() for one in hosts.values()}
-    return bool(
-        plan["refusals"]
-        or plan["warnings"]
-        or actions - {"keep"}
-        or any(plan["restart_first"].values())
-        or any(plan["restart_last"].values())
-    )
+    if plan["refusals"] or plan["warnings"]:
+        return True
+    for actions in plan["actions"].values():
+        if any(action["action"] != "keep" for action in actions.values()):
+            return True
+    return any(plan["restart_first"].values()) or any(plan["restart_last"].values())
 
 
 def _stopped(seen: Found) -> list[str]:
     return [host for host, members in seen.items() if not all(member["running"] for member in members.values())]
 
 
-def _northd(found: Found, whole: bool) -> list[str]:
-    """Return the states of ovn-northd, unless one is active and the others are standby.
-
-    A run that lacks hosts may lack the active one.
-    """
-    states = [there["northd"] for there in found.values()]
-    return (
-        [] if set(states) <= {"active", "standby"} and states.count("active") in ((1,) if whole else (0, 1)) else states
-    )
+def _northd_needs_attention(found: Found, reaches_all: bool) -> bool:
+    """Return False if one ovn-northd is active and the others are standby. A partial run may lack the active one."""
+    states = [result["northd"] for result in found.values()]
+    if not set(states) <= {"active", "standby"}:
+        return True
+    if reaches_all and states and "active" not in states:
+        return True
+    return states.count("active") > 1
 
 
 def _needing(found: Found, part: str) -> list[str]:
-    return [host for host, there in found.items() if part in (there["differences"] or ())]
+    return [host for host, result in found.items() if part in (result["differences"] or ())]
 
 
-def _notes(found: Found, one: str, several: str) -> Iterator[str]:
+def _notes(found: Found, singular: str, plural: str) -> Iterator[str]:
     """Yield a line for the new hosts, and one for each difference of the others."""
-    new = [host for host, there in found.items() if there["new"]]
-    others = [host for host, there in found.items() if there["differences"] and not there["new"]]
+    new = [host for host, result in found.items() if result["new"]]
+    differing = [host for host, result in found.items() if result["differences"] and not result["new"]]
     if new:
-        yield (
-            f"{', '.join(new[:_SHOWN])}{f' and {len(new) - _SHOWN} more' if new[_SHOWN:] else ''}: "
-            f"new {several if new[1:] else one}"
-        )
-    for host in others[:_SHOWN]:
-        yield from (f"{host}: {reason}" for reasons in found[host]["differences"].values() for reason in reasons)
-    if others[_SHOWN:]:
-        yield f"{len(others) - _SHOWN} more {several} differ"
+        names = ", ".join(new[:_SHOWN])
+        if len(new) > _SHOWN:
+            names += f" and {len(new) - _SHOWN} more"
+        yield f"{names}: new {plural if len(new) > 1 else singular}"
+    for host in differing[:_SHOWN]:
+        for reasons in found[host]["differences"].values():
+            for reason in reasons:
+                yield f"{host}: {reason}"
+    if len(differing) > _SHOWN:
+        yield f"{len(differing) - _SHOWN} more {plural} differ"

@@ -33,18 +33,18 @@ _ENCAP = {  # the variables that select the tunnel addresses, and their defaults
 
 def _addresses(variables: Mapping[str, Any], is_chassis: bool) -> list[str]:
     """The addresses from which a host connects to others; an empty list if some are unknown."""
-    facts = variables.get("ansible_facts") or {}
     management = variables.get("ovn_address") or default_address(variables)
+    if not management:
+        return []
     settings = {name: variables.get(f"ovn_controller_{name}", default) for name, default in _ENCAP.items()}
-    if (
-        not management
-        or not is_chassis
-        or not any(settings[name] for name in ("encap_interface", "encap_network", "encap_ips"))
-    ):
-        return [management] if management else []
-    interface = variables.get("ovn_controller_underlay_interface", settings["encap_interface"])
-    tunnels = settings["encap_ips"] or chassis_plan(facts, {**settings, "underlay_interface": interface})["encap_ips"]
-    return [management, *tunnels] if tunnels else []
+    selects_tunnel_addresses = settings["encap_interface"] or settings["encap_network"] or settings["encap_ips"]
+    if not is_chassis or not selects_tunnel_addresses:
+        return [management]
+    settings["underlay_interface"] = variables.get("ovn_controller_underlay_interface", settings["encap_interface"])
+    tunnels = settings["encap_ips"] or chassis_plan(variables.get("ansible_facts") or {}, settings)["encap_ips"]
+    if not tunnels:
+        return []
+    return [management, *tunnels]
 
 
 def firewall_rules(
@@ -55,22 +55,25 @@ def firewall_rules(
 ) -> dict[str, Any]:
     """The rules for each group of hosts."""
     sources = {name: list(given) for name, given in (networks or {}).items()}
-    unknown = []
+    unknown = set()
     for name, group in GROUPS.items():
-        if name == "clients" or not sources.get(name):  # the setting names clients that are not in the inventory
-            found = {host: _addresses(hostvars[host], name == "chassis") for host in groups.get(group) or []}
-            unknown += [host for host, addresses in found.items() if not addresses]
-            sources[name] = [
-                *sources.get(name, []),
-                *merged({address for addresses in found.values() for address in addresses}),
-            ]
-    rules: dict[str, Any] = {
-        **{name: [] for name in GROUPS if name not in _WITHOUT_PORTS},
-        "unknown": sorted(set(unknown)),
-    }
+        # The networks of a group replace its hosts. Those of the clients add to them.
+        if sources.get(name) and name != "clients":
+            continue
+        group_addresses: set[str] = set()
+        for host in groups.get(group) or []:
+            addresses = _addresses(hostvars[host], name == "chassis")
+            group_addresses.update(addresses)
+            if not addresses:
+                unknown.add(host)
+        sources.setdefault(name, []).extend(merged(group_addresses))
+
+    rules: dict[str, Any] = {name: [] for name in GROUPS if name not in _WITHOUT_PORTS}
+    rules["unknown"] = sorted(unknown)
     for port in ports:
-        admitted = [address for name in port["from"] for address in sources.get(name, [])]
-        rules[port["to"]].append(
-            {"port": port.get("port"), "protocol": port.get("protocol", "tcp"), "sources": admitted}
-        )
+        admitted = []
+        for name in port["from"]:
+            admitted += sources.get(name, [])
+        rule = {"port": port.get("port"), "protocol": port.get("protocol", "tcp"), "sources": admitted}
+        rules[port["to"]].append(rule)
     return rules

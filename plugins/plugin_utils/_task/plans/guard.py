@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.physical_interfaces import address_entries
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.firewall import GROUPS
 
 _STATED = ("ansible_host", "ovn_address", "ovn_databases_address", "ovn_databases_virtual_address")
@@ -27,16 +28,11 @@ def _inside(facts: Mapping[str, Any]) -> Iterator[str]:
     They come and go during a run.
     """
     names = facts.get("interfaces") or []
-    for name in (
-        name
-        for name in names
-        if name == "k8s0" or (name.startswith("veth-") and name.replace("veth-", "up-", 1) in names)
-    ):
-        own = facts.get(name.replace("-", "_")) or {}
-        yield from (
-            entry.get("address", "")
-            for entry in (own.get("ipv4") or {}, *own.get("ipv4_secondaries", ()), *own.get("ipv6", ()))
-        )
+    for name in names:
+        is_uplink = name.startswith("veth-") and name.replace("veth-", "up-", 1) in names
+        if is_uplink or name == "k8s0":
+            for entry in address_entries(facts.get(name.replace("-", "_")) or {}):
+                yield entry.get("address", "")
 
 
 def _addresses(variables: Mapping[str, Any]) -> set[str]:
@@ -45,13 +41,19 @@ def _addresses(variables: Mapping[str, Any]) -> set[str]:
     Facts come from the host itself. A compromised chassis must not name a network, which would refuse others.
     """
     facts = variables.get("ansible_facts") or {}
-    found = set()
-    added = [str(address).partition("/")[0] for name in _ADDED for address in variables.get(name) or []]
-    reported = {address for fact in _FACTS for address in facts.get(fact) or []} - set(_inside(facts))
-    for text in [*added, *(variables.get(name) for name in _STATED), *reported]:
+    texts = [variables.get(name) for name in _STATED]
+    for name in _ADDED:
+        texts += [str(address).partition("/")[0] for address in variables.get(name) or []]
+    inside = set(_inside(facts))
+    for name in _FACTS:
+        texts += [address for address in facts.get(name) or [] if address not in inside]
+    addresses = set()
+    for text in texts:
         with suppress(ValueError):
-            found.add(ipaddress.ip_address(str(text)))
-    return {str(address) for address in found if not address.is_link_local}
+            address = ipaddress.ip_address(str(text))
+            if not address.is_link_local:
+                addresses.add(str(address))
+    return addresses
 
 
 def _pods(variables: Mapping[str, Any]) -> Iterator[str]:
@@ -64,9 +66,44 @@ def _pods(variables: Mapping[str, Any]) -> Iterator[str]:
             yield str(ipaddress.ip_network(str(variables.get("ovn_kubernetes_pods", _PODS))))
 
 
-def _own_port(variables: Mapping[str, Any], port: int) -> bool:
+def _connects_to(variables: Mapping[str, Any], port: int) -> bool:
     """Whether the inventory connects this chassis to the Southbound at a port that others do not need."""
-    return any(str(remote).endswith(f":{port}") for name in _REMOTES for remote in variables.get(name) or ())
+    for name in _REMOTES:
+        if any(str(remote).endswith(f":{port}") for remote in variables.get(name) or ()):
+            return True
+    return False
+
+
+class _Hosts:
+    """The hosts of the inventory with their addresses, by the keys of `GROUPS`."""
+
+    def __init__(self, groups: Mapping[str, Sequence[str]], hostvars: Mapping[str, Any]) -> None:
+        self._members = {name: groups.get(group) or [] for name, group in GROUPS.items()}
+        self._variables = {host: hostvars[host] for host in self.in_groups(GROUPS)}
+        self._addresses = {host: _addresses(variables) for host, variables in self._variables.items()}
+        self.chassis = self.in_groups(["chassis", "vtep"])
+        self.without_facts = set()
+        for host, variables in self._variables.items():
+            if "all_ipv4_addresses" not in (variables.get("ansible_facts") or {}):
+                self.without_facts.add(host)
+
+    def in_groups(self, names: Iterable[str]) -> set[str]:
+        """Return the hosts that are in one of the groups."""
+        hosts: set[str] = set()
+        for name in names:
+            hosts.update(self._members.get(name, []))
+        return hosts
+
+    def chassis_using(self, port: int) -> set[str]:
+        """Return the chassis that connect to the Southbound at this port."""
+        return {host for host in self.chassis if _connects_to(self._variables[host], port)}
+
+    def addresses(self, hosts: Iterable[str]) -> set[str]:
+        """Return all addresses of some hosts."""
+        addresses = set()
+        for host in hosts:
+            addresses |= self._addresses[host]
+        return addresses
 
 
 def guarded_ports(
@@ -77,26 +114,26 @@ def guarded_ports(
     unlisted: bool = False,
 ) -> dict[str, Any]:
     """The ports that chassis must not reach, and who may."""
-    hosts = {name: groups.get(group) or [] for name, group in GROUPS.items()}
-    variables = {host: hostvars[host] for members in hosts.values() for host in members}
-    addresses = {host: _addresses(found) for host, found in variables.items()}
-    unknown = {host for host, found in variables.items() if _FACTS[0] not in (found.get("ansible_facts") or {})}
-    result: dict[str, Any] = {"central": [], "interconnect": [], "unknown": sorted(unknown)}
-    pods = {network for host in groups.get("ovn_kubernetes") or [] for network in _pods(hostvars[host])}
-    result["refused"] = sorted(
-        pods | {address for name in ("chassis", "vtep") for host in hosts[name] for address in addresses[host]}
-    )
+    hosts = _Hosts(groups, hostvars)
+    refused = hosts.addresses(hosts.chassis)
+    for host in groups.get("ovn_kubernetes") or []:
+        refused.update(_pods(hostvars[host]))
+    guarded: dict[str, list[dict[str, Any]]] = {"central": [], "interconnect": []}
     for port in ports:
-        if port["to"] not in result or "chassis" in port["from"]:
-            continue
-        members = {host for name in {port["to"], *port["from"]} for host in hosts.get(name, [])}
-        members |= {
-            host for name in ("chassis", "vtep") for host in hosts[name] if _own_port(variables[host], port["port"])
-        }
-        admitted = {address for host in members for address in addresses[host]} | {
-            given for name in port["from"] for given in (networks or {}).get(name, [])
-        }
-        # A port closes to others only if all addresses of the admitted hosts are known.
-        others = not (unlisted or port["from"] == [port["to"]]) or bool(members & unknown)
-        result[port["to"]].append({"port": port["port"], "admitted": sorted(admitted), "others": others})
-    return result
+        if port["to"] in guarded and "chassis" not in port["from"]:
+            guarded[port["to"]].append(_guard(port, hosts, networks or {}, unlisted))
+    return {**guarded, "unknown": sorted(hosts.without_facts), "refused": sorted(refused)}
+
+
+def _guard(
+    port: Mapping[str, Any], hosts: _Hosts, networks: Mapping[str, Sequence[str]], unlisted: bool
+) -> dict[str, Any]:
+    """Return an item of the option `ports` of the module port_guard."""
+    clients = hosts.in_groups([port["to"], *port["from"]]) | hosts.chassis_using(port["port"])
+    admitted = hosts.addresses(clients)
+    for name in port["from"]:
+        admitted.update(networks.get(name, []))
+    is_internal = port["from"] == [port["to"]]
+    # A port closes to others only if all addresses of the admitted hosts are known.
+    closes = (unlisted or is_internal) and clients.isdisjoint(hosts.without_facts)
+    return {"port": port["port"], "admitted": sorted(admitted), "others": not closes}

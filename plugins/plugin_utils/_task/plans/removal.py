@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import posixpath
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatch
@@ -39,18 +40,25 @@ def removal_plan(
         host: _host(_sections(text), settings, mappings[host] or [], announced[host] or [])
         for host, text in found.items()
     }
-    lost = settings["unreachable"]
     refusals = list(_refusals(hosts, settings))
-    if (lost or any(parts[name] for parts in hosts.values() for name in _REMOVED)) and (
-        refusals or settings["confirmed"] != settings["expected"]
-    ):
-        options = [f"ovn_remove_confirm={settings['expected']}"]
-        options += [f"ovn_remove_lost={','.join(lost)}"] if lost else []
-        options += ["ovn_remove_ports=true"] if any(parts["workloads"] for parts in hosts.values()) else []
-        refusals.append(
-            f"To remove OVN from {len(hosts)} hosts, run the same command again with -e {' -e '.join(options)}"
-        )
+    has_work = settings["unreachable"] or any(_has_ovn(parts) for parts in hosts.values())
+    is_confirmed = not refusals and settings["confirmed"] == settings["expected"]
+    if has_work and not is_confirmed:
+        refusals.append(_how_to_confirm(hosts, settings))
     return {"hosts": hosts, "refusals": refusals, "time": time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())}
+
+
+def _has_ovn(parts: Mapping[str, Any]) -> bool:
+    return any(parts[name] for name in _REMOVED)
+
+
+def _how_to_confirm(hosts: Mapping[str, Mapping[str, Any]], settings: Settings) -> str:
+    options = [f"ovn_remove_confirm={settings['expected']}"]
+    if settings["unreachable"]:
+        options.append(f"ovn_remove_lost={','.join(settings['unreachable'])}")
+    if any(parts["workloads"] for parts in hosts.values()):
+        options.append("ovn_remove_ports=true")
+    return f"To remove OVN from {len(hosts)} hosts, run the same command again with -e {' -e '.join(options)}"
 
 
 def _refusals(hosts: Mapping[str, Mapping[str, Any]], settings: Settings) -> Iterator[str]:
@@ -92,75 +100,123 @@ def _host(
     found: Found, settings: Settings, mappings: Sequence[Mapping[str, Any]], announced: Sequence[str]
 ) -> dict[str, Any]:
     """Return what is removed from one host, and what stays."""
-    switch = _Switch(found["switch"][0], found["underlay"], settings["certificates"]) if found["switch"] else None
-    stay = dict(switch.staying(mappings, json.loads(found["links"][0]), announced)) if switch else {}
-    units = {line.rpartition("/")[2] for line in found["units"]}
-    masked = [link for link in found["masked"] if link.rpartition("/")[2] in settings["units"]]
-    return {
-        "units": [unit for pattern in settings["units"] for unit in sorted(units) if fnmatch(unit, pattern)],
-        "settings": switch.settings if switch else [],
-        "bridges": [name for name in switch.ports if name not in stay] if switch else [],
-        "ports": [port for name in stay for port in switch.ports[name] if port in switch.localnet] if switch else [],
-        "files": list(dict.fromkeys([*found["files"], *masked, *(found["data"] if settings["data"] else [])])),
+    parts: dict[str, Any] = {
+        "units": _units(found, settings["units"]),
+        "settings": [],
+        "bridges": [],
+        "ports": [],
+        "files": _files(found, settings),
         "moved": [] if settings["data"] else found["data"],
-        "packages": [name for name in found["packages"] if not (stay and name.startswith(_SHARED))],
-        "workloads": switch.workloads if switch else [],
-        "stay": [f"{name}: {reason}" for name, reason in stay.items()],
+        "packages": list(found["packages"]),
+        "workloads": [],
+        "stay": [],
     }
+    if not found["switch"]:
+        return parts
+    switch = _Switch(found["switch"][0], found["underlay"])
+    parts["settings"] = switch.settings(settings["certificates"])
+    parts["workloads"] = switch.workloads()
+    links = json.loads(found["links"][0])
+    for bridge, ports in switch.ports.items():
+        reason = switch.why_it_stays(bridge, mappings, links, announced)
+        if reason:
+            parts["stay"].append(f"{bridge}: {reason}")
+            parts["ports"] += [port for port in ports if port in switch.localnet]
+        else:
+            parts["bridges"].append(bridge)
+    if parts["stay"]:
+        parts["packages"] = [name for name in found["packages"] if not name.startswith(_SHARED)]
+    return parts
+
+
+def _units(found: Found, patterns: Sequence[str]) -> list[str]:
+    """Return the units of a host, in the order of the patterns that match them."""
+    names = sorted({posixpath.basename(line) for line in found["units"]})
+    units = []
+    for pattern in patterns:
+        units += [name for name in names if fnmatch(name, pattern)]
+    return units
+
+
+def _files(found: Found, settings: Settings) -> list[str]:
+    paths = list(found["files"])
+    paths += [link for link in found["masked"] if posixpath.basename(link) in settings["units"]]
+    if settings["data"]:
+        paths += found["data"]
+    return list(dict.fromkeys(paths))
 
 
 class _Switch:
     """Open vSwitch on a host, from the reply of its database."""
 
-    def __init__(self, reply: str, underlay: Sequence[str], certificates: Sequence[str]) -> None:
-        bridges, ports, interfaces, [root] = (result["rows"] for result in json.loads(reply))
+    def __init__(self, reply: str, underlay_files: Sequence[str]) -> None:
+        bridges, ports, self._interfaces, [root] = (result["rows"] for result in json.loads(reply))
         names = {port["_uuid"][1]: port["name"] for port in ports}
-        self.ports = {bridge["name"]: [names[uuid] for uuid in _native(bridge["ports"])] for bridge in bridges}
+        self.ports: dict[str, list[str]] = {}  # by bridge
+        for bridge in bridges:
+            self.ports[bridge["name"]] = [names[uuid] for uuid in _native(bridge["ports"])]
         # those of ovn-controller on other bridges
         self.localnet = {port["name"] for port in ports if "ovn-localnet-port" in _native(port["external_ids"])}
         self._keys = _native(root["external_ids"])
+        self._other_config = _native(root["other_config"])
         # Without this key, br-int belongs to another program.
-        configured = "ovn-remote" in self._keys
-        integration = self._keys.get("ovn-bridge", "br-int") if configured else ""
-        self._own = {integration, *(name.partition(".json")[0] for name in underlay)}
-        self.workloads = [
-            ids["iface-id"]
-            for ids in (_native(i["external_ids"]) for i in interfaces)
-            if configured and "iface-id" in ids
-        ]
-        self.settings = [key for key in self._keys if configured and key.startswith(("ovn-", "northbound.ovn:"))]
-        other_config = _native(root["other_config"])
-        self.settings += [
-            key for key, value in other_config.items() if key.startswith("ovn-chassis-idx-") or value in certificates
-        ]
-        self.settings += offload.added_keys(other_config)
-        self.settings += [key for key in (offload.ADDED, offload.RESTART) if key in other_config]
+        self._is_chassis = "ovn-remote" in self._keys
+        self._own_bridges = {name.partition(".json")[0] for name in underlay_files}
+        if self._is_chassis:
+            self._own_bridges.add(self._keys.get("ovn-bridge", "br-int"))
 
-    def staying(
-        self, mappings: Sequence[Mapping[str, Any]], links: Sequence[Mapping[str, Any]], announced: Sequence[str]
-    ) -> Iterator[tuple[str, str]]:
-        """Yield the bridges that stay, each with the reason.
+    def workloads(self) -> list[str]:
+        """Return the logical ports of the interfaces."""
+        if not self._is_chassis:
+            return []
+        external_ids = [_native(interface["external_ids"]) for interface in self._interfaces]
+        return [keys["iface-id"] for keys in external_ids if "iface-id" in keys]
+
+    def settings(self, certificates: Sequence[str]) -> list[str]:
+        """Return the keys of `external_ids` and `other_config` that OVN and the roles have set."""
+        keys = []
+        if self._is_chassis:
+            keys += [key for key in self._keys if key.startswith(("ovn-", "northbound.ovn:"))]
+        for key, value in self._other_config.items():
+            if key.startswith("ovn-chassis-idx-") or value in certificates:
+                keys.append(key)
+        keys += offload.added_keys(self._other_config)
+        keys += [key for key in (offload.ADDED, offload.RESTART) if key in self._other_config]
+        return keys
+
+    def why_it_stays(
+        self,
+        bridge: str,
+        mappings: Sequence[Mapping[str, Any]],
+        links: Sequence[Mapping[str, Any]],
+        announced: Sequence[str],
+    ) -> str:
+        """Return why a bridge stays; empty if it is removed.
 
         A bridge to a physical network may also carry connections of the host, or of others.
         """
+        if bridge in self._own_bridges:
+            return ""
+        uses = [f"the port {port}" for port in self._ports_of_others(bridge, mappings)]
+        uses += [f"the address {address}" for address in _addresses(links, bridge) if address not in announced]
+        uses += [f"the interface {link['ifname']}" for link in links if link.get("link") == bridge]
+        if uses:
+            return f"has {', '.join(uses)}"
         added = self._keys.get("northbound.ovn:ovn-bridge-mappings", "").split(",")
         others = [item for item in self._keys.get("ovn-bridge-mappings", "").split(",") if item not in added]
-        for bridge, ports in self.ports.items():
-            listed = {bridge, *self.localnet, uplinks.ends(bridge)[0], uplinks.bond(bridge)}
-            listed |= {
-                name for mapping in mappings if mapping["bridge"] == bridge for name in mapping.get("interfaces") or []
-            }
-            needed = [f"the port {port}" for port in ports if port not in listed]
-            needed += [f"the address {address}" for address in _addresses(links, bridge) if address not in announced]
-            needed += [f"the interface {link['ifname']}" for link in links if link.get("link") == bridge]
-            if bridge in self._own:
-                continue
-            if needed:
-                yield bridge, f"has {', '.join(needed)}"
-            elif bridge in _targets(others):
-                yield bridge, "is in a bridge mapping of another program"
-            elif bridge not in _targets(added):
-                yield bridge, "is in no bridge mapping; if nothing uses it, delete it with ovs-vsctl del-br"
+        if bridge in _targets(others):
+            return "is in a bridge mapping of another program"
+        if bridge not in _targets(added):
+            return "is in no bridge mapping; if nothing uses it, delete it with ovs-vsctl del-br"
+        return ""
+
+    def _ports_of_others(self, bridge: str, mappings: Sequence[Mapping[str, Any]]) -> list[str]:
+        """Return the ports of a bridge that neither OVN nor the role has added."""
+        ours = {bridge, *self.localnet, uplinks.ends(bridge).port, uplinks.bond(bridge)}
+        for mapping in mappings:
+            if mapping["bridge"] == bridge:
+                ours.update(mapping.get("interfaces") or [])
+        return [port for port in self.ports[bridge] if port not in ours]
 
 
 def _targets(mappings: Sequence[str]) -> set[str]:
@@ -169,16 +225,18 @@ def _targets(mappings: Sequence[str]) -> set[str]:
 
 def _addresses(links: Sequence[Mapping[str, Any]], name: str) -> list[str]:
     """Return the global addresses of an interface, with their prefix lengths."""
-    return [
-        f"{a['local']}/{a['prefixlen']}"
-        for link in links
-        if link["ifname"] == name
-        for a in link["addr_info"]
-        if a.get("scope") == "global"
-    ]
+    entries = []
+    for link in links:
+        if link["ifname"] == name:
+            entries += link["addr_info"]
+    return [f"{entry['local']}/{entry['prefixlen']}" for entry in entries if entry.get("scope") == "global"]
 
 
 def _native(value: Any) -> Any:
     """Return a set of references as a list, and a map as a dictionary, from the notation of OVSDB."""
     kind, content = value
-    return dict(content) if kind == "map" else [uuid for _kind, uuid in content] if kind == "set" else [content]
+    if kind == "map":
+        return dict(content)
+    if kind == "set":
+        return [uuid for _kind, uuid in content]
+    return [content]

@@ -43,101 +43,128 @@ def take_over_plan(found: Mapping[str, Row], recorded: Mapping[str, str], back: 
     :param recorded: JSON texts that hosts have kept of `record`, or empty ones.
     :param back: whether the daemons return to the units in these records.
     """
-    records: dict[str, Row] = {host: json.loads(text) if text else {} for host, text in recorded.items()}
-    daemons = {
-        host: {row["database"] or row["program"]: row for row in result.get("processes", ())}
-        for host, result in found.items()
-    }
-    central = [host for host, rows in daemons.items() if _RAFT.keys() & rows.keys()]
-    chassis = [host for host, rows in daemons.items() if "ovn-controller" in rows]
-    refusals = [f"{host}: {text}" for host, rows in daemons.items() for text in _refusals(rows, found[host])]
+    refusals = []
+    notes = []
+    moves = {}
+    central = {}
+    chassis = {}
+    raft_addresses = []
+    for host, result in found.items():
+        daemons = {_name(process): process for process in result.get("processes", ())}
+        refusals += [f"{host}: {text}" for text in _refusals(daemons, result)]
+        if _RAFT.keys() & daemons.keys():
+            central[host] = _central(daemons)
+            raft_addresses += [daemons[name]["address"] for name in _RAFT if name in daemons]
+        if "ovn-controller" in daemons:
+            chassis[host] = _chassis(result["external_ids"])
+        record = json.loads(recorded[host] or "{}")
+        moves[host] = _moves(daemons, record if back else _OWN, record)
+        notes += [f"{host}: {_note(name, process, moves[host])}" for name, process in daemons.items()]
     if not central:
         refusals.append("No host runs the databases of OVN. Add the central hosts to the inventory.")
-    addresses = [daemons[host][name]["address"] for host in central for name in _RAFT if name in daemons[host]]
-    shared: Row = {
-        "ovn_tls": any(str(address).startswith("ssl:") for address in addresses),
-        "ovn_firewall_refuse": "nobody",
-    }
-    if None in addresses:
-        shared["ovn_databases_mode"] = "standalone"
-    groups = {
-        "ovn_central": {host: _central(daemons[host]) for host in central},
-        "ovn_chassis": {host: _chassis(found[host]["external_ids"]) for host in chassis},
-    }
-    refusals += [
-        f"{host}: {text}"
-        for hosts in groups.values()
-        for host, variables in hosts.items()
-        for text in _templates(variables)
-    ]
-    inventory = {"all": {"vars": shared, "children": {name: {"hosts": hosts} for name, hosts in groups.items()}}}
-    moves = {host: _moves(rows, records[host] if back else _OWN, records[host]) for host, rows in daemons.items()}
-    notes = [f"{host}: {_note(name, row, moves[host])}" for host, rows in daemons.items() for name, row in rows.items()]
+    refusals += _templates(central)
+    refusals += _templates(chassis)
+    groups = {"ovn_central": {"hosts": central}, "ovn_chassis": {"hosts": chassis}}
+    inventory = {"all": {"vars": _site_variables(raft_addresses), "children": groups}}
     return {"refusals": refusals, "notes": notes, "inventory": inventory, "moves": moves}
 
 
-def _note(name: str, row: Row, moves: Row) -> str:
+def _name(process: Row) -> str:
+    """Return the name of a daemon: that of its database, or else of its program."""
+    return str(process["database"] or process["program"])
+
+
+def _site_variables(raft_addresses: list[str | None]) -> Row:
+    """Return the variables of all hosts. A standalone database has no Raft address."""
+    variables: Row = {
+        "ovn_tls": any(str(address).startswith("ssl:") for address in raft_addresses),
+        "ovn_firewall_refuse": "nobody",
+    }
+    if None in raft_addresses:
+        variables["ovn_databases_mode"] = "standalone"
+    return variables
+
+
+def _note(name: str, process: Row, moves: Row) -> str:
     """Tell where a daemon runs, and where it continues."""
-    moved = moves["moved"].get(name)
-    return f"{name} {row['release'] or 'without an answer'} runs in {row['unit']}" + (
-        f", and continues in {moved}" if moved else ""
-    )
+    note = f"{name} {process['release'] or 'without an answer'} runs in {process['unit']}"
+    new_unit = moves["moved"].get(name)
+    if new_unit:
+        note += f", and continues in {new_unit}"
+    return note
 
 
-def _refusals(rows: Mapping[str, Row], result: Row) -> Iterator[str]:
-    """Name what the playbook cannot move."""
-    for row in result.get("processes", ()):
-        name = row["database"] or row["program"]
-        if name in _OWN and row["pid"] != rows[name]["pid"]:
-            yield (
-                f"{name} runs in process {row['pid']} and in process {rows[name]['pid']}. "
-                "Stop the one that does not belong to this site."
-            )
-        port = next((port[1] for remote in row["remotes"] if (port := _PORTS.fullmatch(remote))), None)
-        if name not in _OWN and port and _RAFT.keys() & rows.keys():
-            yield (
-                f"{name} (process {row['pid']}) in {row['unit']} uses port {port}, which the databases need. "
-                "Let its clients connect to them, and stop it."
-            )
-    if "ovn-controller" in rows and not result["external_ids"].get("system-id"):
+def _refusals(daemons: Mapping[str, Row], result: Row) -> Iterator[str]:
+    """Name what the playbook cannot move on a host."""
+    for process in result.get("processes", ()):
+        yield from _conflicts(process, daemons)
+    if "ovn-controller" in daemons and not result["external_ids"].get("system-id"):
         yield (
             "the Open vSwitch database does not respond, or its external_ids have no system-id. "
             "Check that ovs-vsctl shows it."
         )
-    for name, row in rows.items():
-        if not row["unit"]:
-            yield (
-                f"{name} (process {row['pid']}) was not started by a systemd unit, so it could start again. "
-                "Write a unit for it, and restart it there."
-            )
-        if row["database"] and not row["file"]:
-            yield (
-                f"the database {name} is in a container without a volume, and would be lost when it stops. "
-                "Move it to a volume."
-            )
-        if name in _RAFT and row["address"] and not row["address"].endswith(f":{_RAFT[name]}"):
-            yield (
-                f"the Raft address of {name} is {row['address']}, but its port must be {_RAFT[name]}. Change it first."
-            )
-    if len(_RAFT.keys() & rows.keys()) == 1:
+    for name, process in daemons.items():
+        yield from _obstacles(name, process)
+    if len(_RAFT.keys() & daemons.keys()) == 1:
         yield "it has only one of the databases OVN_Northbound and OVN_Southbound. Let the same hosts have both."
 
 
-def _templates(variables: Row) -> Iterator[str]:
-    """Name values that Ansible could read as a template."""
-    for name, value in variables.items():
-        for text in value if isinstance(value, list) else [value]:
-            if not _PLAIN.fullmatch(text):
+def _conflicts(process: Row, daemons: Mapping[str, Row]) -> Iterator[str]:
+    """Name a process that is a second instance of a daemon, or that uses a port of the databases."""
+    name = _name(process)
+    if name in _OWN and process["pid"] != daemons[name]["pid"]:
+        yield (
+            f"{name} runs in process {process['pid']} and in process {daemons[name]['pid']}. "
+            "Stop the one that does not belong to this site."
+        )
+    if name not in _OWN and _RAFT.keys() & daemons.keys():
+        for remote in process["remotes"]:
+            port = _PORTS.fullmatch(remote)
+            if port:
                 yield (
-                    f"{name} would be {text!r}, which an inventory cannot have. "
-                    "Correct the address or the settings of ovn-controller."
+                    f"{name} (process {process['pid']}) in {process['unit']} uses port {port[1]}, "
+                    "which the databases need. Let its clients connect to them, and stop it."
                 )
+                return
 
 
-def _central(rows: Mapping[str, Row]) -> Row:
+def _obstacles(name: str, process: Row) -> Iterator[str]:
+    """Name why one daemon cannot move to another unit."""
+    if not process["unit"]:
+        yield (
+            f"{name} (process {process['pid']}) was not started by a systemd unit, so it could start again. "
+            "Write a unit for it, and restart it there."
+        )
+    if process["database"] and not process["file"]:
+        yield (
+            f"the database {name} is in a container without a volume, and would be lost when it stops. "
+            "Move it to a volume."
+        )
+    if name in _RAFT and process["address"] and not process["address"].endswith(f":{_RAFT[name]}"):
+        yield (
+            f"the Raft address of {name} is {process['address']}, but its port must be {_RAFT[name]}. Change it first."
+        )
+
+
+def _templates(hosts: Mapping[str, Row]) -> Iterator[str]:
+    """Name the values of host variables that Ansible could read as a template."""
+    for host, variables in hosts.items():
+        for name, value in variables.items():
+            texts = value if isinstance(value, list) else [value]
+            for text in texts:
+                if not _PLAIN.fullmatch(text):
+                    yield (
+                        f"{host}: {name} would be {text!r}, which an inventory cannot have. "
+                        "Correct the address or the settings of ovn-controller."
+                    )
+
+
+def _central(daemons: Mapping[str, Row]) -> Row:
     """Return the variables of a central host."""
-    address = next((row["address"] for name, row in rows.items() if name in _RAFT and row["address"]), None)
-    return {"ovn_address": split_remote(address)[0]} if address else {}
+    for name, process in daemons.items():
+        if name in _RAFT and process["address"]:
+            return {"ovn_address": split_remote(process["address"])[0]}
+    return {}
 
 
 def _chassis(keys: Mapping[str, str]) -> Row:
@@ -150,29 +177,34 @@ def _chassis(keys: Mapping[str, str]) -> Row:
     }
 
 
-def _moves(rows: Mapping[str, Row], targets: Mapping[str, Row], record: Row) -> Row:
-    """Return what moves to other units: databases, ovn-northd, and the environment of replace-switch.sh; and a record
-    of where it was.
+def _moves(daemons: Mapping[str, Row], targets: Mapping[str, Row], record: Row) -> Row:
+    """Return what moves to other units: databases, ovn-northd, and the environment of replace-switch.sh.
+
+    The key `record` tells where the daemons were. An earlier `record` takes precedence.
     """
-    moving = {
-        name: {**row, "to": targets[name]}
-        for name, row in rows.items()
-        if name in targets and row["unit"] != targets[name]["unit"]
-    }
-    northd = moving.get("ovn-northd")
-    was = {
-        name: {"unit": row["unit"], "file": row["file"], "run": posixpath.dirname(row["control"] or "")}
-        for name, row in moving.items()
-    }
+    moving = {}
+    origins = {}
+    for name, process in daemons.items():
+        if name in targets and process["unit"] != targets[name]["unit"]:
+            moving[name] = {**process, "to": targets[name]}
+            run_directory = posixpath.dirname(process["control"] or "")
+            origins[name] = {"unit": process["unit"], "file": process["file"], "run": run_directory}
+    origins |= record
+
+    northd = {}
+    if "ovn-northd" in moving:
+        northd = {"from": moving["ovn-northd"]["unit"], "to": moving["ovn-northd"]["to"]["unit"]}
+    switch = {}
+    if moving.keys() >= set(_SWITCH):
+        switch = _replacement(moving["Open_vSwitch"], moving["ovs-vswitchd"], moving["ovn-controller"])
+    is_microovn = any(str(origin["unit"]).startswith("snap.microovn.") for origin in origins.values())
     return {
         "databases": [moving[name] for name in _RAFT if name in moving],
-        "northd": {"from": northd["unit"], "to": northd["to"]["unit"]} if northd else {},
-        "switch": _replacement(*(moving[name] for name in _SWITCH)) if moving.keys() >= set(_SWITCH) else {},
-        "moved": {name: row["to"]["unit"] for name, row in moving.items()},
-        "manager": _MANAGER
-        if any(str(row["unit"]).startswith("snap.microovn.") for row in {**was, **record}.values())
-        else "",
-        "record": json.dumps({**was, **record}),
+        "northd": northd,
+        "switch": switch,
+        "moved": {name: process["to"]["unit"] for name, process in moving.items()},
+        "manager": _MANAGER if is_microovn else "",
+        "record": json.dumps(origins),
     }
 
 
