@@ -51,13 +51,16 @@ class Process:
     """The process of ovn-controller."""
 
     def __init__(self, pid: int, user: int) -> None:
-        self.pid, self.user = pid, user
+        self.pid = pid
+        self.user = user
 
 
 def connected_controller(seconds: float) -> Process | None:
     """ovn-controller, if it is connected to the Southbound. One that was killed has left its socket behind."""
     directory = os.environ.get("OVN_RUNDIR") or "/var/run/ovn"
-    for name in os.listdir(directory) if os.path.isdir(directory) else ():
+    if not os.path.isdir(directory):
+        return None
+    for name in os.listdir(directory):
         if name.startswith("ovn-controller.") and name.endswith(".ctl"):
             with (
                 contextlib.suppress(OSError),
@@ -128,30 +131,26 @@ class Chassis:
         found = read_port(self._bindings, port)
         mac, ips = choose_addresses(found.entries, wanted)
         subnets = [with_gateway(ip, wanted, found) for ip in ips]
-        mtu = (
-            wanted.mtu
-            or found.mtu
-            or str(devices.largest_mtu(self.settings.get("ovn-encap-ip", "").replace(" ", "").split(",")))
-        )
+        mtu = wanted.mtu or found.mtu
+        if not mtu:
+            tunnel_ips = self.settings.get("ovn-encap-ip", "").replace(" ", "").split(",")
+            mtu = str(devices.largest_mtu(tunnel_ips))
         return Plan(port, mac or f"02:{os.urandom(5).hex(':')}", mtu, subnets, found)
 
     def _bindings(self, condition: Sequence[Value], *columns: str) -> list[Row]:
         """Read ports. Those of a whole switch are only read to find its routers, so this leaves out its workloads."""
-        return self.southbound.select(
-            "Port_Binding", [condition, *([["type", "!=", ""]] if condition[0] == "datapath" else [])], *columns
-        )
+        where = [condition]
+        if condition[0] == "datapath":
+            where.append(["type", "!=", ""])
+        return self.southbound.select("Port_Binding", where, *columns)
 
     def pool_ports(self, pool: str) -> list[str]:
         """The ports of a pool that only this chassis may bind."""
-        wheres = [
-            [includes("external_ids", {"pool": pool}), includes("options", {"requested-chassis": name})]
-            for name in self.names
-        ]
-        return [
-            row["logical_port"]
-            for where in wheres
-            for row in self.southbound.select("Port_Binding", where, "logical_port")
-        ]
+        ports = []
+        for name in self.names:
+            where = [includes("external_ids", {"pool": pool}), includes("options", {"requested-chassis": name})]
+            ports += [row["logical_port"] for row in self.southbound.select("Port_Binding", where, "logical_port")]
+        return ports
 
     def is_in_pool(self, port: str, pool: str) -> bool:
         """Whether a port is still in its pool, in a state of the Southbound in which a chassis has the port.

@@ -215,7 +215,8 @@ def add(conf: Row, args: Mapping[str, str]) -> Row:
         )
     if passes(conf):
         return dict(conf["prevResult"])
-    netns, name = variable("CNI_NETNS"), conf.get("interface") or variable("CNI_IFNAME")
+    netns = variable("CNI_NETNS")
+    name = conf.get("interface") or variable("CNI_IFNAME")
     if not os.path.exists(netns):
         raise Refused(NO_CONTAINER, f"the network namespace {netns} of the container does not exist")
     pool = wishes(conf).get("pool") if "K8S_POD_NAME" in args and not conf.get("cluster") else None
@@ -226,6 +227,11 @@ def add(conf: Row, args: Mapping[str, str]) -> Row:
             wanted = own_port(host, args) if conf.get("cluster") else port_of(conf, args)
             with attachments.reserved(host, wanted, owner(conf, args)) as port:
                 made = connect(conf, port, netns, name)
+    return add_result(conf, made, netns, name)
+
+
+def add_result(conf: Row, made: Connected, netns: str, name: str) -> Row:
+    """Return the reply to ADD, in the format of the configuration's version."""
     interfaces = [
         {"name": attachments.device_of(made.plan.port)},
         {"name": name, "mac": made.plan.mac, "sandbox": netns},
@@ -235,9 +241,12 @@ def add(conf: Row, args: Mapping[str, str]) -> Row:
         return {**conf["prevResult"], "interfaces": [*(conf["prevResult"].get("interfaces") or []), *interfaces]}
     ips = []
     for subnet in made.plan.subnets:
-        gateway = {"gateway": subnet["gateway"]} if subnet["gateway"] else {}
-        version = {"version": "6" if ":" in subnet["ipnet"] else "4"} if conf["cniVersion"].startswith("0.") else {}
-        ips.append({"address": subnet["ipnet"], "interface": 1, **gateway, **version})
+        ip = {"address": subnet["ipnet"], "interface": 1}
+        if subnet["gateway"]:
+            ip["gateway"] = subnet["gateway"]
+        if conf["cniVersion"].startswith("0."):
+            ip["version"] = "6" if ":" in subnet["ipnet"] else "4"
+        ips.append(ip)
     routes = [{"dst": route["destination"], "gw": route["gateway"]} for route in made.routes]
     dns = {key: value for key, value in (("nameservers", made.plan.dns), ("search", made.plan.domains)) if value}
     return {
@@ -262,16 +271,14 @@ def check(conf: Row, _args: Mapping[str, str]) -> None:
     rows = attachments.interfaces(container())
     if not rows or not devices.exists(rows[0]["name"]) or rows[0]["external_ids"].get("ovn-installed") != "true":
         raise Refused(CHANGED, "the interface of the container is not connected to its switch port")
-    inside, name = ["nsenter", f"--net={variable('CNI_NETNS')}", "ip"], conf.get("interface") or variable("CNI_IFNAME")
-    found = " ".join(
-        devices.run(*inside, *what, "show", "dev", name) for what in (["address"], ["-4", "route"], ["-6", "route"])
-    )
-    found = f" {' '.join(found.split())} "
-    missing = [
-        setting
-        for setting in rows[0]["external_ids"]["cni_settings"].split(", ")
-        if setting and f" {setting} " not in found
-    ]
+    ip = ["nsenter", f"--net={variable('CNI_NETNS')}", "ip"]
+    name = conf.get("interface") or variable("CNI_IFNAME")
+    words = []
+    for what in (["address"], ["-4", "route"], ["-6", "route"]):
+        words += devices.run(*ip, *what, "show", "dev", name).split()
+    shown = f" {' '.join(words)} "
+    recorded = rows[0]["external_ids"]["cni_settings"].split(", ")
+    missing = [setting for setting in recorded if setting and f" {setting} " not in shown]
     if missing:
         raise Refused(CHANGED, f"the interface {name} of the container lacks {', '.join(missing)}")
 

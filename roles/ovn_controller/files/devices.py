@@ -134,10 +134,9 @@ def move(peer: str, netns: str, name: str, subnets: Sequence[Row], routes: Seque
     """Move a device into the network namespace of a workload, and configure it there."""
     run("ip", "link", "set", peer, "netns", netns, "name", name)
     commands = [["link", "set", "lo", "up"], ["link", "set", "dev", name, "up"]]
-    commands += [
-        ["address", "add", subnet["ipnet"], "dev", name, *(["nodad"] if ":" in subnet["ipnet"] else [])]
-        for subnet in subnets
-    ]
+    for subnet in subnets:
+        flags = ["nodad"] if ":" in subnet["ipnet"] else []
+        commands.append(["address", "add", subnet["ipnet"], "dev", name, *flags])
     for route in routes:
         metric = ["metric", str(route["metric"])] if route.get("metric") else []
         # a workload that has several networks can have several default routes, of which the first is used

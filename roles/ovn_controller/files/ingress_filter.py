@@ -38,19 +38,16 @@ def workload_devices() -> Devices:
         if not bridges:
             return set()
         ports = uuids(bridges[0]["ports"])
-        held = {
-            uuid
-            for row in switch.select("Port", [], "_uuid", "interfaces")
-            if row["_uuid"] in ports
-            for uuid in uuids(row["interfaces"])
-        }
+        on_bridge = set()
+        for row in switch.select("Port", [], "_uuid", "interfaces"):
+            if row["_uuid"] in ports:
+                on_bridge |= uuids(row["interfaces"])
         rows = switch.select("Interface", [], "_uuid", "name", "type", "external_ids")
-    own = {
-        row["name"]
-        for row in rows
-        if row["_uuid"] in held and row["type"] in ("", "system") and "iface-id" in row["external_ids"]
-    }
-    return {(index, name) for index, name in socket.if_nameindex() if name in own}
+    names = set()
+    for row in rows:
+        if row["_uuid"] in on_bridge and row["type"] in ("", "system") and "iface-id" in row["external_ids"]:
+            names.add(row["name"])
+    return {(index, name) for index, name in socket.if_nameindex() if name in names}
 
 
 def uuids(value: str | list[list[str]]) -> set[str]:
@@ -89,15 +86,14 @@ def watch() -> None:
 
 def clean() -> None:
     """Remove the filter from all other devices. The kernel datapath would not get their packets."""
-    filtered = {
-        row["dev"]
-        for row in json.loads(devices.run("tc", "-json", "qdisc", "show"))
-        if row["kind"] in ("clsact", "ingress")
-    }
+    qdiscs = json.loads(devices.run("tc", "-json", "qdisc", "show"))
+    filtered = {qdisc["dev"] for qdisc in qdiscs if qdisc["kind"] in ("clsact", "ingress")}
     with open_vswitch() as switch:
         # ovn-controller may not have changed the bridge yet
-        leaves = settings_of(switch).get("ovn-bridge-datapath-type") == "system"
-    for name in filtered - {name for _index, name in (() if leaves else workload_devices())}:
+        wants_kernel_datapath = settings_of(switch).get("ovn-bridge-datapath-type") == "system"
+    if not wants_kernel_datapath:
+        filtered -= {name for _index, name in workload_devices()}
+    for name in filtered:
         with contextlib.suppress(Problem):  # it only has filters of others
             devices.run("tc", "filter", "delete", "dev", name, "ingress", "pref", str(devices.FILTER), "bpf")
 

@@ -71,27 +71,30 @@ def is_leaving(machine: str) -> bool:
 
 
 def apply() -> bool:
-    """Bind the ports of running machines, release those of leaving ones, and return whether a machine still waits for
-    its port.
-    """
-    found = [*interfaces()]
-    running = run(*VIRSH, "list", "--uuid", "--state-running").split() if found else []
-    wanted = {one.row: one.port for one in found if not one.is_bound and one.machine in running}
-    # The ingress filter needs some iface-id.
-    wanted.update(
-        {
-            one.row: one.machine
-            for one in found
-            if one.is_bound and one.machine not in running and is_leaving(one.machine)
-        }
-    )
-    commands = [
-        ("--", "--if-exists", "set", "Interface", row, f"external_ids:iface-id={json.dumps(name)}")
-        for row, name in wanted.items()
-    ]
-    if commands:
-        run(*VSCTL, "--no-wait", *(word for command in commands for word in command))
-    return any(not one.is_bound and one.machine not in running for one in found)
+    """Bind the ports of running machines, and release those of leaving ones. Return whether a machine still waits."""
+    present = list(interfaces())
+    if not present:
+        return False
+    running = run(*VIRSH, "list", "--uuid", "--state-running").split()
+    bindings = []
+    releases = []
+    is_waiting = False
+    for interface in present:
+        if interface.machine in running:
+            if not interface.is_bound:
+                bindings += set_iface_id(interface, interface.port)
+        elif not interface.is_bound:
+            is_waiting = True
+        elif is_leaving(interface.machine):
+            releases += set_iface_id(interface, interface.machine)  # the ingress filter needs some iface-id
+    if bindings or releases:
+        run(*VSCTL, "--no-wait", *bindings, *releases)
+    return is_waiting
+
+
+def set_iface_id(interface: Interface, name: str) -> list[str]:
+    """Return a command of ovs-vsctl."""
+    return ["--", "--if-exists", "set", "Interface", interface.row, f"external_ids:iface-id={json.dumps(name)}"]
 
 
 def watch() -> None:
@@ -101,7 +104,8 @@ def watch() -> None:
         for command in EVENTS:
             process = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL))
             stack.callback(process.kill)
-            sources += [process.stdout.fileno()] if process.stdout else []
+            if process.stdout:
+                sources.append(process.stdout.fileno())
         while True:
             ready = select.select(sources, [], [], AGAIN if apply() else None)[0]
             if not all(os.read(source, 1 << 20) for source in ready):

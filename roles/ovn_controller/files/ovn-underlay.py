@@ -38,28 +38,45 @@ def exists(device):
 
 def read(device):
     """The global addresses of a device, and the routes through it that the kernel does not derive from them."""
-    links = ip("address", "show", "dev", device, "scope", "global")
-    shown = [a for link in links for a in link.get("addr_info", []) if a]  # ip prints {} for filtered entries
-    leased = [a["local"] for a in shown if a.get("dynamic") and a["family"] == "inet"]
-    if leased:
-        sys.exit(f"ovn-underlay: {device} has {leased[0]} from a DHCP server; an underlay needs a static address")
+    return {"addresses": static_addresses(device), "routes": static_routes(device)}
+
+
+def static_addresses(device):
+    """The global addresses of a device, without those from router advertisements."""
+    addresses = []
+    for link in ip("address", "show", "dev", device, "scope", "global"):
+        for entry in filter(None, link.get("addr_info", [])):  # ip prints {} for filtered entries
+            if not entry.get("dynamic"):
+                addresses.append(f"{entry['local']}/{entry['prefixlen']}")
+            elif entry["family"] == "inet":
+                sys.exit(
+                    f"ovn-underlay: {device} has {entry['local']} from a DHCP server; "
+                    "an underlay needs a static address"
+                )
+    return addresses
+
+
+def static_routes(device):
+    """The routes through a device that come neither from its addresses nor from router advertisements."""
     routes = []
     for family in ("-4", "-6"):
         for route in ip(family, "route", "show", "dev", device):
-            if route.get("protocol") not in ("kernel", "ra") and not route["dst"].startswith("fe80:"):
-                route["dst"] = {"default-6": "::/0"}.get(route["dst"] + family, route["dst"])
-                routes.append({key: route[key] for key in WORDS if key in route})
-    addresses = [f"{a['local']}/{a['prefixlen']}" for a in shown if not a.get("dynamic")]
-    return {"addresses": addresses, "routes": routes}
+            if route.get("protocol") in ("kernel", "ra") or route["dst"].startswith("fe80:"):
+                continue
+            if family == "-6" and route["dst"] == "default":
+                route["dst"] = "::/0"
+            routes.append({key: route[key] for key in WORDS if key in route})
+    return routes
 
 
 def move(content, source, target):
     """Move addresses and routes from one device, which may no longer exist, to another."""
     lines = [f"link set dev {target} up"]
-    there = read(source)["addresses"] if exists(source) else []
+    at_source = read(source)["addresses"] if exists(source) else []
     for address in content["addresses"]:
         # duplicate address detection would reject an IPv6 address that both devices have
-        lines += [f"address delete {address} dev {source}"] if address in there else []
+        if address in at_source:
+            lines.append(f"address delete {address} dev {source}")
         lines.append(f"address replace {address} dev {target}{' nodad' if ':' in address else ''}")
     for route in content["routes"]:
         words = [f"{word} {route[key]}" for key, word in WORDS.items() if key in route]

@@ -50,9 +50,12 @@ class Table:
         """Return a chain, and the index of the rule before which the uplinks are accepted: the first of those that make
         up the default.
         """
-        rules, default = self._chains[chain], self.default(chain)
+        rules = self._chains[chain]
+        default = self.default(chain)
         end = len(rules) if default is None else default + 1
-        for index in (index for index in reversed(range(end)) if rules[index] != MARK):
+        for index in reversed(range(end)):
+            if rules[index] == MARK:
+                continue
             target = _target(rules[index])
             if target and self._has_default(target):
                 inner, at = self.place(target)
@@ -67,11 +70,13 @@ class Table:
         return chain, end
 
     def _jumps_to(self, chain: str) -> int:
-        return sum(
-            chain in re.findall(r"(?:-[jg]|jump|goto) ([^\s,]+)", rule)
-            for rules in self._chains.values()
-            for rule in rules
-        )
+        """Return how many rules lead to a chain."""
+        count = 0
+        for rules in self._chains.values():
+            for rule in rules:
+                if chain in re.findall(r"(?:-[jg]|jump|goto) ([^\s,]+)", rule):
+                    count += 1
+        return count
 
     def _drops_all(self, rule: str) -> bool:
         target = _target(rule)
@@ -87,16 +92,22 @@ class Table:
         if self._is_final(chain):
             return True
         rules = [rule for rule in self._chains.get(chain, []) if rule != MARK]
-        return (
-            bool(rules)
-            and not self._returns(rules)
-            and bool(POLITE.match(rules[-1]) or self._has_default(_target(rules[-1]) or ""))
-        )
+        if not rules or self._returns(rules):
+            return False
+        return bool(POLITE.match(rules[-1])) or self._has_default(_target(rules[-1]) or "")
 
     def _returns(self, rules: list[str]) -> bool:
-        return not all(goto and self._is_final(goto) for rule in rules for goto in RETURNS.findall(rule))
+        """Return whether one of the rules returns, itself or by a goto to a chain that is not final."""
+        for rule in rules:
+            for goto in RETURNS.findall(rule):
+                if not goto or not self._is_final(goto):
+                    return True
+        return False
 
 
 def _target(rule: str) -> str | None:
-    found = FOR_ALL.match(rule)
-    return found[1] or found[2] if found else None
+    """Return the chain to which a rule leads all new connections."""
+    match = FOR_ALL.match(rule)
+    if not match:
+        return None
+    return match[1] or match[2]

@@ -16,11 +16,12 @@ import struct
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from uplink_steps import Row, read_links, recall, remember
+from uplink_steps import Row, read_links, recall, remember, through_host
 
 NETLINK_NETFILTER, ERROR, DONE = 12, 2, 3
 GET, DELETE, REQUEST, ACKNOWLEDGE, DUMP = 0x101, 0x102, 0x1, 0x4, 0x300
 ORIGINAL, REPLY, ZONE, NESTED = 1, 2, 18, 0x8000  # attributes of a connection
+ADDRESSES, TRANSPORT = 1, 2  # attributes of a direction
 
 
 class Direction(NamedTuple):
@@ -33,46 +34,55 @@ class Direction(NamedTuple):
     port: int
 
 
-def forget_stale(uplinks: list[Row]) -> None:
-    """Delete the UDP flows of forwarded ports that lead elsewhere, and the connections that leave without
-    masquerading.
-    """
-    hosts = [uplink["host"] for uplink in uplinks if "host" in uplink]
-    subnets = [ipaddress.ip_interface(address).network for host in hosts for address in host["addresses"]]
-    forwards = {
-        (":" in one["to"], one["port"]): (one["to"], one["to_port"])
-        for host in hosts
-        for one in host["forward"]
-        if one["protocol"] == "udp"
-    }
-    ports = {*forwards, *map(tuple, recall("udp", []))}
-    local = {
-        one["local"]
-        for link in read_links().values()
-        for one in link["addr_info"]
-        if "local" in one and one["scope"] != "host"
-    }
+class _Translations:
+    """The translations that the NAT rules make now."""
 
-    def is_stale(request: Direction, reply: Direction) -> bool:
-        if request.destination in local:
+    def __init__(self, uplinks: list[Row]) -> None:
+        self._subnets = []
+        # The address and port of the workload, by whether it has IPv6 and by the port of the host.
+        self.udp_forwards = {}
+        for uplink in through_host(uplinks):
+            for address in uplink["host"]["addresses"]:
+                self._subnets.append(ipaddress.ip_interface(address).network)
+            for forward in uplink["host"]["forward"]:
+                if forward["protocol"] == "udp":
+                    self.udp_forwards[":" in forward["to"], forward["port"]] = (forward["to"], forward["to_port"])
+        self._udp_ports = {*self.udp_forwards, *map(tuple, recall("udp", []))}  # also those that were forwarded
+        self._local = set()
+        for link in read_links().values():
+            for entry in link["addr_info"]:
+                if "local" in entry and entry["scope"] != "host":
+                    self._local.add(entry["local"])
+
+    def is_stale(self, request: Direction, reply: Direction) -> bool:
+        """Return whether the rules would translate a connection otherwise."""
+        if request.destination in self._local:
             port = (":" in request.destination, request.port)
-            wanted = forwards.get(port, (request.destination, request.port))
-            return (
-                request.protocol == socket.IPPROTO_UDP and port in ports and (reply.source, reply.source_port) != wanted
-            )
-        return (
-            reply.destination == request.source
-            and request.source not in local
-            and any(ipaddress.ip_address(request.source) in one for one in subnets)
-        )
+            if request.protocol != socket.IPPROTO_UDP or port not in self._udp_ports:
+                return False
+            wanted = self.udp_forwards.get(port, (request.destination, request.port))
+            return (reply.source, reply.source_port) != wanted
+        is_masqueraded = reply.destination != request.source
+        if is_masqueraded or request.source in self._local:
+            return False
+        return any(ipaddress.ip_address(request.source) in subnet for subnet in self._subnets)
 
-    found = ((message[0], _attributes(message[4:])) for message in _ask(GET, DUMP, bytes(4)))
-    own = ((family, one) for family, one in found if ZONE not in one)  # those in a zone are OVN's
-    for family, original in [
-        (family, one[ORIGINAL]) for family, one in own if is_stale(_direction(one[ORIGINAL]), _direction(one[REPLY]))
-    ]:
-        list(_ask(DELETE, ACKNOWLEDGE, struct.pack("BxxxHH", family, 4 + len(original), NESTED | ORIGINAL) + original))
-    remember("udp", list(forwards))
+
+def forget_stale(uplinks: list[Row]) -> None:
+    """Delete the UDP flows of forwarded ports that lead elsewhere, and connections that leave without masquerading."""
+    translations = _Translations(uplinks)
+    deletions = []
+    for message in _ask(GET, DUMP, bytes(4)):
+        family = message[0]
+        connection = _attributes(message[4:])
+        if ZONE in connection:  # it is OVN's
+            continue
+        original = connection[ORIGINAL]
+        if translations.is_stale(_direction(original), _direction(connection[REPLY])):
+            deletions.append(struct.pack("BxxxHH", family, 4 + len(original), NESTED | ORIGINAL) + original)
+    for deletion in deletions:
+        list(_ask(DELETE, ACKNOWLEDGE, deletion))
+    remember("udp", list(translations.udp_forwards))
 
 
 def _ask(kind: int, flags: int, body: bytes) -> Iterator[bytes]:
@@ -94,14 +104,18 @@ def _ask(kind: int, flags: int, body: bytes) -> Iterator[bytes]:
 
 
 def _attributes(data: bytes) -> dict[int, bytes]:
-    found = {}
+    attributes = {}
     while data:
         length, kind = struct.unpack_from("HH", data)
-        found[kind & ~NESTED], data = data[4:length], data[length + -length % 4 :]
-    return found
+        attributes[kind & ~NESTED] = data[4:length]
+        data = data[length + -length % 4 :]
+    return attributes
 
 
 def _direction(data: bytes) -> Direction:
-    addresses, transport = (_attributes(_attributes(data)[key]) for key in (1, 2))
+    parts = _attributes(data)
+    addresses = _attributes(parts[ADDRESSES])
     source, destination = (str(ipaddress.ip_address(addresses[key])) for key in sorted(addresses))
-    return Direction(source, destination, *(int.from_bytes(transport.get(key, b""), "big") for key in (1, 2, 3)))
+    transport = _attributes(parts[TRANSPORT])
+    protocol, source_port, port = (int.from_bytes(transport.get(key, b""), "big") for key in (1, 2, 3))
+    return Direction(source, destination, protocol, source_port, port)

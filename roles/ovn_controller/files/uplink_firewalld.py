@@ -17,7 +17,7 @@ from functools import partial
 from typing import Any
 
 from uplink_firewalls import filtered
-from uplink_steps import Problem, Row, Step, Steps, recall, remember, run
+from uplink_steps import Problem, Row, Step, Steps, recall, remember, run, through_host
 
 ZONE = "trusted"  # the table of `uplink_rules` restricts what arrives
 POLICY = "ovn-uplinks"  # for the administrator to create, since firewalld stores policies only in its files
@@ -33,12 +33,11 @@ def firewalld(uplinks: list[Row]) -> Steps:
         return
     if default is None:
         return
-    routed, bridged = (
-        {one["device"]: one for one in uplinks if "host" in one},
-        {one["linux_bridge"]: one for one in filtered(uplinks)},
-    )
-    for name in (name for name in recall("zoned", []) if name not in {**routed, **bridged}):
-        yield Step(f"{name} is still in a firewalld zone", partial(_unbind, name), harmless=True)
+    routed = {uplink["device"]: uplink for uplink in through_host(uplinks)}
+    bridged = {uplink["linux_bridge"]: uplink for uplink in filtered(uplinks)}
+    for name in recall("zoned", []):
+        if name not in routed and name not in bridged:
+            yield Step(f"{name} is still in a firewalld zone", partial(_unbind, name), harmless=True)
     for uplink in routed.values():
         yield from _routed(uplink, default)
     for uplink in bridged.values():
@@ -47,39 +46,43 @@ def firewalld(uplinks: list[Row]) -> Steps:
 
 def _routed(uplink: Row, default: str) -> Steps:
     device = uplink["device"]
-    own = _call(".zone", "getZoneOfInterface", device)
-    if not own:  # another zone is the choice of the administrator
+    device_zone = _call(".zone", "getZoneOfInterface", device)
+    if not device_zone:  # another zone is the choice of the administrator
         yield Step(f"{device} is in no firewalld zone", partial(_bind, ZONE, device), uplink["network"])
     active = _call(".zone", "getActiveZones")
     subnets = [ipaddress.ip_interface(address).network for address in uplink["host"]["addresses"]]
     for subnet in subnets:
-        by_source = [
-            name
-            for name, members in active.items()
-            if any(_covers(source, str(subnet)) for source in members["sources"])
-        ]
-        zones = {name: _settings(name) for name in {*by_source, own or ZONE}}
-        # the order of firewalld
-        zone = min((has.get("ingress_priority", 0), name not in by_source, name) for name, has in zones.items())[-1]
-        if zones[zone].get("target") != "ACCEPT" and not _may_leave(
-            zone, zones[zone], _ways_out(device, subnet.version), default
-        ):
-            rules = [f"--add-rich-rule='rule family=ipv{one.version} source address={one} accept'" for one in subnets]
-            options = [
-                f"--policy={POLICY} {option}"
-                for option in (f"--add-ingress-zone={zone}", "--add-egress-zone=ANY", " ".join(rules))
-            ]
-            remedy = (
-                "Run: "
-                + "".join(f"firewall-cmd --permanent {option}; " for option in (f"--new-policy={POLICY}", *options))
-                + "firewall-cmd --reload"
-            )
-            yield Step(
-                f"{subnet} belongs to the firewalld zone {zone}, which does not forward its packets",
-                None,
-                uplink["network"],
-                remedy,
-            )
+        zone, settings = _deciding_zone(str(subnet), device_zone or ZONE, active)
+        if settings.get("target") == "ACCEPT" or _may_leave(zone, settings, _ways_out(device, subnet.version), default):
+            continue
+        text = f"{subnet} belongs to the firewalld zone {zone}, which does not forward its packets"
+        yield Step(text, None, uplink["network"], f"Run: {_policy_commands(zone, subnets)}")
+
+
+def _deciding_zone(subnet: str, device_zone: str, active: Row) -> tuple[str, Row]:
+    """Return the zone that gets the packets of a subnet, and its settings."""
+    by_source = set()
+    for name, members in active.items():
+        if any(_covers(source, subnet) for source in members["sources"]):
+            by_source.add(name)
+    zones = {name: _settings(name) for name in {*by_source, device_zone}}
+    # the order of firewalld
+    zone = min(zones, key=lambda name: (zones[name].get("ingress_priority", 0), name not in by_source, name))
+    return zone, zones[zone]
+
+
+def _policy_commands(zone: str, subnets: list[ipaddress.IPv4Network | ipaddress.IPv6Network]) -> str:
+    """Return the commands that create a policy which lets the subnets leave a zone."""
+    rules = [f"--add-rich-rule='rule family=ipv{subnet.version} source address={subnet} accept'" for subnet in subnets]
+    change = f"firewall-cmd --permanent --policy={POLICY}"
+    commands = [
+        f"firewall-cmd --permanent --new-policy={POLICY}",
+        f"{change} --add-ingress-zone={zone}",
+        f"{change} --add-egress-zone=ANY",
+        f"{change} {' '.join(rules)}",
+        "firewall-cmd --reload",
+    ]
+    return "; ".join(commands)
 
 
 def _covers(source: str, subnet: str) -> bool:
@@ -94,26 +97,26 @@ def _ways_out(device: str, version: int) -> set[str]:
     return set(re.findall(r" dev (\S+)", run(*show, "default") or run(*show))) - {device}
 
 
-def _may_leave(zone: str, has: Row, interfaces: set[str], default: str) -> bool:
+def _may_leave(zone: str, settings: Row, interfaces: set[str], default: str) -> bool:
     """Return whether a zone itself, or a policy, leads to one of the interfaces."""
     bound = {_call(".zone", "getZoneOfInterface", name) for name in interfaces}
-    if has.get("forward") and zone in bound:
+    if settings.get("forward") and zone in bound:
         return True
-    policies, outer = _call(".policy", "getActivePolicies").values(), {name or default for name in bound}
-    return any(
-        {zone, "ANY"} & set(one["ingress_zones"]) and {*outer, "ANY"} & set(one["egress_zones"]) for one in policies
-    )
+    ingress = {zone, "ANY"}
+    egress = {name or default for name in bound} | {"ANY"}
+    policies = _call(".policy", "getActivePolicies").values()
+    return any(ingress & set(policy["ingress_zones"]) and egress & set(policy["egress_zones"]) for policy in policies)
 
 
 def _bridged(uplink: Row, default: str) -> Steps:
     name = uplink["linux_bridge"]
     zone = _call(".zone", "getZoneOfInterface", name)
-    has = _settings(zone or default)
-    if has.get("target") == "ACCEPT" or (zone and has.get("forward")):
+    settings = _settings(zone or default)
+    if settings.get("target") == "ACCEPT" or (zone and settings.get("forward")):
         return
     text = f"firewalld rejects the frames of {name}, which br_netfilter passes to it"
     # the zone applies already, and joins it with nothing else
-    if not zone and has.get("forward") and not _call(".zone", "getInterfaces", default):
+    if not zone and settings.get("forward") and not _call(".zone", "getInterfaces", default):
         yield Step(text, partial(_bind, "", name), uplink["network"])
     else:
         command = f"firewall-cmd --permanent --zone={zone or default}"
@@ -130,9 +133,11 @@ def _settings(zone: str) -> Row:
 
 
 def _call(interface: str, method: str, *texts: str) -> Any:
-    return json.loads(run(*FIREWALLD, BUS + interface, method, *(["s" * len(texts), *texts] if texts else [])))["data"][
-        0
-    ]
+    """Call a D-Bus method of firewalld whose arguments are all strings."""
+    command = [*FIREWALLD, BUS + interface, method]
+    if texts:
+        command += ["s" * len(texts), *texts]
+    return json.loads(run(*command))["data"][0]
 
 
 def _bind(zone: str, name: str) -> None:

@@ -16,19 +16,36 @@ import shutil
 from collections.abc import Iterable, Iterator
 
 from uplink_chains import Table
-from uplink_steps import MARK, PATH, Problem, Row, Step, Steps, later, read_links, run, sysctl
+from uplink_steps import (
+    MARK,
+    PATH,
+    Problem,
+    Row,
+    Step,
+    Steps,
+    has_version,
+    later,
+    read_links,
+    run,
+    sysctl,
+    through_host,
+)
 
 NFT_NAME = r"[\w./-]+"
+_MAY_ACCEPT = re.compile(r"(?!ct state).*\b(accept|jump|goto|vmap)\b")  # a rule of nftables, for new connections
+
+Rules = dict[str, str]  # of an nftables chain, by their handles; several can have the same text
 
 
 def _programs(version: int) -> Iterator[str]:
     """Yield the variants of iptables. The legacy one would load its kernel modules only by listing."""
-    name = "ip6tables" if version == 6 else "iptables"
-    yield from [program for program in (f"{name}-nft", name) if shutil.which(program, path=PATH)][:1]
-    with (
-        contextlib.suppress(FileNotFoundError),
-        open(f"/proc/net/{'ip6' if version == 6 else 'ip'}_tables_names", encoding="ascii") as tables,
-    ):
+    family = "ip6" if version == 6 else "ip"
+    name = f"{family}tables"
+    if shutil.which(f"{name}-nft", path=PATH):
+        yield f"{name}-nft"
+    elif shutil.which(name, path=PATH):
+        yield name
+    with contextlib.suppress(FileNotFoundError), open(f"/proc/net/{family}_tables_names", encoding="ascii") as tables:
         if "filter" in tables.read().split() and shutil.which(f"{name}-legacy", path=PATH):
             yield f"{name}-legacy"
 
@@ -45,39 +62,43 @@ def _tables(version: int) -> Iterator[tuple[str, list[str]]]:
 
 def docker_bridges() -> set[str]:
     """Return the bridges of Docker, which can have any name."""
-    rules = (rule for version in (4, 6) for _program, table in _tables(version) for rule in table)
-    return {found[1] for rule in rules if (found := re.fullmatch(r"-A \S+ -o (\S+) -j DOCKER", rule))}
+    bridges = set()
+    for version in (4, 6):
+        for _program, table in _tables(version):
+            for rule in table:
+                jump = re.fullmatch(r"-A \S+ -o (\S+) -j DOCKER", rule)
+                if jump:
+                    bridges.add(jump[1])
+    return bridges
 
 
 def _filters_bridge(link: Row, version: int) -> bool:
     """Return whether br_netfilter passes the frames of a Linux bridge to the firewalls."""
     name = "ip6tables" if version == 6 else "iptables"
-    everywhere = sysctl(f"bridge/bridge-nf-call-{name}")
-    return everywhere == "1" or bool(
-        everywhere and link.get("linkinfo", {}).get("info_data", {}).get(f"nf_call_{name}")
-    )
+    for_all_bridges = sysctl(f"bridge/bridge-nf-call-{name}")
+    if not for_all_bridges:  # br_netfilter is not loaded
+        return False
+    return for_all_bridges == "1" or bool(link.get("linkinfo", {}).get("info_data", {}).get(f"nf_call_{name}"))
 
 
 def filtered(uplinks: list[Row]) -> list[Row]:
-    """Return the uplinks into such a bridge."""
+    """Return the uplinks into a Linux bridge whose IPv4 frames pass the firewalls."""
     return [
-        one
-        for one in uplinks
-        if "linux_bridge" in one and _filters_bridge(read_links().get(one["linux_bridge"], {}), 4)
+        uplink
+        for uplink in uplinks
+        if "linux_bridge" in uplink and _filters_bridge(read_links().get(uplink["linux_bridge"], {}), 4)
     ]
 
 
 def _matches(uplink: Row, links: dict[str, Row], version: int) -> list[str]:
+    """Return the iptables matches for the packets of an uplink, in each direction."""
     device = uplink["device"]
     if "host" in uplink:
-        return (
-            [f"-i {device}", f"-o {device}"]
-            if any((":" in one) == (version == 6) for one in uplink["host"]["addresses"])
-            else []
-        )
-    # otherwise, physdev would load br_netfilter
-    bridged = _filters_bridge(links.get(uplink["linux_bridge"], {}), version)
-    return [f"-m physdev --physdev-{side} {device} --physdev-is-bridged" for side in ("in", "out")] if bridged else []
+        if has_version(uplink, version):
+            return [f"-i {device}", f"-o {device}"]
+    elif _filters_bridge(links.get(uplink["linux_bridge"], {}), version):  # otherwise, physdev would load br_netfilter
+        return [f"-m physdev --physdev-{side} {device} --physdev-is-bridged" for side in ("in", "out")]
+    return []
 
 
 def iptables(uplinks: list[Row]) -> Steps:
@@ -87,11 +108,10 @@ def iptables(uplinks: list[Row]) -> Steps:
     """
     links = read_links()
     for version in (4, 6):
-        wanted = {
-            f'{match} -m comment --comment "{MARK}" -j ACCEPT': one["network"]
-            for one in uplinks
-            for match in _matches(one, links, version)
-        }
+        wanted = {}
+        for uplink in uplinks:
+            for match in _matches(uplink, links, version):
+                wanted[f'{match} -m comment --comment "{MARK}" -j ACCEPT'] = uplink["network"]
         for program, table in _tables(version):
             yield from _chain(program, table, wanted)
 
@@ -102,36 +122,41 @@ def _after_others(rules: Iterable[str]) -> int:
 
 
 def _chain(program: str, listed: list[str], wanted: dict[str, str]) -> Steps:
-    """Keep the wanted rules directly before the default of FORWARD, and nowhere else."""
+    """Keep the wanted rules directly before the default of FORWARD, and nowhere else.
+
+    :param wanted: each rule without its chain, with the physical network that needs it.
+    """
     chains: dict[str, list[str]] = {"FORWARD": []}
-    for rule in (rule for rule in listed if rule.startswith("-A ")):
-        chains.setdefault(rule.split()[1], []).append(rule)
+    for rule in listed:
+        if rule.startswith("-A "):
+            chains.setdefault(rule.split()[1], []).append(rule)
     table = Table(chains)
     name, end = table.place("FORWARD")
-    drops = table.default("FORWARD") is not None or "-P FORWARD DROP" in listed
-    rules, needed = chains.pop(name), {f"-A {name} {rule}": network for rule, network in wanted.items() if drops}
-    start = _after_others(rules[:end])
+    rules = chains.pop(name)
+    start = _after_others(rules[:end])  # the rules of the uplinks belong in rules[start:end]
+    needed = {}
+    if table.default("FORWARD") is not None or "-P FORWARD DROP" in listed:
+        needed = {f"-A {name} {rule}": network for rule, network in wanted.items()}
 
-    def delete(some: list[str]) -> Steps:  # of equal rules, iptables deletes the first
-        return (
-            Step(
-                f"{program} has the rule {rule}", later(program, "--wait", "-D", *shlex.split(rule)[1:]), harmless=True
-            )
-            for rule in some
-            if MARK in rule
-        )
+    # Of equal rules, iptables deletes the first.
+    yield from _delete(program, rules[end:])
+    for rule, network in needed.items():
+        if rule not in rules[start:end]:
+            add = later(program, "--wait", "-I", name, str(end + 1), *shlex.split(rule)[2:])
+            text = f"the chain {name} of {program} does not end with a rule for the uplink"
+            yield Step(text, add, network, harmless=rule in rules[:start])
+    yield from _delete(program, rules[:start])
+    yield from _delete(program, [rule for rule in rules[start:end] if rule not in needed])
+    for other_rules in chains.values():
+        yield from _delete(program, other_rules)
 
-    yield from delete(rules[end:])
-    for rule in (rule for rule in needed if rule not in rules[start:end]):
-        add = later(program, "--wait", "-I", name, str(end + 1), *shlex.split(rule)[2:])
-        yield Step(
-            f"the chain {name} of {program} does not end with a rule for the uplink",
-            add,
-            needed[rule],
-            harmless=rule in rules[:start],
-        )
-    yield from delete([rule for index, rule in enumerate(rules[:end]) if index < start or rule not in needed])
-    yield from delete([rule for others in chains.values() for rule in others])
+
+def _delete(program: str, rules: list[str]) -> Steps:
+    """Delete the rules of the uplinks among these."""
+    for rule in rules:
+        if MARK in rule:
+            delete = later(program, "--wait", "-D", *shlex.split(rule)[1:])
+            yield Step(f"{program} has the rule {rule}", delete, harmless=True)
 
 
 def nftables(uplinks: list[Row]) -> Steps:
@@ -140,20 +165,19 @@ def nftables(uplinks: list[Row]) -> Steps:
     Its own rules come first.
     """
     try:
-        chains = [
-            item["chain"]
-            for item in json.loads(run("nft", "--json", "list", "chains"))["nftables"]
-            if item.get("chain", {}).get("hook") == "forward"
-        ]
+        items = json.loads(run("nft", "--json", "list", "chains"))["nftables"]
     except Problem:  # the host has no nft
         return
     tables: dict[tuple[str, str], dict[str, str]] = {}
-    for chain in (chain for chain in chains if chain["family"] in ("ip", "ip6", "inet", "bridge")):
-        place = [chain[key] for key in ("family", "table", "name")]
+    for item in items:
+        chain = item.get("chain", {})
+        if chain.get("hook") != "forward" or chain["family"] not in ("ip", "ip6", "inet", "bridge"):
+            continue
+        place = [chain["family"], chain["table"], chain["name"]]
         if not _is_served(*place) and all(re.fullmatch(NFT_NAME, word) for word in place):
             tables.setdefault((chain["family"], chain["table"]), {})[chain["name"]] = chain["policy"]
     for (family, name), policies in tables.items():
-        yield from _nft_table(uplinks, family, name, policies)
+        yield from _NftTable(family, name).steps(uplinks, policies)
 
 
 def _is_served(family: str, table: str, chain: str) -> bool:
@@ -166,92 +190,97 @@ def _is_served(family: str, table: str, chain: str) -> bool:
     return table.startswith("firewalld")
 
 
-def _nft_table(uplinks: list[Row], family: str, name: str, policies: dict[str, str]) -> Steps:
-    """Keep the rules directly before the default of each chain in `policies`, and nowhere else."""
-    wanted = {
-        f'{side} "{one["device"]}" accept comment "{MARK}"': one["network"]
-        for one in uplinks
-        if "host" in one
-        for side in ("iifname", "oifname")
-    }
-    flags, chains = _nft_list(family, name)
-    table, kept = Table({chain: rules.values() for chain, rules in chains.items()}), set()
-    for base in (
-        base
-        for base in policies
-        if base in chains and "dormant" not in flags and (policies[base] == "drop" or table.default(base) is not None)
-    ):
-        if not any(
-            re.match(r"(?!ct state).*\b(accept|jump|goto|vmap)\b", rule)
-            for rule in chains[base].values()
-            if MARK not in rule
-        ):
-            yield from _dropped_frames(uplinks, f"{family} {name} {base}", family == "bridge")
-        if "owner" in flags:
-            yield from _locked(
-                uplinks if family != "bridge" else [],
-                f"{family} {name}",
-                [rule for rules in chains.values() for rule in rules.values()],
-            )
-            continue
-        chain, end = table.place(base)
-        place, rules = (family, name, chain), list(chains[chain].items())
-        start = _after_others(rule for _handle, rule in rules[:end])
-        present = {rule: handle for handle, rule in rules[start:end]}
-        for rule, network in wanted.items() if family != "bridge" else ():
-            if rule in present:
-                kept.add(present[rule])
+class _NftTable:
+    """An nftables table of another program."""
+
+    def __init__(self, family: str, name: str) -> None:
+        self._family = family
+        self._name = name
+        listed = run("nft", "--handle", "--stateless", "--terse", "list", "table", family, name)
+        self._flags = "".join(re.findall(r"^\tflags (.*)$", listed, re.MULTILINE))
+        self._chains: dict[str, Rules] = {}
+        for chain, text in re.findall(rf"^\tchain ({NFT_NAME}) \{{(.*?)^\t\}}", listed, re.MULTILINE | re.DOTALL):
+            rules = re.findall(r"^\t\t(.*) # handle (\d+)$", text, re.MULTILINE)
+            self._chains[chain] = {handle: rule for rule, handle in rules}
+        self._table = Table({chain: rules.values() for chain, rules in self._chains.items()})
+        self._kept: set[str] = set()  # the handles of the uplinks' rules that are in the right place
+
+    def steps(self, uplinks: list[Row], policies: dict[str, str]) -> Steps:
+        """Keep the rules directly before the default of each chain in `policies`, and nowhere else."""
+        is_bridge = self._family == "bridge"
+        routed = [] if is_bridge else through_host(uplinks)
+        for base, policy in policies.items():
+            if not self._drops_by_default(base, policy):
                 continue
-            add = (
-                later("nft", "insert", "rule", *place, "handle", rules[end][0], rule)
-                if rules[end:]
-                else later("nft", "add", "rule", *place, rule)
-            )
-            yield Step(
-                f"the nftables chain {' '.join(place)} drops its packets",
-                add,
-                network,
-                harmless=rule in dict(rules[:start]).values(),
-            )
-    for chain, found in chains.items():
-        for handle in (handle for handle in found if MARK in found[handle] and handle not in kept):
-            delete = later("nft", "delete", "rule", family, name, chain, "handle", handle)
-            yield Step(f"the chain {family} {name} {chain} has the rule {found[handle]}", delete, harmless=True)
+            if not self._may_accept(base):
+                yield from _dropped_frames(uplinks, f"{self._family} {self._name} {base}", is_bridge)
+            if "owner" in self._flags:
+                yield from self._name_missing_rules(routed)
+            else:
+                yield from self._add_rules(base, routed)
+        yield from self._delete_other_rules()
 
+    def _drops_by_default(self, base: str, policy: str) -> bool:
+        if base not in self._chains or "dormant" in self._flags:
+            return False
+        return policy == "drop" or self._table.default(base) is not None
 
-def _locked(uplinks: list[Row], table: str, rules: list[str]) -> Steps:
-    """Name the uplinks through the host for which a table that only its program can change has no rule."""
-    for one in (one for one in uplinks if "host" in one and not any(f'"{one["device"]}"' in rule for rule in rules)):
+    def _may_accept(self, base: str) -> bool:
+        return any(_MAY_ACCEPT.match(rule) for rule in self._chains[base].values() if MARK not in rule)
+
+    def _add_rules(self, base: str, uplinks: list[Row]) -> Steps:
+        chain, end = self._table.place(base)
+        place = (self._family, self._name, chain)
+        handles = list(self._chains[chain])
+        rules = list(self._chains[chain].values())
+        start = _after_others(rules[:end])
+        present = dict(zip(rules[start:end], handles[start:end]))
+        for uplink in uplinks:
+            for side in ("iifname", "oifname"):
+                rule = f'{side} "{uplink["device"]}" accept comment "{MARK}"'
+                if rule in present:
+                    self._kept.add(present[rule])
+                    continue
+                if end < len(rules):
+                    add = later("nft", "insert", "rule", *place, "handle", handles[end], rule)
+                else:
+                    add = later("nft", "add", "rule", *place, rule)
+                text = f"the nftables chain {' '.join(place)} drops its packets"
+                yield Step(text, add, uplink["network"], harmless=rule in rules[:start])
+
+    def _delete_other_rules(self) -> Steps:
+        for chain, rules in self._chains.items():
+            place = (self._family, self._name, chain)
+            for handle, rule in rules.items():
+                if MARK in rule and handle not in self._kept:
+                    delete = later("nft", "delete", "rule", *place, "handle", handle)
+                    yield Step(f"the chain {' '.join(place)} has the rule {rule}", delete, harmless=True)
+
+    def _name_missing_rules(self, uplinks: list[Row]) -> Steps:
+        """Name the uplinks for which a table that only its program can change has no rule."""
+        rules: list[str] = []
+        for chain_rules in self._chains.values():
+            rules += chain_rules.values()
         text = (
-            f"the nftables table {table} drops forwarded packets by default, "
+            f"the nftables table {self._family} {self._name} drops forwarded packets by default, "
             "and only the program that owns it can add rules"
         )
-        yield Step(
-            text, None, one["network"], f"Configure that program to accept the packets from and to {one['device']}."
-        )
+        for uplink in uplinks:
+            device = uplink["device"]
+            if not any(f'"{device}"' in rule for rule in rules):
+                remedy = f"Configure that program to accept the packets from and to {device}."
+                yield Step(text, None, uplink["network"], remedy)
 
 
 def _dropped_frames(uplinks: list[Row], chain: str, is_bridge: bool) -> Steps:
     """Name the uplinks into a Linux bridge whose frames pass a chain that accepts nothing."""
-    for one in (one for one in uplinks if "linux_bridge" in one) if is_bridge else filtered(uplinks):
-        name, device = one["linux_bridge"], one["device"]
-        rules = (
-            f"iifname {device} accept; oifname {device} accept"
-            if is_bridge
-            else f"iifname {name} oifname {name} accept"
-        )
-        text = f"the nftables chain {chain} drops the frames of {name}" + (
-            "" if is_bridge else ", which br_netfilter passes to it"
-        )
-        yield Step(text, None, one["network"], f"Add this to the chain, and to its file: {rules}")
-
-
-def _nft_list(*table: str) -> tuple[str, dict[str, dict[str, str]]]:
-    """Return the flags of a table, and the rules of each chain by their handles. Several can have the same text."""
-    listed = run("nft", "--handle", "--stateless", "--terse", "list", "table", *table)
-    chains = re.findall(rf"^\tchain ({NFT_NAME}) \{{(.*?)^\t\}}", listed, re.MULTILINE | re.DOTALL)
-    flags = "".join(re.findall(r"^\tflags (.*)$", listed, re.MULTILINE))
-    return flags, {
-        name: {handle: rule for rule, handle in re.findall(r"^\t\t(.*) # handle (\d+)$", text, re.MULTILINE)}
-        for name, text in chains
-    }
+    affected = [uplink for uplink in uplinks if "linux_bridge" in uplink] if is_bridge else filtered(uplinks)
+    for uplink in affected:
+        bridge = uplink["linux_bridge"]
+        text = f"the nftables chain {chain} drops the frames of {bridge}"
+        if is_bridge:
+            rules = f"iifname {uplink['device']} accept; oifname {uplink['device']} accept"
+        else:
+            text += ", which br_netfilter passes to it"
+            rules = f"iifname {bridge} oifname {bridge} accept"
+        yield Step(text, None, uplink["network"], f"Add this to the chain, and to its file: {rules}")

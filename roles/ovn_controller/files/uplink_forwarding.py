@@ -14,32 +14,26 @@ import os
 import re
 from functools import partial
 
-from uplink_steps import Row, Step, Steps, read_links, recall, remember, run, set_sysctl, sysctl
+from uplink_steps import Row, Step, Steps, has_version, read_links, recall, remember, run, set_sysctl, sysctl
 
 ALL6 = "ipv6/conf/all/forwarding"
 
 
 def devices(uplinks: list[Row], version: int) -> list[str]:
     """Return the devices of the uplinks through the host that have an IP version."""
-    return [
-        one["device"]
-        for one in uplinks
-        if any((":" in address) == (version == 6) for address in one.get("host", {}).get("addresses", ()))
-    ]
+    return [uplink["device"] for uplink in uplinks if has_version(uplink, version)]
 
 
 def _needed4(uplinks: list[Row], links: dict[str, Row]) -> list[str]:
     """Return the interfaces that must forward IPv4: replies can arrive at each one with an address or a route."""
-    own = devices(uplinks, 4)
-    if not own:
+    names = set(devices(uplinks, 4))
+    if not names:
         return []
     routed = set(re.findall(r" dev (\S+)", run("ip", "-4", "route", "show", "table", "all")))
-    others = [
-        name
-        for name, link in links.items()
-        if name in routed or any(one["family"] == "inet" for one in link["addr_info"])
-    ]
-    return sorted({*own, *others} - {"lo"})
+    for name, link in links.items():
+        if name in routed or any(address["family"] == "inet" for address in link["addr_info"]):
+            names.add(name)
+    return sorted(names - {"lo"})
 
 
 def opened4(uplinks: list[Row], links: dict[str, Row]) -> list[str]:
@@ -55,9 +49,11 @@ def opened4(uplinks: list[Row], links: dict[str, Row]) -> list[str]:
 
 def opened6(uplinks: list[Row]) -> bool:
     """Return whether the host forwards IPv6 only for the uplinks, or is about to."""
-    return bool(devices(uplinks, 6)) and (
-        sysctl(ALL6) == "0" or (recall("ipv6", False) and sysctl("ipv6/conf/default/forwarding") == "0")
-    )
+    if not devices(uplinks, 6):
+        return False
+    if sysctl(ALL6) == "0":
+        return True
+    return bool(recall("ipv6", False)) and sysctl("ipv6/conf/default/forwarding") == "0"
 
 
 def start(uplinks: list[Row]) -> Steps:
@@ -73,8 +69,9 @@ def start(uplinks: list[Row]) -> Steps:
 def stop(uplinks: list[Row]) -> Steps:
     """Turn off what this service has turned on, and no longer needs."""
     needed = _needed4(uplinks, read_links())
-    for name in (name for name in recall("ipv4", []) if name not in needed):
-        yield Step(f"{name} still forwards IPv4", partial(_forward4, name, False), harmless=True)
+    for name in recall("ipv4", []):
+        if name not in needed:
+            yield Step(f"{name} still forwards IPv4", partial(_forward4, name, False), harmless=True)
     if recall("ipv6", False) and not devices(uplinks, 6):
         yield Step("the host still forwards IPv6", partial(_forward6, False), harmless=True)
 
@@ -90,25 +87,29 @@ def _forward4(name: str, on: bool) -> None:
 
 
 def _forward6(on: bool) -> None:
-    """Change only the switch for all interfaces.
-
-    The kernel copies it to each one, which would then drop the routes of router advertisements.
-    """
     if on:
         remember("ipv6", True)
     if on or sysctl("ipv6/conf/default/forwarding") == "0":
-        names = [name for name in os.listdir("/proc/sys/net/ipv6/conf") if name != "all"]
-        before = {
-            path: sysctl(path)
-            for key in ("forwarding", "accept_ra")
-            for path in (f"ipv6/conf/{name}/{key}" for name in names)
-        }
-        try:
-            for path in (path for path, value in before.items() if path.endswith("/accept_ra") and value == "1"):
-                set_sysctl(path, "2")
-            set_sysctl(ALL6, str(int(on)))
-        finally:
-            for path, value in before.items():
-                set_sysctl(path, value)
+        _set_all6(str(int(on)))
     if not on:
         remember("ipv6", False)
+
+
+def _set_all6(value: str) -> None:
+    """Change only the IPv6 switch for all interfaces.
+
+    The kernel copies it to each one, which would then drop the routes of router advertisements.
+    """
+    directories = [f"ipv6/conf/{name}" for name in os.listdir("/proc/sys/net/ipv6/conf") if name != "all"]
+    before = {}
+    for key in ("forwarding", "accept_ra"):
+        for directory in directories:
+            before[f"{directory}/{key}"] = sysctl(f"{directory}/{key}")
+    try:
+        for directory in directories:
+            if before[f"{directory}/accept_ra"] == "1":
+                set_sysctl(f"{directory}/accept_ra", "2")
+        set_sysctl(ALL6, value)
+    finally:
+        for path, earlier in before.items():
+            set_sysctl(path, earlier)

@@ -17,7 +17,7 @@ import socket
 import struct
 from functools import partial
 
-from uplink_steps import MARK, Problem, Row, Step, Steps, kind, later, read_links, run, set_sysctl, sysctl
+from uplink_steps import MARK, Problem, Row, Step, Steps, has_version, kind, later, read_links, run, set_sysctl, sysctl
 
 SIOCETHTOOL, ETHTOOL_STXCSUM = 0x8946, 0x17
 LINK_LOCAL = "fe80::fcff:ffff:feff:ffff/64"  # what the kernel derives from the MAC address of `device`
@@ -48,11 +48,17 @@ def alias(uplink: Row) -> str:
     return f"{MARK} {'host' if 'host' in uplink else 'bridge'} {uplink['datapath']} {uplink['port']}"
 
 
+def is_uplink(link: Row) -> bool:
+    """Return whether this service has created an interface."""
+    return bool(link.get("ifalias", "").startswith(MARK))
+
+
 def pairs(uplinks: list[Row]) -> Steps:
     """Remove the pairs that no uplink needs, and create the missing ones."""
-    links, wanted = read_links(), {uplink["device"]: alias(uplink) for uplink in uplinks}
+    links = read_links()
+    wanted = {uplink["device"]: alias(uplink) for uplink in uplinks}
     for name, link in links.items():
-        if link.get("ifalias", "").startswith(MARK) and link["ifalias"] != wanted.get(name):
+        if is_uplink(link) and link["ifalias"] != wanted.get(name):
             yield Step(
                 f"{name} is left from an earlier uplink", partial(delete, link, name not in wanted), harmless=True
             )
@@ -73,20 +79,8 @@ def create(uplink: Row) -> None:
     """Create a pair, which is still down."""
     device = uplink["device"]
     if read_links().get(device, {}).get("link") != uplink["port"]:  # or an interrupted run has created it
-        run(
-            "ip",
-            "link",
-            "add",
-            "name",
-            device,
-            "address",
-            uplink["mac"],
-            "type",
-            "veth",
-            "peer",
-            "name",
-            uplink["port"],
-        )
+        peer = ["peer", "name", uplink["port"]]
+        run("ip", "link", "add", "name", device, "address", uplink["mac"], "type", "veth", *peer)
     if uplink["datapath"] == "netdev":  # it neither computes checksums nor splits large segments
         off = array.array("B", struct.pack("II", ETHTOOL_STXCSUM, 0))
         with socket.socket() as any_socket:
@@ -96,8 +90,9 @@ def create(uplink: Row) -> None:
 
 
 def reopen(port: str) -> None:
-    """Make the userspace datapath use a new device: it keeps reading from a deleted one of the same name until the type
-    of the interface changes.
+    """Make the userspace datapath use a new device.
+
+    It keeps reading from a deleted one of the same name until the type of the interface changes.
     """
     for value in ("none", ""):
         with contextlib.suppress(Problem):  # Open vSwitch may be stopped
@@ -109,10 +104,20 @@ def connections(uplinks: list[Row]) -> Steps:
     links = read_links()
     for uplink in uplinks:
         if uplink["device"] in links and uplink["port"] in links:
-            steps = [*settings(uplink["port"], DEAF), *(routed if "host" in uplink else bridged)(uplink, links)]
-            down = [name for name in (uplink["device"], uplink["port"]) if "UP" not in links[name]["flags"]]
-            steps += [Step(f"{name} is down", later("ip", "link", "set", "dev", name, "up")) for name in down]
-            yield from (step._replace(network=uplink["network"]) for step in steps)
+            for step in connection(uplink, links):
+                yield step._replace(network=uplink["network"])
+
+
+def connection(uplink: Row, links: dict[str, Row]) -> Steps:
+    """Connect one pair, and set it up."""
+    yield from settings(uplink["port"], DEAF)
+    if "host" in uplink:
+        yield from routed(uplink, links)
+    else:
+        yield from bridged(uplink, links)
+    for name in (uplink["device"], uplink["port"]):
+        if "UP" not in links[name]["flags"]:
+            yield Step(f"{name} is down", later("ip", "link", "set", "dev", name, "up"))
 
 
 def settings(interface: str, wanted: dict[str, str]) -> Steps:
@@ -125,52 +130,65 @@ def settings(interface: str, wanted: dict[str, str]) -> Steps:
 
 def addresses(link: Row) -> list[str]:
     """Return the global addresses of an interface, with their prefix lengths."""
-    return [f"{one['local']}/{one['prefixlen']}" for one in link["addr_info"] if one["scope"] == "global"]
+    return [f"{entry['local']}/{entry['prefixlen']}" for entry in link["addr_info"] if entry["scope"] == "global"]
 
 
 def set_mtu(uplink: Row, links: dict[str, Row], wanted: int) -> Steps:
     """Set the MTU of both ends."""
     mtu = min(wanted, links[uplink["device"]].get("max_mtu", wanted))
-    for end in (end for end in (uplink["device"], uplink["port"]) if links[end]["mtu"] != mtu):
-        yield Step(
-            f"{end} does not have the MTU {mtu}", later("ip", "link", "set", "dev", end, "mtu", str(mtu)), harmless=True
-        )
+    for end in (uplink["device"], uplink["port"]):
+        if links[end]["mtu"] != mtu:
+            change = later("ip", "link", "set", "dev", end, "mtu", str(mtu))
+            yield Step(f"{end} does not have the MTU {mtu}", change, harmless=True)
 
 
 def routed(uplink: Row, links: dict[str, Row]) -> Steps:
     """Give the host its addresses in the network."""
-    device, wanted = uplink["device"], uplink["host"]["addresses"]
-    ipv6 = any(":" in address for address in wanted)
+    device = uplink["device"]
+    wanted = uplink["host"]["addresses"]
     present = addresses(links[device])
     # first, since disable_ipv6 removes addresses too
-    for address in (address for address in present if address not in wanted):
-        yield Step(
-            f"{device} has the address {address}",
-            later("ip", "address", "delete", address, "dev", device),
-            harmless=True,
-        )
-    yield from settings(device, {**ROUTER, "ipv6/conf/{}/disable_ipv6": "0" if ipv6 else "1"})
+    for address in present:
+        if address not in wanted:
+            remove = later("ip", "address", "delete", address, "dev", device)
+            yield Step(f"{device} has the address {address}", remove, harmless=True)
+    disable_ipv6 = "0" if has_version(uplink, 6) else "1"
+    yield from settings(device, {**ROUTER, "ipv6/conf/{}/disable_ipv6": disable_ipv6})
     # As large as the packets of workloads can be. The host then tells them what fits the way out.
-    others = [
-        link
-        for name, link in links.items()
-        if name != "lo" and addresses(link) and not link.get("ifalias", "").startswith(MARK)
-    ]
-    yield from set_mtu(uplink, links, max([1500, *(link["mtu"] for link in others)]))
-    for address in (address for address in wanted if address not in present):
-        yield Step(f"{device} lacks the address {address}", later("ip", "address", "replace", address, "dev", device))
-    if "LOWER_UP" not in links[device]["flags"]:
-        return
+    yield from set_mtu(uplink, links, largest_host_mtu(links))
+    for address in wanted:
+        if address not in present:
+            add = later("ip", "address", "replace", address, "dev", device)
+            yield Step(f"{device} lacks the address {address}", add)
+    if "LOWER_UP" in links[device]["flags"]:
+        yield from reachability(uplink, links[device])
+
+
+def largest_host_mtu(links: dict[str, Row]) -> int:
+    """Return the largest MTU of the host's other interfaces with an address, or at least 1500."""
+    mtu = 1500
+    for name, link in links.items():
+        if name != "lo" and addresses(link) and not is_uplink(link):
+            mtu = max(mtu, link["mtu"])
+    return mtu
+
+
+def reachability(uplink: Row, link: Row) -> Steps:
+    """Check the link-local address and the routes of `device`, once it has a carrier."""
+    device = uplink["device"]
     # without it, the host cannot ask for neighbors
-    if ipv6 and not any(one["local"].startswith("fe80:") for one in links[device]["addr_info"]):
+    if has_version(uplink, 6) and not any(entry["local"].startswith("fe80:") for entry in link["addr_info"]):
         yield Step(f"{device} lacks a link-local address", later("ip", "address", "replace", LINK_LOCAL, "dev", device))
-    for address in (address for address in wanted if address in present):
+    present = addresses(link)
+    for address in uplink["host"]["addresses"]:
+        if address not in present:
+            continue
         interface = ipaddress.ip_interface(address)
         yield from route(device, interface)
         # Routers may only fragment IPv4. The key is missing if a deploy has stopped between this program and its
         # configuration.
         if interface.version == 4 and "workload_mtu" in uplink:
-            yield from route_mtu(device, interface, min(uplink["workload_mtu"], links[device]["mtu"]))
+            yield from route_mtu(device, interface, min(uplink["workload_mtu"], link["mtu"]))
 
 
 def route_mtu(device: str, address: ipaddress.IPv4Interface | ipaddress.IPv6Interface, mtu: int) -> Steps:
@@ -188,87 +206,60 @@ def route_mtu(device: str, address: ipaddress.IPv4Interface | ipaddress.IPv6Inte
 
 
 def route(device: str, address: ipaddress.IPv4Interface | ipaddress.IPv6Interface) -> Steps:
-    """Find what leads the replies for the network elsewhere, such as the rules of a VPN client, or a later network of
-    Docker.
-    """
-    for row in json.loads(
-        run("ip", "-json", f"-{address.version}", "route", "show", "table", "all", "root", str(address.network)) or "[]"
-    ):
+    """Find what leads the replies for the network elsewhere, such as the rules of a VPN client or a Docker network."""
+    network = address.network
+    show = ("ip", "-json", f"-{address.version}", "route", "show", "table", "all", "root", str(network))
+    for row in json.loads(run(*show) or "[]"):
         # no rule could correct these
-        is_part = row["dst"] != str(address.network) and row.get("table", "main") in ("main", "local")
+        is_part = row["dst"] != str(network) and row.get("table", "main") in ("main", "local")
         if is_part and row.get("dev") != device:
             what = "address" if row.get("type") == "local" else "route"
             text = (
-                f"the {what} {row['dst']} of {row.get('dev', 'the host')} takes a part of {address.network}, "
+                f"the {what} {row['dst']} of {row.get('dev', 'the host')} takes a part of {network}, "
                 "so routers get no replies there"
             )
             yield Step(text, None, remedy=f"Remove that {what}, or use another subnet.")
             return
-    other, found = address.network[2 if address.ip == address.network[1] else 1], {}
+    neighbor = network[2] if address.ip == network[1] else network[1]
+    chosen = {}
     with contextlib.suppress(Problem):  # no route
-        (found,) = json.loads(run("ip", "-json", "route", "get", "fibmatch", str(other)))
-    if found.get("dev") == device:
+        (chosen,) = json.loads(run("ip", "-json", "route", "get", "fibmatch", str(neighbor)))
+    if chosen.get("dev") == device:
         return
-    if not run("ip", f"-{address.version}", "route", "show", "exact", str(address.network)).strip():
-        yield Step(
-            f"the route to {address.network} is missing",
-            later("ip", "route", "add", str(address.network), "dev", device, "src", str(address.ip)),
-        )
-        return
+    if run("ip", f"-{address.version}", "route", "show", "exact", str(network)).strip():
+        yield misrouted(device, network, chosen)
+    else:
+        add = later("ip", "route", "add", str(network), "dev", device, "src", str(address.ip))
+        yield Step(f"the route to {network} is missing", add)
+
+
+def misrouted(device: str, network: ipaddress.IPv4Network | ipaddress.IPv6Network, chosen: Row) -> Step:
+    """Describe that the kernel chooses another route to the network, or none."""
+    text = f"the host does not route {network} to {device}"
+    if not chosen:
+        return Step(text, None, remedy="Check: ip rule; ip route show table all")
+    text += f", but by {chosen['dst']} to {chosen.get('dev', 'several interfaces')}"
+    if chosen.get("table", "main") == "main":
+        return Step(text, None, remedy="Remove that route, or use another subnet.")
     # without a priority, later rules could come first
-    rule = f"ip -{address.version} rule add priority 10 to {address.network} lookup main"
-    remedy = (
-        f"Add this routing rule at each start of the host: {rule}"
-        if found.get("table", "main") != "main"
-        else "Remove that route, or use another subnet."
-    )
-    instead = f", but by {found['dst']} to {found.get('dev', 'several interfaces')}" if found else ""
-    yield Step(
-        f"the host does not route {address.network} to {device}{instead}",
-        None,
-        remedy=remedy if found else "Check: ip rule; ip route show table all",
-    )
+    rule = f"ip -{network.version} rule add priority 10 to {network} lookup main"
+    return Step(text, None, remedy=f"Add this routing rule at each start of the host: {rule}")
 
 
 def bridged(uplink: Row, links: dict[str, Row]) -> Steps:
     """Add `device` to the Linux bridge, which takes the smallest MTU of its ports."""
-    device, name = uplink["device"], uplink["linux_bridge"]
+    device = uplink["device"]
+    name = uplink["linux_bridge"]
     yield from settings(device, DEAF)
     if kind(links.get(name, {})) != "bridge":
-        yield Step(
-            f"the Linux bridge {name} does not exist",
-            None,
-            remedy="Create it in the network configuration of the host, or correct linux_bridge.",
-        )
+        remedy = "Create it in the network configuration of the host, or correct linux_bridge."
+        yield Step(f"the Linux bridge {name} does not exist", None, remedy=remedy)
         return
-    bridge, others = (
-        links[name],
-        [
-            link
-            for link in links.values()
-            if link.get("master") == name and not link.get("ifalias", "").startswith(MARK)
-        ],
-    )
-    yield from set_mtu(uplink, links, max(bridge["mtu"], min((link["mtu"] for link in others), default=0)))
-    if links[device].get("master") != name:
-        yield Step(
-            f"{device} is not a port of the Linux bridge {name}",
-            later("ip", "link", "set", "dev", device, "master", name),
-        )
-    if bridge["linkinfo"].get("info_data", {}).get("vlan_filtering"):
-        yield from vlans(device)
-    port = bridge_port(links[device])
-    for flag, wanted in PORT_FLAGS.items():
-        if port.get(flag) == (wanted == "off"):
-            yield Step(
-                f"{device} does not have {flag} {wanted}", later("bridge", "link", "set", "dev", device, flag, wanted)
-            )
-    # OVN joins no multicast groups, so a bridge that snoops would keep neighbor solicitations from it.
-    if links[device].get("master") != name or port.get("multicast_router", 2) != 2:
-        yield Step(
-            f"{device} does not receive all multicast",
-            later("ip", "link", "set", "dev", device, "type", "bridge_slave", "mcast_router", "2"),
-        )
+    bridge = links[name]
+    others = [link for link in links.values() if link.get("master") == name and not is_uplink(link)]
+    smallest_mtu = min((link["mtu"] for link in others), default=0)
+    yield from set_mtu(uplink, links, max(bridge["mtu"], smallest_mtu))
+    yield from membership(device, name, links)
     if "UP" not in bridge["flags"]:
         yield Step(f"the Linux bridge {name} is down", None, remedy=f"Run: ip link set dev {name} up")
     else:
@@ -276,25 +267,54 @@ def bridged(uplink: Row, links: dict[str, Row]) -> Steps:
         yield from way_out(name, [link for link in others if kind(link) != "dummy"], links)
 
 
+def membership(device: str, bridge: str, links: dict[str, Row]) -> Steps:
+    """Make an interface a port of a Linux bridge that gets all VLANs and all multicast."""
+    is_member = links[device].get("master") == bridge
+    if not is_member:
+        join = later("ip", "link", "set", "dev", device, "master", bridge)
+        yield Step(f"{device} is not a port of the Linux bridge {bridge}", join)
+    if links[bridge]["linkinfo"].get("info_data", {}).get("vlan_filtering"):
+        yield from vlans(device)
+    port = bridge_port(links[device])
+    for flag, wanted in PORT_FLAGS.items():
+        if port.get(flag) == (wanted == "off"):
+            change = later("bridge", "link", "set", "dev", device, flag, wanted)
+            yield Step(f"{device} does not have {flag} {wanted}", change)
+    # OVN joins no multicast groups, so a bridge that snoops would keep neighbor solicitations from it.
+    if not is_member or port.get("multicast_router", 2) != 2:
+        change = later("ip", "link", "set", "dev", device, "type", "bridge_slave", "mcast_router", "2")
+        yield Step(f"{device} does not receive all multicast", change)
+
+
 def way_out(bridge: str, ports: list[Row], links: dict[str, Row]) -> Steps:
     """Check that the Linux bridge leads somewhere: to a cable or, without one, to a guest or to the host itself."""
     wires = [link for link in ports if kind(link) not in ("tun", "veth")]
-    if not wires and any("LOWER_UP" in link["flags"] for link in ports):
-        return
-    # of a host that is a container; those of stopped guests disappear
-    wires = wires or [link for link in ports if kind(link) == "veth"]
-    if wires and not any("LOWER_UP" in link["flags"] for link in wires):
-        name = wires[0]["ifname"]
-        remedy = (
-            "Check its cable and the port of the switch."
-            if "UP" in wires[0]["flags"]
-            else f"Run: ip link set dev {name} up"
-        )
-        yield Step(f"{name} of the Linux bridge {bridge} has no link", None, remedy=remedy)
-    elif not wires and not addresses(links[bridge]) and not any(link.get("link") == bridge for link in links.values()):
+    if not wires:
+        if any_carrier(ports):
+            return
+        # of a host that is a container; those of stopped guests disappear
+        wires = [link for link in ports if kind(link) == "veth"]
+    if wires:
+        if not any_carrier(wires):
+            yield no_carrier(bridge, wires[0])
+        yield from port_states(bridge, wires)
+    elif not addresses(links[bridge]) and not any(link.get("link") == bridge for link in links.values()):
         remedy = "Add the interface of the physical network to it, or start the guest that is its router."
         yield Step(f"the Linux bridge {bridge} has no address, and no other port with a link", None, remedy=remedy)
-    yield from port_states(bridge, wires)
+
+
+def any_carrier(links: list[Row]) -> bool:
+    """Return whether one of the interfaces has a link."""
+    return any("LOWER_UP" in link["flags"] for link in links)
+
+
+def no_carrier(bridge: str, link: Row) -> Step:
+    """Describe a port of a Linux bridge that has no link."""
+    name = link["ifname"]
+    text = f"{name} of the Linux bridge {bridge} has no link"
+    if "UP" in link["flags"]:
+        return Step(text, None, remedy="Check its cable and the port of the switch.")
+    return Step(text, None, remedy=f"Run: ip link set dev {name} up")
 
 
 def bridge_port(link: Row) -> Row:
@@ -319,12 +339,11 @@ def port_states(bridge: str, ports: list[Row]) -> Steps:
 
 def vlans(device: str) -> Steps:
     """Let all VLANs pass a bridge that filters them, as for a virtual machine without a tag."""
-    rows = [
-        row
-        for link in json.loads(run("bridge", "-json", "-compressvlans", "vlan", "show", "dev", device) or "[]")
-        for row in link["vlans"]
-    ]
-    if sum(row.get("vlanEnd", row["vlan"]) - row["vlan"] + 1 for row in rows) < 4094:
+    count = 0
+    for link in json.loads(run("bridge", "-json", "-compressvlans", "vlan", "show", "dev", device) or "[]"):
+        for row in link["vlans"]:
+            count += row.get("vlanEnd", row["vlan"]) - row["vlan"] + 1
+    if count < 4094:
         yield Step(f"{device} does not carry all VLANs", partial(add_vlans, device), harmless=True)
 
 

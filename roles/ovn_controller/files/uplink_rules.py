@@ -17,7 +17,7 @@ import uplink_conntrack
 import uplink_firewalls
 import uplink_forwarding
 import uplink_links
-from uplink_steps import Problem, Row, Step, Steps, kind, read_links, recall, remember, run
+from uplink_steps import Problem, Row, Step, Steps, kind, read_links, recall, remember, run, through_host
 
 TABLE = "inet northbound_ovn_uplinks"
 # With the address of their host, workloads would pass for a chassis at the databases and tunnels of other hosts.
@@ -49,38 +49,40 @@ def _chosen_sources(version: int, links: dict[str, Row]) -> Iterator[str]:
     """
     family = "ip6" if version == 6 else "ip"
     defaults = json.loads(run("ip", "-json", f"-{version}", "route", "show", "default") or "[]")
-    for route in ({**default, **hop} for default in defaults for hop in default.get("nexthops", [{}])):
+    routes = []  # one for each next hop
+    for default in defaults:
+        routes += [{**default, **hop} for hop in default.get("nexthops", [{}])]
+    for route in routes:
         if route.get("dev") not in links or "prefsrc" not in route:
             continue
-        own = [
-            one.ip
-            for one in map(ipaddress.ip_interface, uplink_links.addresses(links[route["dev"]]))
-            if one.version == version
-        ]
-        if own != [ipaddress.ip_address(route["prefsrc"])]:
-            hop = (
-                f"rt {family} nexthop {route['gateway']} {family} daddr != {route['gateway']} "
-                if "gateway" in route
-                else ""
-            )
-            yield f'oifname "{route["dev"]}" {hop}snat {family} to {route["prefsrc"]}'
+        addresses = map(ipaddress.ip_interface, uplink_links.addresses(links[route["dev"]]))
+        candidates = [address.ip for address in addresses if address.version == version]
+        if candidates == [ipaddress.ip_address(route["prefsrc"])]:
+            continue
+        match = f'oifname "{route["dev"]}"'
+        if "gateway" in route:
+            match += f" rt {family} nexthop {route['gateway']} {family} daddr != {route['gateway']}"
+        yield f"{match} snat {family} to {route['prefsrc']}"
+
+
+def _dnat(forward: Row) -> str:
+    """Return the rule of a forwarded port."""
+    port = f"fib daddr type local {forward['protocol']} dport {forward['port']}"
+    if ":" in forward["to"]:
+        return f"ip6 daddr != ::1 {port} dnat ip6 to [{forward['to']}]:{forward['to_port']}"
+    return f"ip daddr != 127.0.0.0/8 {port} dnat ip to {forward['to']}:{forward['to_port']}"
 
 
 def _uplink(uplink: Row, containers: list[str], links: dict[str, Row]) -> Iterator[tuple[str, str]]:
     """Yield the chains and rules of one uplink."""
-    inward, outward = f'oifname "{uplink["device"]}"', f'iifname "{uplink["device"]}"'
+    inward = f'oifname "{uplink["device"]}"'
+    outward = f'iifname "{uplink["device"]}"'
     # the zone of Proxmox VE's firewall bridges does not see replies, and their packets arrive again without it
     if uplink["host"]["forward"]:
         yield "arrive", 'iifname "fwbr*" ct zone != 0 return'
-    for one in uplink["host"]["forward"]:
-        family, to, loopback = (
-            ("ip6", f"[{one['to']}]", "::1") if ":" in one["to"] else ("ip", one["to"], "127.0.0.0/8")
-        )
-        rule = (
-            f"{family} daddr != {loopback} fib daddr type local {one['protocol']} dport {one['port']} dnat {family} "
-            f"to {to}:{one['to_port']}"
-        )
-        yield from (("arrive", rule), ("local", rule))
+    for forward in uplink["host"]["forward"]:
+        yield "arrive", _dnat(forward)
+        yield "local", _dnat(forward)
     yield "to_host", f"{outward} ct state established,related accept"
     yield "to_host", f"{outward} icmp type echo-request accept"
     yield "to_host", f"{outward} icmpv6 type {{ echo-request, nd-neighbor-solicit, nd-neighbor-advert }} accept"
@@ -100,42 +102,53 @@ def _uplink(uplink: Row, containers: list[str], links: dict[str, Row]) -> Iterat
         )
     if containers:
         yield "through", f"{outward} oifname {_names(containers)} ct status & dnat == 0 counter drop"
-    for network in (ipaddress.ip_interface(address).network for address in uplink["host"]["addresses"]):
+    for address in uplink["host"]["addresses"]:
+        network = ipaddress.ip_interface(address).network
         source = f"{outward} {'ip6' if network.version == 6 else 'ip'} saddr {network}"
-        yield from (("leave", f"{source} {rule}") for rule in (*_chosen_sources(network.version, links), "masquerade"))
+        for rule in _chosen_sources(network.version, links):
+            yield "leave", f"{source} {rule}"
+        yield "leave", f"{source} masquerade"
         yield "through", f"{source} counter accept"
     yield "through", f"{outward} counter drop"
 
 
 def _no_router(uplinks: list[Row], links: dict[str, Row]) -> Iterator[str]:
     """Yield the rules that drop what the host would not forward without the uplinks."""
+    matches = []
     opened = uplink_forwarding.opened4(uplinks, links)
-    matches = ([f"meta nfproto ipv4 iifname {_names(opened)}"] if opened else []) + (
-        ["meta nfproto ipv6"] if uplink_forwarding.opened6(uplinks) else []
-    )
-    if matches:  # with br_netfilter, the frames of a Linux bridge pass this chain too
-        yield from (
-            f'iifname "{name}" oifname "{name}" accept' for name, link in links.items() if kind(link) == "bridge"
-        )
-    yield from (f"{match} counter drop" for match in matches)
+    if opened:
+        matches.append(f"meta nfproto ipv4 iifname {_names(opened)}")
+    if uplink_forwarding.opened6(uplinks):
+        matches.append("meta nfproto ipv6")
+    if not matches:
+        return
+    for name, link in links.items():
+        if kind(link) == "bridge":  # with br_netfilter, its frames pass this chain too
+            yield f'iifname "{name}" oifname "{name}" accept'
+    for match in matches:
+        yield f"{match} counter drop"
 
 
 def text(uplinks: list[Row], links: dict[str, Row]) -> str:
     """Return the table; empty if no uplink goes through the host."""
+    routed = through_host(uplinks)
+    if not routed:
+        return ""
     links = {name: link for name, link in links.items() if not re.search(r'["\\*$]', name)}  # nft cannot quote these
-    own = [uplink for uplink in uplinks if "host" in uplink]
-    docker = uplink_firewalls.docker_bridges() if own else ()
+    docker = uplink_firewalls.docker_bridges()
     containers = [name for name in links if name in docker or CONTAINERS.fullmatch(name)]
-    rules = [rule for uplink in own for rule in _uplink(uplink, containers, links)] + [
-        ("through", rule) for rule in _no_router(uplinks, links)
-    ]
-    # The rules of the receivers come first, so that one uplink reaches only the forwarded ports of another.
-    rules.sort(key=lambda rule: not rule[1].startswith("oifname"))
-    chains = [
-        "\n".join([f"chain {name} {{", f"type {hook}", *(rule for chain, rule in rules if chain == name), "}"])
-        for name, hook in HOOKS.items()
-    ]
-    return "\n".join([f"table {TABLE} {{", *chains, "}", ""]) if own else ""
+    chains: dict[str, list[str]] = {name: [] for name in HOOKS}
+    for uplink in routed:
+        for chain, rule in _uplink(uplink, containers, links):
+            chains[chain].append(rule)
+    chains["through"] += _no_router(uplinks, links)
+
+    lines = [f"table {TABLE} {{"]
+    for name, rules in chains.items():
+        # The rules of the receivers come first, so that one uplink reaches only the forwarded ports of another.
+        rules.sort(key=lambda rule: not rule.startswith("oifname"))
+        lines += [f"chain {name} {{", f"type {HOOKS[name]}", *rules, "}"]
+    return "\n".join([*lines, "}", ""])
 
 
 def _loaded() -> str:
@@ -146,7 +159,8 @@ def _loaded() -> str:
 
 def table(uplinks: list[Row]) -> Steps:
     """Load the table if the kernel does not have what was loaded last, or if that is outdated."""
-    wanted, loaded = text(uplinks, read_links()), _loaded()
+    wanted = text(uplinks, read_links())
+    loaded = _loaded()
     last, listed = recall("table", ["", ""])
     if wanted and not loaded:
         yield Step(f"the nftables table {TABLE} is missing", partial(_load, wanted, uplinks))

@@ -57,6 +57,17 @@ def later(*command: str) -> Callable[[], str]:
     return partial(run, *command)
 
 
+def through_host(uplinks: list[Row]) -> list[Row]:
+    """Return the uplinks through the host, without those into a Linux bridge."""
+    return [uplink for uplink in uplinks if "host" in uplink]
+
+
+def has_version(uplink: Row, version: int) -> bool:
+    """Return whether an uplink goes through the host, and has an address of this IP version."""
+    addresses = uplink.get("host", {}).get("addresses", ())
+    return any((":" in address) == (version == 6) for address in addresses)
+
+
 def read_links() -> dict[str, Row]:
     """Return the interfaces with their addresses, by name."""
     return {link["ifname"]: link for link in json.loads(run("ip", "-json", "-details", "address", "show"))}

@@ -79,7 +79,9 @@ def check() -> None:
     """Print the uplinks and their differences."""
     with locked():
         uplinks = configured()
-        steps = [{**step._asdict(), "action": bool(step.action)} for part in PARTS for step in part(uplinks)]
+        steps = []
+        for part in PARTS:
+            steps += [{**step._asdict(), "action": bool(step.action)} for step in part(uplinks)]
     print(json.dumps({"uplinks": uplinks, "differences": steps}))
 
 

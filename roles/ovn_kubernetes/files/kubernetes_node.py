@@ -86,61 +86,63 @@ def read(name: str) -> Port:
 
 def connect(port: Port, is_new: bool) -> None:
     """Create what is missing. `is_new` also replaces the rules."""
-    columns = [
-        "type=internal",
-        f"mac={json.dumps(port.mac)}",
-        f"mtu_request={port.mtu}",
-        f"external_ids:iface-id={json.dumps(port.name)}",
-    ]
     if is_new or not devices.exists(DEVICE):
-        devices.run(
-            "ovs-vsctl",
-            "--timeout=30",
-            "--",
-            "--may-exist",
-            "add-port",
-            port.bridge,
-            DEVICE,
-            "--",
-            "set",
-            "Interface",
-            DEVICE,
-            *columns,
-        )
-    own, router = str(port.address.ip), str(port.address.network[1])
-    found = [
-        f"{one['local']}/{one['prefixlen']}"
-        for link in ip("address", "show", "dev", DEVICE)
-        for one in link["addr_info"]
-    ]
-    sources = [rule["src"] for rule in ip("rule", "show") if rule.get("table") == ROUTES]
-    # at the second one, the node's own backends get the clients that it forwards
-    wanted = [str(port.address), f"{port.address.network[3]}/32"]
-    commands = [["address", "delete", text, "dev", DEVICE] for text in found if text not in wanted]
-    commands += [
-        ["link", "set", "dev", DEVICE, "up"],
-        *(["address", "replace", text, "dev", DEVICE] for text in wanted),
-    ]
-    commands += [
-        ["route", "replace", str(network), "via", router, "dev", DEVICE, "src", own]
-        for network in (port.pods, port.services)
-    ]
-    # Backends in the node's own network answer through OVN, whoever their client is.
-    commands += [["route", "replace", str(port.address.network), "dev", DEVICE, "table", ROUTES]]
-    commands += [["route", "replace", "default", "via", router, "dev", DEVICE, "table", ROUTES]]
-    commands += [["rule", "delete", "from", source, "table", ROUTES] for source in sources if source != own]
-    commands += [] if own in sources else [["rule", "add", "from", own, "table", ROUTES, "priority", ROUTES]]
-    devices.run_batch(["ip", "-4"], commands)
+        add_interface(port)
+    devices.run_batch(["ip", "-4"], [*address_commands(port), *routing_commands(port)])
     if port.node_address and (is_new or not has_rules()):
         forward = (
-            f"ip daddr {port.node_address} meta l4proto {{ tcp, udp, "
-            f"sctp }} th dport 30000-32767 dnat to {port.services[0]}"
+            f"ip daddr {port.node_address} meta l4proto {{ tcp, udp, sctp }} th dport 30000-32767 "
+            f"dnat to {port.services[0]}"
         )
         replace_rules(
             RULES.format(
                 table=TABLE, device=DEVICE, forward=forward, target=port.services[0], source=port.address.network[3]
             )
         )
+
+
+def add_interface(port: Port) -> None:
+    """Add the node's interface to the integration bridge."""
+    columns = [
+        "type=internal",
+        f"mac={json.dumps(port.mac)}",
+        f"mtu_request={port.mtu}",
+        f"external_ids:iface-id={json.dumps(port.name)}",
+    ]
+    add_port = ["--may-exist", "add-port", port.bridge, DEVICE]
+    devices.run("ovs-vsctl", "--timeout=30", "--", *add_port, "--", "set", "Interface", DEVICE, *columns)
+
+
+def address_commands(port: Port) -> list[list[str]]:
+    """Return the commands of ip that set the interface up, with its addresses and no others."""
+    # at the second one, the node's own backends get the clients that it forwards
+    wanted = [str(port.address), f"{port.address.network[3]}/32"]
+    commands = []
+    for link in ip("address", "show", "dev", DEVICE):
+        for entry in link["addr_info"]:
+            address = f"{entry['local']}/{entry['prefixlen']}"
+            if address not in wanted:
+                commands.append(["address", "delete", address, "dev", DEVICE])
+    commands.append(["link", "set", "dev", DEVICE, "up"])
+    commands += [["address", "replace", address, "dev", DEVICE] for address in wanted]
+    return commands
+
+
+def routing_commands(port: Port) -> list[list[str]]:
+    """Return the commands of ip that route pods and services through OVN."""
+    node = str(port.address.ip)
+    router = str(port.address.network[1])
+    commands = []
+    for network in (port.pods, port.services):
+        commands.append(["route", "replace", str(network), "via", router, "dev", DEVICE, "src", node])
+    # Backends in the node's own network answer through OVN, whoever their client is.
+    commands.append(["route", "replace", str(port.address.network), "dev", DEVICE, "table", ROUTES])
+    commands.append(["route", "replace", "default", "via", router, "dev", DEVICE, "table", ROUTES])
+    sources = [rule["src"] for rule in ip("rule", "show") if rule.get("table") == ROUTES]
+    commands += [["rule", "delete", "from", source, "table", ROUTES] for source in sources if source != node]
+    if node not in sources:
+        commands.append(["rule", "add", "from", node, "table", ROUTES, "priority", ROUTES])
+    return commands
 
 
 def announce() -> None:

@@ -116,7 +116,8 @@ class Metrics:
         lines = []
         for name, samples in self._samples.items():
             kind, description = METRICS[name]
-            lines += [f"# HELP {name} {description}", f"# TYPE {name} {kind}", *samples] if samples else []
+            if samples:
+                lines += [f"# HELP {name} {description}", f"# TYPE {name} {kind}", *samples]
         return "\n".join([*lines, ""])
 
 
@@ -130,9 +131,8 @@ def output(*command: str) -> Optional[str]:
 
 def ask(directory: str, daemon: str, *command: str) -> Optional[str]:
     """Return a daemon's answer, or `None` if it does not answer."""
-    socket = (
-        f"{RUN[directory]}/{daemon}.ctl"  # of a database server of OVN; the names of the others have the process id
-    )
+    # of a database server of OVN; the names of the others have the process id
+    socket = f"{RUN[directory]}/{daemon}.ctl"
     return output(
         "ovs-appctl",
         "-T",

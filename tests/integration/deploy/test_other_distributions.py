@@ -15,7 +15,8 @@ from ansible_collections.northbound.ovn.tests.support.playbooks import run_playb
 # Replaces the module that gathers the facts.
 FACTS = """\
 from ansible.module_utils.basic import AnsibleModule
-AnsibleModule({}, supports_check_mode=True).exit_json(ansible_facts={"ansible_pkg_mgr": "dnf5", "ansible_distribution": "Fedora"})
+facts = {"ansible_pkg_mgr": "dnf5", "ansible_distribution": "Fedora"}
+AnsibleModule({}, supports_check_mode=True).exit_json(ansible_facts=facts)
 """
 
 

@@ -65,8 +65,11 @@ def _contents(role: str, task: dict[str, Any], text: str) -> Iterator[tuple[dict
 def _registered(role: str, step: str) -> set[str]:
     """Return the variables that a step sets."""
     names: set[str] = set()
-    for task, _text in _contents(role, *_steps(role)[step]) if step in _steps(role) else ():
-        names |= {task["register"]} if "register" in task else set()
+    if step not in _steps(role):
+        return names
+    for task, _text in _contents(role, *_steps(role)[step]):
+        if "register" in task:
+            names.add(task["register"])
         names |= set(task.get("ansible.builtin.set_fact", {}))
     return names
 

@@ -79,27 +79,24 @@ def plan(
     signers = [fingerprint(pem) for pem in PEM.findall(authorities)]
     current = {host: info for host, info in found.items() if info["authorities"]}
     rotating = [host for host in hosts if host in current]
-    with_new_files = [host for host in rotating if current[host]["next"]]
-    later = {**current, **{host: current[host]["next"] for host in with_new_files}}
+    new_files = _new_files(current, rotating)
+    later = {**current, **new_files}
 
     has_next_ca = len(signers) > 1
     # An interrupted replacement of the CA is continued.
-    has_new_ca_file = any(_has_new_ca_file(info) for info in current.values())
+    has_new_ca_file = any(map(_has_new_ca_file, current.values()))
     replaces_ca = has_next_ca or has_new_ca_file
     creates_ca = replace and bool(signers) and not replaces_ca and _cas_have_age(current.values(), age)
 
-    problems = _problems(later, with_new_files)
+    problems = _problems(later, new_files)
     if leaked:
         problems += _still_valid(later, has_new_ca_file or bool(signers))
 
-    need_ca_file = []
-    need_certificate = []
+    need_ca_file: list[str] = []
+    need_certificate: list[str] = []
     if has_next_ca:
-        for host in rotating:
-            if _trusted(later[host]) != signers[1:]:
-                need_ca_file.append(host)
-            if later[host]["authority"] != signers[1] or later[host]["problems"]:
-                need_certificate.append(host)
+        need_ca_file = _not_trusting(later, rotating, signers[1:])
+        need_certificate = _not_signed_by(later, rotating, signers[1])
     elif signers and not replaces_ca and not creates_ca:
         need_certificate = [host for host in rotating if _is_due(current[host], age)]
     return {
@@ -109,6 +106,21 @@ def plan(
         "certificates": need_certificate,
         "problems": problems,
     }
+
+
+def _new_files(infos: Mapping[str, TlsInfo], hosts: Iterable[str]) -> dict[str, TlsInfo]:
+    """The state after the rotation, of those hosts that have new files."""
+    return {host: infos[host]["next"] for host in hosts if infos[host]["next"]}
+
+
+def _not_trusting(infos: Mapping[str, TlsInfo], hosts: Iterable[str], cas: list[str]) -> list[str]:
+    """The hosts whose CA file does not have exactly these CAs."""
+    return [host for host in hosts if _trusted(infos[host]) != cas]
+
+
+def _not_signed_by(infos: Mapping[str, TlsInfo], hosts: Iterable[str], ca: str) -> list[str]:
+    """The hosts that have no usable certificate of this CA."""
+    return [host for host in hosts if infos[host]["authority"] != ca or infos[host]["problems"]]
 
 
 def _trusted(info: TlsInfo) -> list[str]:

@@ -108,11 +108,11 @@ def _plan_standalone(
     seen: Mapping[str, Mapping[str, Any]],
     result: dict[str, Any],
 ) -> None:
-    size = {"standalone": 1, "active-backup": 2}[mode]
+    size, in_words = {"standalone": (1, "one host"), "active-backup": (2, "two hosts")}[mode]
     if len(addresses) != size:
         result["refusals"].append(
             f"ovn_databases_mode is {mode}, but the group {group_of(database)} has {len(addresses)} hosts"
-            f" ({', '.join(addresses)}). Keep {('one host', 'two hosts')[size - 1]} in the group, "
+            f" ({', '.join(addresses)}). Keep {in_words} in the group, "
             "or set ovn_databases_mode to raft."
         )
     for host, member in seen.items():
@@ -127,10 +127,7 @@ def _plan_raft(
     again: bool,
     result: dict[str, Any],
 ) -> None:
-    clusters: dict[str, list[str]] = {}
-    for host, member in seen.items():
-        if member["storage"] == "clustered" and member["cid"]:
-            clusters.setdefault(member["cid"], []).append(host)
+    clusters = _hosts_by_cluster(seen)
     if len(clusters) > 1:
         listed = "; ".join(f"{cid} on {', '.join(hosts)}" for cid, hosts in clusters.items())
         result["refusals"].append(
@@ -142,12 +139,7 @@ def _plan_raft(
     for host in seen:
         result["actions"][host] = {"action": "keep"}
     if newcomers and missing:
-        result["refusals"].append(
-            f"{database}: {', '.join(newcomers)} would {'join' if clusters else 'create'} a cluster, but"
-            f" {', '.join(missing)} {'is' if len(missing) == 1 else 'are'} not reached by this run (--limit, or"
-            f" unreachable). {_ALL_HOSTS}"
-            f" Run without --limit and with every host up, or remove the lost host from the group {group_of(database)}."
-        )
+        result["refusals"].append(_unreached(database, newcomers, missing, has_cluster=bool(clusters)))
         return
     _check_size(database, addresses, grown=bool(clusters) or again, changing=bool(newcomers), result=result)
     if clusters:
@@ -157,20 +149,38 @@ def _plan_raft(
         _create(database, newcomers, addresses, seen, result)
 
 
+def _hosts_by_cluster(seen: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
+    clusters: dict[str, list[str]] = {}
+    for host, member in seen.items():
+        if member["storage"] == "clustered" and member["cid"]:
+            clusters.setdefault(member["cid"], []).append(host)
+    return clusters
+
+
+def _unreached(database: str, newcomers: list[str], missing: list[str], has_cluster: bool) -> str:
+    action = "join" if has_cluster else "create"
+    verb = "is" if len(missing) == 1 else "are"
+    return (
+        f"{database}: {', '.join(newcomers)} would {action} a cluster, but {', '.join(missing)} {verb} not reached by "
+        f"this run (--limit, or unreachable). {_ALL_HOSTS} "
+        f"Run without --limit and with every host up, or remove the lost host from the group {group_of(database)}."
+    )
+
+
+def _quorate_statuses(members: Mapping[str, Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """The cluster status of each member that is in contact with a majority."""
+    return [member["status"] for member in members.values() if member["status"] and member["status"]["quorate"]]
+
+
 def _find_unresponsive(database: str, seen: Mapping[str, Mapping[str, Any]], result: dict[str, Any]) -> None:
     """Find running servers that no longer respond to their leader.
 
     After a full disk a server still receives messages, but sends none.
     """
-    leader = next(
-        (
-            m["status"]
-            for m in seen.values()
-            if m["status"] and m["status"]["quorate"] and m["status"].get("role") == "leader"
-        ),
-        None,
-    )
-    silent = [server["sid"] for server in leader["servers"] if server["alive"] is False] if leader else []
+    leaders = [status for status in _quorate_statuses(seen) if status.get("role") == "leader"]
+    if not leaders:
+        return
+    silent = [server["sid"] for server in leaders[0]["servers"] if server["alive"] is False]
     for host, member in seen.items():
         if member["running"] and member["storage"] == "clustered" and member["sid"][:4] in silent:
             result["restart"].append(host)
@@ -226,15 +236,15 @@ def _join(
 ) -> None:
     if not newcomers:
         return
-    live = next((m for m in members.values() if m["status"] and m["status"]["quorate"]), None)
-    if live is None:
+    statuses = _quorate_statuses(members)
+    if not statuses:
         result["refusals"].append(
             f"{database}: {', '.join(newcomers)} cannot join: no member ({', '.join(members)}) has a quorum."
             f" Start the members' servers first. 'ovs-appctl -t {next(iter(members.values()))['control']} "
             f"cluster/status {database}' on each host shows which member is missing."
         )
         return
-    servers = live["status"]["servers"]
+    servers = statuses[0]["servers"]
     for host in newcomers:
         ghosts = [server["sid"] for server in servers if server["address"] == addresses[host]]
         if ghosts:
@@ -259,17 +269,19 @@ def _create(
     seen: Mapping[str, Mapping[str, Any]],
     result: dict[str, Any],
 ) -> None:
-    full = [host for host in newcomers if seen[host]["content"]]
     # The first host of the inventory creates the cluster, unless another one has a standalone database: its content is
     # kept.
-    existing = full or [host for host in addresses if host in newcomers and seen[host]["storage"] == "standalone"]
-    first = existing[0] if existing else next(host for host in addresses if host in newcomers)
-    for host in full[1:]:
-        result["refusals"].append(_content(database, host, seen[host]))
+    in_order = [host for host in addresses if host in newcomers]
+    standalone = [host for host in in_order if seen[host]["storage"] == "standalone"]
+    with_content = [host for host in newcomers if seen[host]["content"]]
+    creator = (with_content or standalone or in_order)[0]
     for host in newcomers:
-        result["actions"][host] = (
-            {"action": "create"} if host == first else {"action": "join", "cid": None, "remotes": [addresses[first]]}
-        )
+        if host == creator:
+            result["actions"][host] = {"action": "create"}
+            continue
+        result["actions"][host] = {"action": "join", "cid": None, "remotes": [addresses[creator]]}
+        if host in with_content:
+            result["refusals"].append(_content(database, host, seen[host]))
 
 
 def _content(database: str, host: str, member: Mapping[str, Any]) -> str:

@@ -57,34 +57,39 @@ def recover(
         result["refusals"].append(refusal)
         return result
     source = max(members, key=lambda host: (members[host]["log"]["term"], members[host]["log"]["index"]))
-    logs = ", ".join(
-        f"{host} up to entry {member['log']['index']} of term {member['log']['term']}"
-        for host, member in members.items()
-    )
-    result["notes"].append(
-        f"{database}: fewer than a majority of the {_size(members)} servers are left. "
-        f"The cluster will be recreated from the data of {source}. Logs: {logs}."
-    )
+    result["notes"].append(_recreation_note(database, members, source))
     result["refusals"] += refuse_next_deploy(database, mode, hosts, seen, source)
     if not result["refusals"]:
         result["source"] = {"host": source, "contents": members[source]["file"]}
     return result
 
 
+def _recreation_note(database: str, members: Mapping[str, Member], source: str) -> str:
+    logs = []
+    for host, member in members.items():
+        logs.append(f"{host} up to entry {member['log']['index']} of term {member['log']['term']}")
+    return (
+        f"{database}: fewer than a majority of the {_size(members)} servers are left. "
+        f"The cluster will be recreated from the data of {source}. Logs: {', '.join(logs)}."
+    )
+
+
 def _majority_runs(seen: Mapping[str, Member], known: int) -> bool:
     """Whether enough servers are running. A member notices the loss of the others only after an election timer."""
     statuses = [member["status"] for member in seen.values() if member["status"]]
     size = max((len(status["servers"]) for status in statuses), default=0)
-    return len(statuses) + max(0, size - known) >= (quorum(size) if size else 0)
+    if not size:
+        return True
+    outside_inventory = max(0, size - known)
+    return len(statuses) + outside_inventory >= quorum(size)
 
 
 def _keep_running(database: str, seen: Mapping[str, Member], serving: list[str], result: dict[str, Any]) -> None:
     """Leave a cluster with a majority as it is. Refuse if it has dead servers, since other playbooks repair that."""
     statuses = [seen[host]["status"] for host in serving if seen[host]["status"]]
-    best: Mapping[str, Any] = next(
-        (status for status in statuses if status.get("role") == "leader"), statuses[0] if statuses else {"servers": []}
-    )
-    dead = [f"{server['sid']} at {server['address']}" for server in best["servers"] if server["alive"] is False]
+    statuses.sort(key=lambda status: status.get("role") != "leader")  # the leader knows best
+    servers = statuses[0]["servers"] if statuses else []
+    dead = [f"{server['sid']} at {server['address']}" for server in servers if server["alive"] is False]
     if dead:
         result["refusals"].append(
             f"{database}: a majority is running ({', '.join(serving)}), so there is nothing to recover. "
@@ -102,7 +107,8 @@ def _may_have_majority(database: str, members: Mapping[str, Member], known: int)
             f"{database}: {', '.join(stopped)} has a member's file, but its server is not running. Start it first; "
             "the cluster may regain its majority."
         )
-    needed, size = quorum(_size(members)), _size(members)
+    size = _size(members)
+    needed = quorum(size)
     if len(members) >= needed:
         return (
             f"{database}: the servers on {', '.join(members)} are running, a majority of {size}. "

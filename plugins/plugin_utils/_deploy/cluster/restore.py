@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.daemon_
 from .recovery import Member, refuse_next_deploy, refuse_unreachable, serves
 
 Backup = Mapping[str, Any]
-_UNITS = ((86400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
+_UNITS = ((86400, "day"), (3600, "hour"), (60, "minute"))
 
 
 def restore(
@@ -38,12 +38,7 @@ def restore(
     serving = [host for host, member in seen.items() if serves(member)]
     running = f"{database}: running on {', '.join(serving)}"
     if serving and now is None:
-        more = (
-            f"{OWNERS[database]} keep it up to date"
-            if database in OWNERS
-            else "set ovn_restore_time to return to an earlier state"
-        )
-        result["notes"].append(f"{running}, and stays unchanged; {more}.")
+        result["notes"].append(f"{running}, and stays unchanged; {_advice_for_running(database)}.")
         return result
     refusal = refuse_unreachable(database, hosts, seen)
     if refusal:
@@ -65,6 +60,12 @@ def restore(
         result["source"] = source
         result["losses"].append(_loss(database, seen, host, backups.get(host or ""), now, serving))
     return result
+
+
+def _advice_for_running(database: str) -> str:
+    if database in OWNERS:
+        return f"{OWNERS[database]} keep it up to date"
+    return "set ovn_restore_time to return to an earlier state"
 
 
 def _source(host: str, file: str, seen: Mapping[str, Member], directory: str) -> dict[str, str]:
@@ -93,18 +94,16 @@ def _loss(
     becomes = f"It returns to its state of {_ago(backup['age'])} ago: {host}:{backup['file']}"
     if now:
         return f"{database}: running on {', '.join(serving)}. {_difference(now, backup)} {becomes}"
-    left = [name for name, member in seen.items() if member["storage"] == "clustered" and member["cid"]]
-    more = (
-        f" {', '.join(left)} still has all changes since the backup; northbound.ovn.recover_quorum keeps them."
-        if left
-        else ""
-    )
-    more += "".join(
-        f" {name} still has its file; start the server to keep all changes."
-        for name, member in seen.items()
-        if member["content"]
-    )
-    return f"{database}: not running.{more} {becomes}"
+    sentences = [f"{database}: not running."]
+    members = [name for name, member in seen.items() if member["storage"] == "clustered" and member["cid"]]
+    if members:
+        sentences.append(
+            f"{', '.join(members)} still has all changes since the backup; northbound.ovn.recover_quorum keeps them."
+        )
+    for name, member in seen.items():
+        if member["content"]:
+            sentences.append(f"{name} still has its file; start the server to keep all changes.")
+    return " ".join([*sentences, becomes])
 
 
 def _difference(now: Backup, backup: Backup) -> str:
@@ -122,8 +121,10 @@ def _rows(content: Backup, table: str) -> int:
 
 def _ago(seconds: int) -> str:
     """A duration in its largest unit."""
-    size, unit = next((size, unit) for size, unit in _UNITS if seconds >= size or size == 1)
-    return _counted(seconds // size, unit)
+    for size, unit in _UNITS:
+        if seconds >= size:
+            return _counted(seconds // size, unit)
+    return _counted(seconds, "second")
 
 
 def _counted(count: int, unit: str) -> str:

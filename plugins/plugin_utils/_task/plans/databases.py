@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain
 from typing import Any, Optional
 
@@ -23,6 +23,17 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.rec
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.restore import restore
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.together import together
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.transport import convert
+
+Found = Mapping[str, Mapping[str, Any]]  # the results of ovsdb_member_info, by host and then by database
+
+
+def _reached(found: Found) -> Found:
+    return {host: results for host, results in found.items() if results}
+
+
+def _members_of(database: str, hosts: Iterable[str], found: Found) -> dict[str, Any]:
+    """The member of one database on each of these hosts that has a result."""
+    return {host: found[host][database] for host in hosts if host in found}
 
 
 def raft_addresses(
@@ -42,23 +53,20 @@ def listeners(
 
     With `rbac`, only the last port of a database gives all permissions.
     """
-    return {
-        database["name"]: [
-            {
-                "targets": remotes(addresses, port, tls, passive=True),
-                "role": "ovn-controller" if rbac and port != database["ports"][-1] else "",
-                **options,
-            }
-            for port in database["ports"]
-        ]
-        for database in databases
-    }
+    result = {}
+    for database in databases:
+        rows = []
+        for port in database["ports"]:
+            role = "ovn-controller" if rbac and port != database["ports"][-1] else ""
+            rows.append({"targets": remotes(addresses, port, tls, passive=True), "role": role, **options})
+        result[database["name"]] = rows
+    return result
 
 
 def cluster_plan(
     members: Mapping[str, Mapping[str, str]],
     mode: str,
-    found: Mapping[str, Mapping[str, Any]],
+    found: Found,
     again: bool = False,
     outdated: Mapping[str, Sequence[Any]] | None = None,
     foreign_addresses: Mapping[str, Sequence[str]] | None = None,
@@ -68,29 +76,23 @@ def cluster_plan(
     :param outdated: by host, the databases whose server has other options than its settings, or the results of
         daemon_info for each database.
     """
-    found = {host: there for host, there in found.items() if there}
-    restarting = {host: {_outdated(one) for one in results} for host, results in (outdated or {}).items()}
+    found = _reached(found)
     parts = {}
+    unreached = []
     for database, addresses in members.items():
-        seen = {host: found[host][database] for host in addresses if host in found}
-        leaving = {host: there[database] for host, there in found.items() if host not in addresses}
-        parts[database] = plan(
-            database,
-            mode,
-            addresses,
-            seen,
-            leaving,
-            again,
-            [host for host, names in restarting.items() if database in names],
-        )
+        seen = _members_of(database, addresses, found)
+        leaving = _members_of(database, [host for host in found if host not in addresses], found)
+        restarting = [host for host, results in (outdated or {}).items() if database in map(_outdated, results)]
+        parts[database] = plan(database, mode, addresses, seen, leaving, again, restarting)
+        unreached += [host for host in addresses if host not in found]
     whole = together(parts)
     whole["refusals"] += _foreign(
         foreign_addresses or {}, "ovn_address, ovn_databases_address or ovn_databases_listen_addresses"
     )
-    whole["unreached"] = list(
-        dict.fromkeys(host for addresses in members.values() for host in addresses if host not in found)
-    )
-    whole["notes"] = [f"Neither checked nor changed: {', '.join(whole['unreached'])}"] if whole["unreached"] else []
+    whole["unreached"] = list(dict.fromkeys(unreached))
+    whole["notes"] = []
+    if unreached:
+        whole["notes"].append(f"Neither checked nor changed: {', '.join(whole['unreached'])}")
     return whole
 
 
@@ -103,38 +105,35 @@ def _outdated(result: Any) -> str:
 
 def _foreign(addresses: Mapping[str, Sequence[str]], variables: str) -> list[str]:
     """Refuse addresses that no interface of their host has."""
-    return [
-        (
-            f"{host}: no interface has the address {address}. Correct {variables}, "
-            "or assign the address to an interface first."
-        )
-        for host, its in addresses.items()
-        for address in dict.fromkeys(its)
-    ]
+    refusals = []
+    for host, foreign in addresses.items():
+        for address in dict.fromkeys(foreign):
+            refusals.append(
+                f"{host}: no interface has the address {address}. Correct {variables}, "
+                "or assign the address to an interface first."
+            )
+    return refusals
 
 
-def cluster_problems(
-    members: Mapping[str, Mapping[str, str]], found: Mapping[str, Mapping[str, Any]], election_timer: int
-) -> list[str]:
+def cluster_problems(members: Mapping[str, Mapping[str, str]], found: Found, election_timer: int) -> list[str]:
     """The problems of every database."""
     problems = []
     for database, addresses in members.items():
-        seen = {host: found[host][database] for host in addresses if host in found}
+        seen = _members_of(database, addresses, found)
         problems += inventory_problems(database, addresses, seen, int(election_timer))
     return problems
 
 
-def conversion_plan(members: Mapping[str, Mapping[str, str]], found: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-    """The plan for all databases."""
-    parts = {
-        database: convert(database, addresses, {host: found[host][database] for host in addresses if host in found})
-        for database, addresses in members.items()
-    }
-    for database, part in parts.items():
-        protocol = "TLS" if next(iter(members[database].values())).startswith("ssl:") else "plain TCP"
-        part["notes"] = (
-            [f"{database}: to {protocol}, one host at a time: {', '.join(part['moves'])}"] if part["moves"] else []
-        )
+def conversion_plan(members: Mapping[str, Mapping[str, str]], found: Found) -> dict[str, Any]:
+    """Plan the switch between plain TCP and TLS, for all databases."""
+    parts = {}
+    for database, addresses in members.items():
+        part = convert(database, addresses, _members_of(database, addresses, found))
+        protocol = "TLS" if next(iter(addresses.values())).startswith("ssl:") else "plain TCP"
+        part["notes"] = []
+        if part["moves"]:
+            part["notes"].append(f"{database}: to {protocol}, one host at a time: {', '.join(part['moves'])}")
+        parts[database] = part
     return together(parts)
 
 
@@ -142,101 +141,91 @@ def member_steps(
     members: Mapping[str, Mapping[str, str]],
     operation: str,
     hosts: Sequence[str],
-    found: Mapping[str, Mapping[str, Any]],
+    found: Found,
     foreign_addresses: Mapping[str, Sequence[str]] | None = None,
 ) -> dict[str, Any]:
-    """The steps for all databases."""
-    reached = {host: there for host, there in found.items() if there}
+    """Plan to add, remove or replace the members of some hosts, for all databases."""
+    reached = _reached(found)
     lost = [host for host in next(iter(members.values())) if host not in reached]
-    whole = together(
-        {
-            database: prepare(
-                operation, database, hosts, addresses, {host: there[database] for host, there in reached.items()}
-            )
-            for database, addresses in members.items()
-        }
-    )
-    taken_out = [host for what in ("leave", "aside", "remove") for those in whole[what].values() for host in those]
+    parts = {}
+    for database, addresses in members.items():
+        parts[database] = prepare(operation, database, hosts, addresses, _members_of(database, reached, reached))
+    whole = together(parts)
+    removes_any = any(part["leave"] or part["aside"] or part["remove"] for part in parts.values())
     return {
         **whole,
         "refusals": whole["refusals"] + _foreign(foreign_addresses or {}, "ovn_address"),
         "notes": whole["notes"] or ["The members already have the wanted state."],
-        "again": operation == "replace" and bool(taken_out),
+        "again": operation == "replace" and removes_any,
         "lost": lost,
         "going": [host for host in hosts if operation == "remove" or host in lost],
     }
 
 
-def recovery_plan(
-    hosts: Sequence[str], found: Mapping[str, Mapping[str, Any]], lost: Sequence[str] = (), mode: str = "raft"
-) -> dict[str, Any]:
-    """The plan for all databases."""
-    databases = next(iter(found.values()))
-    return together(
-        {
-            name: recover(name, mode, hosts, {host: there[name] for host, there in found.items()}, lost)
-            for name in databases
-        }
-    )
+def recovery_plan(hosts: Sequence[str], found: Found, lost: Sequence[str] = (), mode: str = "raft") -> dict[str, Any]:
+    """Plan the recovery of a lost majority, for all databases."""
+    parts = {}
+    for database in next(iter(found.values())):
+        parts[database] = recover(database, mode, hosts, _members_of(database, found, found), lost)
+    return together(parts)
 
 
-def restart_steps(hosts: Sequence[str], found: Mapping[str, Mapping[str, Any]]) -> dict[str, list[Any]]:
-    """The steps for all databases, one database after the other."""
-    databases = dict.fromkeys(name for there in found.values() for name in there)  # from any host that the play reaches
-    unseen = {"order": [], "refusals": ["All hosts of the group ovn_central are unreachable."]}
+def restart_steps(hosts: Sequence[str], found: Found) -> dict[str, list[Any]]:
+    """Plan the restart of servers, one database after the other."""
     if not hosts:
         return {"order": [], "refusals": ["ovn_host: no host of the group ovn_central matches."]}
-    return (
-        together(
-            {
-                name: restart(name, hosts, {host: there.get(name, {}) for host, there in found.items()})
-                for name in databases
-            }
-        )
-        or unseen
-    )
+    parts = {}
+    for database in _databases(found):
+        parts[database] = restart(database, hosts, {host: results.get(database, {}) for host, results in found.items()})
+    if not parts:
+        return {"order": [], "refusals": ["All hosts of the group ovn_central are unreachable."]}
+    return together(parts)
 
 
-def restart_check(found: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
+def _databases(found: Found) -> list[str]:
+    """The databases of any host that the play reaches."""
+    return list(dict.fromkeys(chain(*found.values())))
+
+
+def restart_check(found: Found) -> dict[str, list[str]]:
     """The reasons why servers would not work after a restart."""
-    return {
-        "refusals": [
-            text
-            for host, there in found.items()
-            for name, member in there.items()
-            for text in restart_obstacles(name, host, member)
-        ]
-    }
+    refusals = []
+    for host, members in found.items():
+        for database, member in members.items():
+            refusals += restart_obstacles(database, host, member)
+    return {"refusals": refusals}
 
 
 def restore_plan(
     hosts: Sequence[str],
-    found: Mapping[str, Mapping[str, Any]],
+    found: Found,
     backups: Mapping[str, Mapping[str, Any]],
     now: Optional[Mapping[str, Any]] = None,
     directory: str = "/var/backups/ovn",
     mode: str = "raft",
 ) -> dict[str, Any]:
-    """The plan for all databases."""
+    """Plan the restore from backups, for all databases."""
     parts = {}
     for database in next(iter(found.values())):
         seen = {host: members[database] for host, members in found.items()}
-        newest = {host: there[database] for host, there in backups.items() if there.get(database)}
+        newest = {host: latest[database] for host, latest in backups.items() if latest.get(database)}
         parts[database] = restore(database, mode, hosts, seen, newest, (now or {}).get(database), directory)
     return together(parts)
 
 
-def serving_hosts(found: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
+def serving_hosts(found: Found) -> dict[str, list[str]]:
     """The hosts that serve each database, the leader last."""
     hosts = {}
-    for database in dict.fromkeys(chain(*found.values())):
-        there = {
-            host: members[database]
-            for host, members in found.items()
-            if database in members and serves(members[database])
-        }
-        leading = [
-            host for host, member in there.items() if member["status"] and member["status"].get("role") == "leader"
-        ]
-        hosts[database] = [host for host in there if host not in leading] + leading
+    for database in _databases(found):
+        followers = []
+        leaders = []
+        for host, members in found.items():
+            if database not in members or not serves(members[database]):
+                continue
+            status = members[database]["status"]
+            if status and status.get("role") == "leader":
+                leaders.append(host)
+            else:
+                followers.append(host)
+        hosts[database] = followers + leaders
     return hosts

@@ -32,19 +32,19 @@ def _vnis(given: Any) -> dict[str, int]:
         raise InvalidBgpSetting(
             f"ovn_bgp_evpn: {given!r} must be a dictionary of logical switches and their VNIs, such as {{web: 10}}."
         )
-    found: dict[int, str] = {}
+    switches: dict[int, str] = {}
     for switch, vni in given.items():
         if not str(vni).isdecimal() or not 1 <= int(vni) < 2**24:
             raise InvalidBgpSetting(
                 f"ovn_bgp_evpn: {switch}: {vni!r} is not a VNI. Write the number that the fabric uses, "
                 "from 1 to 16777215."
             )
-        other = found.setdefault(int(vni), switch)
+        other = switches.setdefault(int(vni), switch)
         if other != switch:
             raise InvalidBgpSetting(
                 f"ovn_bgp_evpn: {switch}: {other} has the VNI {vni}, too. Give each logical switch a VNI of its own."
             )
-    return {switch: vni for vni, switch in found.items()}
+    return {switch: vni for vni, switch in switches.items()}
 
 
 def _limit(given: Any) -> int:
@@ -87,6 +87,26 @@ def _session(given: Mapping[str, Any], own: Sequence[Interface], host: str) -> d
         "as": as_number("ovn_bgp_neighbors: as", given.get("as")),
         "local": str(local.ip),
     }
+
+
+def _sessions(host: str, facts: Mapping[str, Any], neighbors: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """The sessions with the IPv4 neighbors. The role sets up no tunnels over IPv6."""
+    interfaces = [interface for interface in own_interfaces(facts) if interface.version == 4]
+    sessions = [_session(given, interfaces, host) for given in neighbors if ":" not in str(given.get("address"))]
+    if not sessions:
+        raise InvalidBgpSetting(
+            "ovn_bgp_neighbors has no IPv4 address. Name at least one fabric switch: "
+            "[{address: 172.16.0.1, as: 65000}]."
+        )
+    return sessions
+
+
+def _site_vnis(site: Sequence[Mapping[str, Any]]) -> dict[str, int]:
+    """The VNIs of all chassis. No two logical switches of the site may have the same."""
+    vnis: dict[str, int] = {}
+    for given in site:
+        vnis.update(_vnis(given))
+    return _vnis(vnis)
 
 
 def _switches(wanted: Mapping[str, int], rows: Rows) -> Iterator[dict[str, Any]]:
@@ -135,16 +155,8 @@ def evpn_plan(
         _check_host(host, release, services, settings)
         number = as_number("ovn_bgp_as", settings["as"])
         limit = _limit(settings["limit"])
-        own = [one for one in own_interfaces(facts) if one.version == 4]
-        # the role sets up no tunnels over IPv6
-        neighbors = [given for given in settings["neighbors"] if ":" not in str(given.get("address"))]
-        sessions = [_session(given, own, host) for given in neighbors]
-        if not sessions:
-            raise InvalidBgpSetting(
-                "ovn_bgp_neighbors has no IPv4 address. Name at least one fabric switch: [{address: 172.16.0.1, as: "
-                "65000}]."
-            )
-        changed = [*_switches(_vnis({name: vni for given in site for name, vni in _vnis(given).items()}), switches)]
+        sessions = _sessions(host, facts, settings["neighbors"])
+        changed = list(_switches(_site_vnis(site), switches))
     except InvalidBgpSetting as e:
         return {"refusals": [str(e)], "notes": []}
     missing = sorted(set(vnis) - {row["name"] for row in switches})

@@ -68,10 +68,10 @@ def _pods(variables: Mapping[str, Any]) -> Iterator[str]:
 
 def _connects_to(variables: Mapping[str, Any], port: int) -> bool:
     """Whether the inventory connects this chassis to the Southbound at a port that others do not need."""
+    remotes: list[Any] = []
     for name in _REMOTES:
-        if any(str(remote).endswith(f":{port}") for remote in variables.get(name) or ()):
-            return True
-    return False
+        remotes += variables.get(name) or ()
+    return any(str(remote).endswith(f":{port}") for remote in remotes)
 
 
 class _Hosts:

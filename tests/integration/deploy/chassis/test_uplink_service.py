@@ -19,7 +19,8 @@ import json, sys, uplinks
 uplinks.PARTS = [part for part in uplinks.PARTS if part.__name__ != "firewalld"]
 wanted = json.loads(sys.argv[1])
 if sys.argv[2:]:
-    print("\\n".join(f"{step.text} | {step.remedy}" for part in uplinks.PARTS for step in part(wanted) if not step.harmless) or "nothing", end="\\n\\n")
+    steps = [step for part in uplinks.PARTS for step in part(wanted) if not step.harmless]
+    print("\\n".join(f"{step.text} | {step.remedy}" for step in steps) or "nothing", end="\\n\\n")
 else:
     uplinks.apply(wanted)
 """
@@ -35,7 +36,8 @@ cd "$1"
 python=$2 program=$3 uplinks=$4 advertise=$5
 apply() { "$python" -B -c "$program" "$1" >/dev/null; }
 check() { "$python" -B -c "$program" "$uplinks" check; }
-echo 0 | tee /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv6/conf/all/forwarding /proc/sys/net/ipv6/conf/default/accept_dad >/dev/null
+echo 0 | tee /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv6/conf/all/forwarding \
+    /proc/sys/net/ipv6/conf/default/accept_dad >/dev/null
 ip link add name eth0 address f2:00:00:00:00:01 mtu 9000 type veth peer name wire
 """
 
@@ -78,8 +80,15 @@ def test_forwarding_keeps_the_routes_of_router_advertisements() -> None:
         echo 1 > /proc/sys/net/ipv6/conf/eth0/accept_ra_from_local
         echo 0 > /proc/sys/net/ipv6/conf/wire/accept_ra
         ip link set dev eth0 up; ip link set dev wire up; ip address add 192.0.2.21/24 dev eth0
-        learn() { timeout 60 sh -c 'until ip -6 route show default | grep -q .; do "$0" -c "$1" 2>/dev/null; done' "$python" "$advertise"; }
-        show() { ip -6 route show default | cut -d ' ' -f 1; (cd /proc/sys/net; grep . ipv4/ip_forward ipv?/conf/*/forwarding ipv6/conf/*/accept_ra); echo; }
+        learn() {
+            timeout 60 sh -c 'until ip -6 route show default | grep -q .; do "$0" -c "$1" 2>/dev/null; done' \
+                "$python" "$advertise"
+        }
+        show() {
+            ip -6 route show default | cut -d ' ' -f 1
+            (cd /proc/sys/net; grep . ipv4/ip_forward ipv?/conf/*/forwarding ipv6/conf/*/accept_ra)
+            echo
+        }
         learn; show
         apply "$uplinks"; show
         ip -6 route flush default; learn
@@ -203,7 +212,8 @@ def test_drop_rules_of_the_host_still_apply(firewall: str) -> None:
         ip -netns wire address add 192.0.2.32/24 dev wire
         {firewall}
         apply "$uplinks"; show -w60; show -W1 192.0.2.32
-        nft --handle --stateless list ruleset >/run/first; apply "$uplinks"; nft --handle --stateless list ruleset | cmp - /run/first
+        nft --handle --stateless list ruleset >/run/first; apply "$uplinks"
+        nft --handle --stateless list ruleset | cmp - /run/first
         apply []; nft list ruleset | grep -c northbound || true
     """
     assert isolated(script, mac="02:00:00:00:00:01", host={"addresses": ["192.168.250.1/24"], "forward": []}) == [
@@ -222,11 +232,16 @@ def test_workloads_use_the_source_address_of_the_default_route(prefix: str, inne
     family, icmp = ("ip6", "icmpv6") if ":" in prefix else ("ip", "icmp")
     script = f"""
         ip address add {prefix}21/{length} dev eth0; ip address add {far}77 dev eth0; ip link set dev eth0 up
-        move() {{ ip netns add $1; ip link set dev $1 netns $1 up; ip -netns $1 address add $2/{length} dev $1 nodad 2>/dev/null; }}
+        move() {{
+            ip netns add $1
+            ip link set dev $1 netns $1 up
+            ip -netns $1 address add $2/{length} dev $1 nodad 2>/dev/null
+        }}
         apply "$uplinks"
         move wire {prefix}31; move up-ex {inner}2; ip -netns up-ex route add default via {inner}1
         ip -netns wire address add {far}1 dev wire nodad 2>/dev/null; ip -netns wire route add {far}77 via {prefix}21
-        ip netns exec wire nft 'add table inet provider; add chain inet provider in {{ type filter hook input priority 0; }}
+        ip netns exec wire nft 'add table inet provider; \
+            add chain inet provider in {{ type filter hook input priority 0; }}
             add rule inet provider in {icmp} type != echo-request accept
             add rule inet provider in {family} daddr {prefix}31 {family} saddr {far}77 drop
             add rule inet provider in {family} daddr {far}1 {family} saddr != {far}77 drop'
@@ -250,7 +265,8 @@ def test_way_out_without_an_ipv4_address(hops: str) -> None:
         apply "$uplinks"
         for name in wire up-ex; do ip netns add $name; ip link set dev $name netns $name up; done
         ip -netns up-ex address add 192.168.250.2/24 dev up-ex; ip -netns up-ex route add default via 192.168.250.1
-        for address in fe80::1/64 fe80::2/64 192.0.2.31/32; do ip -netns wire address add $address dev wire nodad 2>/dev/null; done
+        for address in fe80::1/64 fe80::2/64 192.0.2.31/32
+        do ip -netns wire address add $address dev wire nodad 2>/dev/null; done
         ip -netns wire route add 192.0.2.21 via inet6 fe80::21 dev wire
         ip route add default src 192.0.2.21 {hops}
         apply "$uplinks"; ip netns exec up-ex ping -c 1 -w 60 192.0.2.31 >/dev/null && echo passes
@@ -265,14 +281,22 @@ def test_way_out_without_an_ipv4_address(hops: str) -> None:
 # table is missing.
 FLOWS = """
 ip link set dev lo up; ip address add {outer}21/{length} dev eth0; ip link set dev eth0 up
-nft 'add table inet own; add chain inet own track {{ type filter hook prerouting priority 0; }}; add rule inet own track ct state invalid drop'
+nft 'add table inet own; add chain inet own track {{ type filter hook prerouting priority 0; }}; \
+    add rule inet own track ct state invalid drop'
 count() {{ "$@" nft 'add table inet seen; add chain inet seen in {{ type filter hook input priority 0; }}'; }}
-move() {{ ip netns add $1; ip link set dev $1 netns $1 up; ip -netns $1 address add $2/{length} dev $1 nodad 2>/dev/null; count ip netns exec $1; }}
+move() {{
+    ip netns add $1
+    ip link set dev $1 netns $1 up
+    ip -netns $1 address add $2/{length} dev $1 nodad 2>/dev/null
+    count ip netns exec $1
+}}
 apply "$plain"; count; move wire {outer}31; move up-ex {inner}2; ip -netns up-ex route add default via {inner}1
-send='import socket, sys; s = socket.socket({family}, socket.SOCK_DGRAM); s.bind(("", 4000)); s.sendto(b"", (sys.argv[1], 5000))'
+send='import socket, sys; s = socket.socket({family}, socket.SOCK_DGRAM); s.bind(("", 4000)); \
+    s.sendto(b"", (sys.argv[1], 5000))'
 arrives() {{ # SENDER ADDRESS RECEIVER MATCH
     $3 nft "flush chain inet seen in; add rule inet seen in udp sport 4000 $4 counter"
-    timeout 60 sh -c 'until $4 nft list table inet seen | grep -q "packets [1-9]"; do ip netns exec $2 "$0" -c "$1" $3; done' "$python" "$send" $1 $2 "$3"
+    timeout 60 sh -c 'until $4 nft list table inet seen | grep -q "packets [1-9]"; \
+        do ip netns exec $2 "$0" -c "$1" $3; done' "$python" "$send" $1 $2 "$3"
     echo "$4"
 }}
 """
@@ -320,7 +344,8 @@ def test_host_fragments_what_is_too_large_for_workloads(limit: dict[str, int], l
         apply "$uplinks"
         {OUTSIDE}
         ip netns exec up-ex timeout 60 "$python" -c "$receive" &
-        timeout 60 sh -c 'while kill -0 $2 2>/dev/null; do ip netns exec wire "$0" -c "$1"; done' "$python" "$send" $!; wait
+        timeout 60 sh -c 'while kill -0 $2 2>/dev/null; do ip netns exec wire "$0" -c "$1"; done' "$python" "$send" $!
+        wait
     """
     host = {
         "addresses": ["192.168.250.1/24"],
@@ -332,13 +357,20 @@ def test_host_fragments_what_is_too_large_for_workloads(limit: dict[str, int], l
 def test_guest_behind_a_firewall_bridge_of_proxmox_reaches_a_forward() -> None:
     """Its packets pass connection tracking twice: in the zone of its firewall bridge, and then in the host's."""
     script = """
-        move() { ip netns add $1; ip link set dev $1 netns $1 up; ip -netns $1 address add $2.2/24 dev $1; ip -netns $1 route add default via $2.1; }
+        move() {
+            ip netns add $1
+            ip link set dev $1 netns $1 up
+            ip -netns $1 address add $2.2/24 dev $1
+            ip -netns $1 route add default via $2.1
+        }
         for name in vmbr1 fwbr100i0; do ip link add name $name up type bridge nf_call_iptables 1; done
         ip link add name fwln100i0 type veth peer name fwpr100p0; ip address add 10.10.10.1/24 dev vmbr1
-        ip link set dev eth0 master fwbr100i0 up; ip link set dev fwln100i0 master fwbr100i0 up; ip link set dev fwpr100p0 master vmbr1 up
+        ip link set dev eth0 master fwbr100i0 up; ip link set dev fwln100i0 master fwbr100i0 up
+        ip link set dev fwpr100p0 master vmbr1 up
         iptables -t raw -I PREROUTING -i fwbr+ -j CT --zone 1
         apply "$uplinks"; move wire 10.10.10; move up-ex 192.168.250
-        ip netns exec up-ex timeout 60 "$python" -c 'import socket; print(socket.create_server(("", 80)).accept()[1][0])' &
+        ip netns exec up-ex timeout 60 "$python" -c 'import socket; \
+            print(socket.create_server(("", 80)).accept()[1][0])' &
         timeout 60 sh -c 'until ip netns exec wire "$0" -c "$1" 2>/dev/null; do :; done' "$python" "$connect"; wait
     """
     connect = """connect='import socket; socket.create_connection(("10.10.10.1", 8080))'"""
@@ -350,9 +382,19 @@ def test_guest_behind_a_firewall_bridge_of_proxmox_reaches_a_forward() -> None:
 
 def test_bridges_of_docker_with_any_name_stay_closed() -> None:
     script = """
-        move() { ip netns add $1; ip link set dev $1 netns $1 up; ip -netns $1 address add $2.2/24 dev $1; ip -netns $1 route add default via $2.1; }
-        show() { apply "$uplinks"; ip netns exec up-ex ping -c 1 $1 172.29.7.2 >/dev/null && echo passes || echo dropped; echo; }
-        ip link add name appnet up type bridge; ip link set dev eth0 master appnet up; ip address add 172.29.7.1/24 dev appnet
+        move() {
+            ip netns add $1
+            ip link set dev $1 netns $1 up
+            ip -netns $1 address add $2.2/24 dev $1
+            ip -netns $1 route add default via $2.1
+        }
+        show() {
+            apply "$uplinks"
+            ip netns exec up-ex ping -c 1 $1 172.29.7.2 >/dev/null && echo passes || echo dropped
+            echo
+        }
+        ip link add name appnet up type bridge; ip link set dev eth0 master appnet up
+        ip address add 172.29.7.1/24 dev appnet
         apply "$uplinks"; move wire 172.29.7; move up-ex 192.168.250
         iptables -P FORWARD DROP; show -w60
         iptables -N DOCKER; iptables -I FORWARD -o appnet -j DOCKER; show -W1
@@ -381,12 +423,14 @@ def test_multicast_passes_a_bridge_that_snoops() -> None:
     OVN joins none.
     """
     script = """
-        ip link add name br0 up type bridge mcast_snooping 1; ip address add fd00:1::1/64 dev br0 nodad; apply "$uplinks"
+        ip link add name br0 up type bridge mcast_snooping 1; ip address add fd00:1::1/64 dev br0 nodad
+        apply "$uplinks"
         ip link set dev br0 type bridge mcast_query_response_interval 1 mcast_querier 1
         bridge mdb add dev br0 port br0 grp ff02::1:ff00:20
         nft 'add table netdev seen; add chain netdev seen port { type filter hook ingress device up-ex priority 0; }'
         solicit() {
-            nft flush chain netdev seen port; nft add rule netdev seen port ip6 daddr ff02::1:ff00:20 counter; ip neighbor flush dev br0
+            nft flush chain netdev seen port; nft add rule netdev seen port ip6 daddr ff02::1:ff00:20 counter
+            ip neighbor flush dev br0
             ping -c 1 -W 0.2 fd00:1::20 > /dev/null || :
             nft list table netdev seen | grep -q 'packets [1-9]'
         }
@@ -404,7 +448,8 @@ def test_filters_of_a_linux_bridge() -> None:
     script = """
         ip link add name br0 up type bridge; ip address add 192.0.2.21/24 dev br0; apply "$uplinks"
         bridge link set dev veth-ex isolated on flood off; check; apply "$uplinks"; check
-        nft 'add table bridge own; add chain bridge own forward { type filter hook forward priority 0; policy drop; }'; check
+        nft 'add table bridge own; add chain bridge own forward { type filter hook forward priority 0; policy drop; }'
+        check
         nft add rule bridge own forward iifname veth-ex accept; check
     """
     found = isolated(script, linux_bridge="br0")
@@ -420,7 +465,8 @@ def test_filters_of_a_linux_bridge() -> None:
 def test_dormant_table_drops_nothing() -> None:
     script = """
         ip link add name br0 up type bridge; ip address add 192.0.2.21/24 dev br0; apply "$uplinks"
-        nft 'add table bridge own { flags dormant; }; add chain bridge own forward { type filter hook forward priority 0; policy drop; }'; check
+        nft 'add table bridge own { flags dormant; }; \
+            add chain bridge own forward { type filter hook forward priority 0; policy drop; }'; check
     """
     assert isolated(script, linux_bridge="br0") == ["nothing"]
 
@@ -428,8 +474,14 @@ def test_dormant_table_drops_nothing() -> None:
 def test_table_that_belongs_to_a_running_program() -> None:
     script = """
         mkfifo /run/commands; nft --interactive </run/commands >/dev/null & exec 3>/run/commands
-        tell() { echo "$1" >&3; timeout 60 sh -c 'until nft list ruleset | grep -q "$0"; do :; done' "$2"; apply "$uplinks"; check; }
-        tell 'add table inet own { flags owner; chain forward { type filter hook forward priority 0; policy drop; }; }' 'policy drop'
+        tell() {
+            echo "$1" >&3
+            timeout 60 sh -c 'until nft list ruleset | grep -q "$0"; do :; done' "$2"
+            apply "$uplinks"
+            check
+        }
+        tell 'add table inet own { flags owner; chain forward { type filter hook forward priority 0; policy drop; }; \
+            }' 'policy drop'
         tell 'add rule inet own forward iifname veth-ex accept comment mine' mine
         exec 3>&-; wait
     """
@@ -497,7 +549,8 @@ def test_routing_rules_that_lead_the_network_elsewhere() -> None:
 def test_ports_of_other_nat_rules() -> None:
     """Each rule has its own port. Those from 9000 leave the host's ports to others."""
     script = r"""
-        ip link set dev eth0 up; ip link set dev wire up; ip address add 192.0.2.21/24 dev eth0; ip route add default via 192.0.2.1
+        ip link set dev eth0 up; ip link set dev wire up; ip address add 192.0.2.21/24 dev eth0
+        ip route add default via 192.0.2.1
         apply "$uplinks"
         nft -f - <<END
         table inet others {
@@ -543,7 +596,12 @@ print(json.dumps(translated(lambda command: (0, subprocess.check_output(command,
 )
 def test_flushed_addresses_and_routes_return(flush: str) -> None:
     script = f"""
-        show() {{ ip -brief address show dev veth-ex; ip route show dev veth-ex | cut -d ' ' -f 1; ip -6 route show dev veth-ex | cut -d ' ' -f 1; echo; }}
+        show() {{
+            ip -brief address show dev veth-ex
+            ip route show dev veth-ex | cut -d ' ' -f 1
+            ip -6 route show dev veth-ex | cut -d ' ' -f 1
+            echo
+        }}
         apply "$uplinks"; apply "$uplinks"; show
         {flush}
         apply "$uplinks"; show; check

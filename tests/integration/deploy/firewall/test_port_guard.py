@@ -29,7 +29,9 @@ ip link set lo up
 ip netns add clients
 ip link add server type veth peer name clients netns clients
 for address in {SERVER}/24 {SERVER6}/64; do ip address add $address dev server nodad; done
-for address in {" ".join(f"{source}/{64 if ':' in source else 24}" for source in SOURCES)}; do ip -n clients address add $address dev clients nodad; done
+for address in {" ".join(f"{source}/{64 if ':' in source else 24}" for source in SOURCES)}; do
+    ip -n clients address add $address dev clients nodad
+done
 ip link set server up
 ip -n clients link set clients up
 echo ready
@@ -50,7 +52,8 @@ for port in sys.argv[1:]:
 _CONNECT = f"""
 import socket, sys
 def connect(source, port):
-    return socket.create_connection(("{SERVER6}" if ":" in source else "{SERVER}", port), timeout=60, source_address=(source, 0))
+    server = "{SERVER6}" if ":" in source else "{SERVER}"
+    return socket.create_connection((server, port), timeout=60, source_address=(source, 0))
 """
 _TALK = """
 with connect(sys.argv[1], int(sys.argv[2])) as connection:

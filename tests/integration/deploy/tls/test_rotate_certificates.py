@@ -62,7 +62,8 @@ playbook = subprocess.Popen(sys.argv[1:])
 while playbook.poll() is None:  # servers close silent connections
     answers = [answer and ask(one) for answer, one in zip(answers, held)]
     time.sleep(1)
-found = {"before": before, "held": [answer and ask(one) for answer, one in zip(answers, held)], "new": [ask(connect(port)) for port in ports]}
+answers = [answer and ask(one) for answer, one in zip(answers, held)]
+found = {"before": before, "held": answers, "new": [ask(connect(port)) for port in ports]}
 open("thief.json", "w").write(json.dumps(found))
 sys.exit(playbook.returncode)
 """

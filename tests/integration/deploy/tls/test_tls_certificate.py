@@ -221,7 +221,8 @@ def test_wrong_keys(directory: Path, issuer: dict[str, str]) -> None:
 ROGUE = """#!/bin/sh
 case "$*" in
 *openssl_csr_pipe*)
-    openssl req -new -key {directory}/h1/private_key.pem.new -subj /CN=h2 -addext basicConstraints=critical,CA:TRUE -out {directory}/request
+    openssl req -new -key {directory}/h1/private_key.pem.new -subj /CN=h2 \\
+        -addext basicConstraints=critical,CA:TRUE -out {directory}/request
     exec {python} -c 'import json; print(json.dumps({{"changed": True, "csr": open("{directory}/request").read()}}))' ;;
 esac
 exec {python} "$@"

@@ -351,9 +351,11 @@ def test_names_stay_text(host: ContainerHost) -> None:
 def test_mtu_of_tunnel_addresses() -> None:
     script = """
         ip link add name small mtu 1300 type veth peer name large mtu 1450
-        ip address add 192.0.2.1 peer 192.0.2.2 dev small; ip address add 192.0.2.2/24 dev large; ip address add fd00::1/64 dev large
+        ip address add 192.0.2.1 peer 192.0.2.2 dev small
+        ip address add 192.0.2.2/24 dev large; ip address add fd00::1/64 dev large
         for n in $(seq 1000); do echo "address add fd00:1::$n/128 dev small"; done | ip -batch -
-        cd "$1"; "$2" -B -c 'import devices, sys; print(*(devices.largest_mtu(ips.split(",")) for ips in sys.argv[1:]))' \\
+        cd "$1"
+        "$2" -B -c 'import devices, sys; print(*(devices.largest_mtu(ips.split(",")) for ips in sys.argv[1:]))' \\
             192.0.2.1 192.0.2.2 192.0.2.2,192.0.2.1 FD00:0::1 fd00:1::1 192.0.2.9 ""
     """
     found = run("unshare", "--user", "--map-root-user", "--net", "sh", "-ec", script, "sh", str(FILES), sys.executable)

@@ -52,12 +52,9 @@ def reached(host: ContainerHost, device: str = "veth1", opened: bool = True) -> 
 
     :param opened: first let the host set the most permissive sysctls for all interfaces.
     """
-    for setting in (
-        ("ipv4.conf.all.rp_filter=0", f"ipv4.conf.{device}.rp_filter=0", "ipv6.conf.all.disable_ipv6=0")
-        if opened
-        else ()
-    ):
-        host.run("sysctl", f"net.{setting}")
+    if opened:
+        for setting in ("ipv4.conf.all.rp_filter=0", f"ipv4.conf.{device}.rp_filter=0", "ipv6.conf.all.disable_ipv6=0"):
+            host.run("sysctl", f"net.{setting}")
     host.run("ip", "link", "set", device, "address", HOST_MAC)
     host.run("ip", "address", "replace", f"{HOST6}/64", "dev", device, "nodad", check=opened)
     host.run("ip", "neighbor", "flush", "dev", device)
