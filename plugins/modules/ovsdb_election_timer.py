@@ -73,7 +73,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 
 def change(module: AnsibleModule) -> dict[str, Any]:
     """Change the timer in the steps that a server accepts."""
-    params, wanted = module.params, module.params["election_timer"]
+    params = module.params
+    wanted = module.params["election_timer"]
     if not 100 <= wanted <= 600000:
         raise InvalidValue(f"{wanted} must be between 100 and 600000 milliseconds", option="election_timer")
     db = database(params["database"], run_directory=params["run_directory"])

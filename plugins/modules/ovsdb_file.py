@@ -112,7 +112,8 @@ def is_there(db: Database, member: dict[str, Any], contents: str) -> bool:
 
 def replace(module: AnsibleModule, db: Database) -> dict[str, Any]:
     """Compare the contents, stop the server, create the new file beside the old one, and swap them."""
-    run, contents = module.run_command, module.params["contents"]
+    run = module.run_command
+    contents = module.params["contents"]
     member = observe(run, db)
     there = member["storage"] != "none"
     if is_there(db, member, contents) if contents else not (there or member["running"]):

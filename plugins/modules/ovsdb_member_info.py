@@ -154,7 +154,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 
 def look(module: AnsibleModule) -> dict[str, Any]:
     """The members of this host, and which of the addresses it does not have."""
-    params, members = module.params, {}
+    params = module.params
+    members = {}
     for name in params["databases"]:
         db = database(name, params["data_directory"], params["run_directory"])
         member = members[name] = settle(module.run_command, db, params["servers"], params["timeout"])

@@ -170,7 +170,8 @@ def compare(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
 
     Fails if the conversion is needed but not possible or not allowed.
     """
-    run, params = module.run_command, module.params
+    run = module.run_command
+    params = module.params
     schema = read_schema(db, file)
     server = ask_server(run, f"unix:{db.socket}", db.name, params["timeout"])
     if server["model"] == "relay":
@@ -182,7 +183,8 @@ def compare(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
             f"{db.name}: this member is disconnected from its cluster. A conversion needs a majority of the members."
         )
     found = compare_schema(run, db, file, params["timeout"])
-    version, wanted = found["version"], found["wanted"]
+    version = found["version"]
+    wanted = found["wanted"]
     lost = lost_columns(served_schema(run, f"unix:{db.socket}", db.name, params["timeout"]), schema)
     result: dict[str, Any] = {"changed": found["needs_conversion"], "version": version, "wanted": wanted, "lost": lost}
     result["diff"] = {

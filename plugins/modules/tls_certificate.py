@@ -110,7 +110,7 @@ with contextlib.suppress(ImportError):
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls import ca as _ca
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls import ca
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import CHASSIS
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
@@ -153,14 +153,14 @@ def issuer_identifier(certificate: Any) -> Any:
 
 def sign(params: dict[str, Any]) -> str:
     """Return the signed certificate."""
-    ca, ca_key = _ca.read(params["ca_cert"], params["ca_key"])
+    issuer, ca_key = ca.read(params["ca_cert"], params["ca_key"])
     key = public_key(params["public_key"])
     subject = [(NameOID.ORGANIZATION_NAME, params["organization"]), (NameOID.COMMON_NAME, params["common_name"])]
     now = datetime.now(timezone.utc)
     try:
         name = x509.Name([x509.NameAttribute(oid, text) for oid, text in subject if text])
         builder = x509.CertificateBuilder(
-            ca.subject, name, key, x509.random_serial_number(), now - LATE, now + timedelta(days=params["days"])
+            issuer.subject, name, key, x509.random_serial_number(), now - LATE, now + timedelta(days=params["days"])
         )
     except (OverflowError, ValueError) as e:
         raise InvalidValue(f"common_name, organization or days is not valid: {e}") from e
@@ -169,14 +169,14 @@ def sign(params: dict[str, Any]) -> str:
         (x509.KeyUsage(True, *[False] * 8), True),  # only digital signatures
         (x509.ExtendedKeyUsage([USAGES[usage] for usage in params["usages"]]), False),
         (x509.SubjectKeyIdentifier.from_public_key(key), False),
-        (issuer_identifier(ca), False),
+        (issuer_identifier(issuer), False),
     ]
     names = params["subject_alt_names"] + ([] if params["northbound"] else [f"DNS:{CHASSIS}"])
     if names:
         extensions.append((x509.SubjectAlternativeName([alternative_name(text) for text in names]), False))
     for extension, critical in extensions:
         builder = builder.add_extension(extension, critical)
-    return _ca.sign(builder, ca_key)
+    return ca.sign(builder, ca_key)
 
 
 def main() -> None:

@@ -182,7 +182,8 @@ def main() -> None:
     )
     params = module.params
     files = Files(params["private_key"], params["certificate"], params["ca_cert"])
-    waiting, accepted = after(files), False
+    waiting = after(files)
+    accepted = False
     options = {**params, "usages": params["usages"] or (["client", "server"] if params["endpoints"] else ["client"])}
     if module.get_bin_path("openssl") is None:
         files.problems.append("the command openssl is not installed.")

@@ -205,9 +205,9 @@ from functools import partial
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, open_vswitch
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif import vif as _vif
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif import vif_port
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.devices import Devices
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.vif import KINDS, validate
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.vif_task import VifTask
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls, warn
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
@@ -219,7 +219,7 @@ SPEC: dict[str, Any] = {
     "name": {"type": "str"},
     "iface_id": {"type": "str"},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-    "type": {"type": "str", "choices": [*_vif.KINDS], "default": "internal"},
+    "type": {"type": "str", "choices": [*KINDS], "default": "internal"},
     "socket": {"type": "path"},
     "bridge": {"type": "str"},
     "external_ids": {"type": "dict"},
@@ -241,7 +241,7 @@ def main() -> None:
     devices = Devices(module.run_command, module.get_bin_path, advertised=not module.params["port"])
 
     def work() -> dict[str, Any]:
-        vif = _vif.validate(vif_port.with_names(module.params))
+        vif = validate(vif_port.with_names(module.params))
         with open_vswitch(module.params) as client:
             task = VifTask(client, devices, module.run_command, module.params, module.check_mode, partial(warn, module))
             result = task.apply(vif, tls(module.params))

@@ -34,7 +34,9 @@ class Inside:
     """The network namespace of a workload, with the name of its interface and its routes."""
 
     def __init__(self, netns: str, name: str, routes: Sequence[Row]) -> None:
-        self.netns, self.name, self.routes = netns, name, routes
+        self.netns = netns
+        self.name = name
+        self.routes = routes
 
 
 def networks_of(gateways: Sequence[str]) -> list[tuple[str, str | None]]:
@@ -87,7 +89,8 @@ def locked(device: str, seconds: float = TIMEOUT) -> Iterator[int]:
     The file is not empty while a driver creates the interface. So it only remains if that driver is killed, and then
     tells the next one.
     """
-    path, deadline = LOCK.format(device), time.monotonic() + seconds
+    path = LOCK.format(device)
+    deadline = time.monotonic() + seconds
     while True:
         lock = os.open(path, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
         try:
@@ -146,7 +149,10 @@ def delete(switch: Database, device: str, lock: int) -> None:
 def disconnect(owner: Mapping[str, str]) -> None:
     """Remove the interfaces of a workload, which can have another name than at its start."""
     with open_vswitch() as switch:
-        for device in (row["name"] for row in find(switch, owner) if DEVICE.fullmatch(row["name"])):
+        for interface in find(switch, owner):
+            device = interface["name"]
+            if not DEVICE.fullmatch(device):
+                continue
             with locked(device) as lock:
                 if device in (row["name"] for row in find(switch, owner)):  # a successor may have replaced it
                     delete(switch, device, lock)
@@ -159,8 +165,11 @@ class Reservation:
     """
 
     def __init__(self, chassis: Chassis, port: str, owner: Mapping[str, str], lock: int) -> None:
-        self.chassis, self.port, self.device = chassis, port, device_of(port)
-        self._owner, self._lock = owner, lock
+        self.chassis = chassis
+        self.port = port
+        self.device = device_of(port)
+        self._owner = owner
+        self._lock = lock
         for row in find(chassis.switch, {"iface-id": port}):
             if devices.exists(row["name"]):
                 self._refuse_if_used(row["name"], row["external_ids"])
@@ -224,7 +233,8 @@ class Reservation:
 
         It comes last, so that ovn-controller binds no port for a workload that cannot use it.
         """
-        switch, name = self.chassis.switch, self.chassis.settings["ovn-bridge"]
+        switch = self.chassis.switch
+        name = self.chassis.settings["ovn-bridge"]
         bridges = switch.select("Bridge", [["name", "==", name]], "datapath_type")
         if not bridges:
             raise Problem(f"Open vSwitch has no bridge {name}; see /var/log/ovn/ovn-controller.log", "controller")
@@ -268,7 +278,8 @@ def reserved(chassis: Chassis, port: str, owner: Mapping[str, str], seconds: flo
 
 def candidates(chassis: Chassis, pool: str) -> Iterator[str]:
     """The ports of a pool on this host, first those without a device. The others can be leftovers."""
-    ports, others = shuffled(chassis.pool_ports(pool)), []
+    ports = shuffled(chassis.pool_ports(pool))
+    others = []
     if not ports:
         raise Problem(f"the pool {pool} has no port whose requested-chassis is this host; create some", "pool")
     for port in ports:

@@ -37,14 +37,12 @@ class Plan:
     """How a workload is connected. `subnets` has its addresses with their prefix lengths (ipnet) and gateways."""
 
     def __init__(self, port: str, mac: str, mtu: str, subnets: list[Row], found: Port) -> None:
-        self.port, self.mac, self.mtu, self.subnets, self.dns, self.domains = (
-            port,
-            mac,
-            mtu,
-            subnets,
-            found.dns,
-            found.domains,
-        )
+        self.port = port
+        self.mac = mac
+        self.mtu = mtu
+        self.subnets = subnets
+        self.dns = found.dns
+        self.domains = found.domains
 
 
 class Process:
@@ -92,12 +90,11 @@ def tls_files(controller: Process) -> list[str]:
     if controller.user or not pid:
         pid = int(devices.run("systemctl", "show", "--property=MainPID", "--value", "ovn-controller"))
     with contextlib.suppress(FileNotFoundError, KeyError), open(f"/proc/{pid}/cmdline", encoding="utf-8") as command:
-        given = {
-            option: word.removeprefix(option)
-            for word in command.read().split("\0")
-            for option in TLS_OPTIONS
-            if word.startswith(option)
-        }
+        given = {}
+        for word in command.read().split("\0"):
+            for option in TLS_OPTIONS:
+                if word.startswith(option):
+                    given[option] = word.removeprefix(option)
         return [given[option] for option in TLS_OPTIONS]
     raise Problem(
         "the service ovn-controller is not running with a certificate; run northbound.ovn.deploy", "controller"
@@ -197,7 +194,8 @@ class Contest:
     """
 
     def __init__(self, chassis: Chassis, port: str) -> None:
-        self._chassis, self._port = chassis, port
+        self._chassis = chassis
+        self._port = port
         self._watched: Connection | None = None
         self._holders: list[str] = []  # since the port was last free
         self._since = 0.0  # of the last holder
@@ -212,7 +210,9 @@ class Contest:
             if time.monotonic() > deadline:
                 raise self._lost()
             self._read(0.5)
-        self._holders, self._rival, self._certain = self._holders[-1:], "", True
+        self._holders = self._holders[-1:]
+        self._rival = ""
+        self._certain = True
 
     def wait_bound(self) -> bool:
         """Wait until a chassis has the port, and return whether one does. Give way if it is another one."""
@@ -284,4 +284,5 @@ class Contest:
             self._holders = [*self._holders, found[0]["name"]] if found else []
             self._since = time.monotonic()
             if found and not self._is_ours(-1):
-                self._rival, self._certain = self._holders[-1], False
+                self._rival = self._holders[-1]
+                self._certain = False

@@ -161,7 +161,8 @@ class Connected:
     """A container with its addresses and its routes."""
 
     def __init__(self, plan: chassis.Plan, routes: list[dict[str, str]]) -> None:
-        self.plan, self.routes = plan, routes
+        self.plan = plan
+        self.routes = routes
 
 
 def connect(conf: Row, port: attachments.Reservation, netns: str, name: str) -> Connected:
@@ -342,13 +343,17 @@ def outcome() -> tuple[int, Row | None]:
     try:
         return 0, answer(conf)
     except Refused as refused:
-        code, text = refused.code, str(refused)
+        code = refused.code
+        text = str(refused)
     except Problem as problem:
-        code, text = CODES.get(problem.about, OTHER), WORDS.get(problem.about, "{}").format(problem)
+        code = CODES.get(problem.about, OTHER)
+        text = WORDS.get(problem.about, "{}").format(problem)
     except OSError as problem:
-        code, text = IO, str(problem)
+        code = IO
+        text = str(problem)
     except (ValueError, LookupError, TypeError, AttributeError) as problem:
-        code, text = CONFIGURATION, f"the configuration of the network is not valid: {problem!r}"
+        code = CONFIGURATION
+        text = f"the configuration of the network is not valid: {problem!r}"
     return 1, {"cniVersion": conf.get("cniVersion", VERSIONS[-1]), "code": code, "msg": text}
 
 

@@ -126,7 +126,9 @@ class Database:
     def __init__(self, name: str, remotes: Sequence[str], tls: Sequence[str] = (), seconds: float = 0) -> None:
         self.name = name
         self.connection: Connection | None = None
-        self._remotes, self._tls, self._seconds = shuffled(remotes), tls, seconds
+        self._remotes = shuffled(remotes)
+        self._tls = tls
+        self._seconds = seconds
 
     def close(self) -> None:
         """Close the connection. The next request opens another one."""
@@ -136,7 +138,8 @@ class Database:
 
     def call(self, method: str, params: Sequence[Value], waits: float = 0) -> Value:
         """Send a request, and return its result. `waits` is the time for which the server may hold it back."""
-        deadline, reasons = time.monotonic() + self._seconds, {}
+        deadline = time.monotonic() + self._seconds
+        reasons = {}
         # an overrun server can also lose a connection that it has confirmed
         patience = GREETING if self._seconds or len(self._remotes) > 1 else TIMEOUT
         while True:

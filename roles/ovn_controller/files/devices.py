@@ -36,7 +36,9 @@ def run(program: str, *arguments: str, given: str = "") -> str:
     paths = [path for directory in directories if os.access(path := os.path.join(directory, program), os.X_OK)]
     if not paths:
         raise Problem(f"{program}: not found; install it")
-    (stdin, feed), (output, stdout), (errors, stderr) = os.pipe(), os.pipe(), os.pipe()
+    stdin, feed = os.pipe()
+    output, stdout = os.pipe()
+    errors, stderr = os.pipe()
     try:
         try:
             actions = [(os.POSIX_SPAWN_DUP2, end, number) for number, end in enumerate((stdin, stdout, stderr))]
@@ -62,12 +64,13 @@ def close(*descriptors: int) -> None:
 
 def run_batch(program: Sequence[str], commands: Sequence[Sequence[str]]) -> None:
     """Run commands of ip in one process, until one fails. No word can begin another command."""
-    for word in (word for command in commands for word in command):
-        if re.search(r'["#\\\x00-\x1f]', word):
-            raise Problem(f"{word!r} is not a valid name or address")
-    run(
-        *program, "-batch", "-", given="".join(" ".join(f'"{word}"' for word in command) + "\n" for command in commands)
-    )
+    script = ""
+    for command in commands:
+        for word in command:
+            if re.search(r'["#\\\x00-\x1f]', word):
+                raise Problem(f"{word!r} is not a valid name or address")
+        script += " ".join(f'"{word}"' for word in command) + "\n"
+    run(*program, "-batch", "-", given=script)
 
 
 def exists(device: str) -> bool:
@@ -82,7 +85,10 @@ def largest_mtu(tunnel_ips: Sequence[str]) -> int:
     """The MTU that leaves room for the headers of Geneve, and at most that of an ordinary network, which other
     workloads of the switch can have.
     """
-    underlay = min((mtu for ip in tunnel_ips if ip for mtu in links.mtus(ip)), default=1500)
+    mtus: list[int] = []
+    for ip in filter(None, tunnel_ips):
+        mtus += links.mtus(ip)
+    underlay = min(mtus, default=1500)
     return min(1500, underlay - GENEVE[6 if ":" in tunnel_ips[0] else 4])
 
 

@@ -77,7 +77,8 @@ def wanted_by(options: Row, mac: str) -> Wanted:
 
 def create_endpoint(given: Row) -> Row:
     """Create the interface of a container, wait until it works, and return its addresses."""
-    options, mac = given.get("Options") or {}, (given.get("Interface") or {}).get("MacAddress") or ""
+    options = given.get("Options") or {}
+    mac = (given.get("Interface") or {}).get("MacAddress") or ""
     if not options.get("port"):
         raise Problem("the container needs a switch port: docker run --network name=NETWORK,driver-opt=port=NAME")
     wanted = wanted_by(options, mac)
@@ -154,7 +155,8 @@ class Handler(BaseHTTPRequestHandler):
             if self.path in ANSWERS:
                 answer = ANSWERS[self.path](json.loads(body.strip() or b"{}"))
             else:
-                status, answer = 404, {"Err": f"{self.path}: unknown message"}
+                status = 404
+                answer = {"Err": f"{self.path}: unknown message"}
         except (Problem, OSError, ValueError, LookupError) as problem:
             answer = {"Err": WORDS.get(getattr(problem, "about", ""), "{}").format(problem)}
         content = json.dumps(answer).encode()

@@ -166,7 +166,9 @@ def refuse(reason: str) -> None:
 def main(arguments: list[str]) -> None:
     """Run the program."""
     try:
-        port, address, number = arguments[0], str(ipaddress.ip_address(arguments[1])), int(arguments[2])
+        port = arguments[0]
+        address = str(ipaddress.ip_address(arguments[1]))
+        number = int(arguments[2])
         if len(arguments) > 3 or not 0 < number < 65536:
             raise ValueError(number)
     except (IndexError, ValueError):

@@ -31,13 +31,12 @@ SHOT = struct.pack("HBBI", 6, 0, 0, 2)  # "return TC_ACT_SHOT" in classic BPF
 
 def packed(kind: int, value: bytes | str | int) -> bytes:
     """Return an attribute."""
-    data = (
-        struct.pack("I", value)
-        if isinstance(value, int)
-        else f"{value}\0".encode()
-        if isinstance(value, str)
-        else value
-    )
+    if isinstance(value, int):
+        data = struct.pack("I", value)
+    elif isinstance(value, str):
+        data = f"{value}\0".encode()
+    else:
+        data = value
     return struct.pack("HH", 4 + len(data), kind) + data + bytes(-len(data) % 4)
 
 
@@ -59,7 +58,8 @@ def ask(purpose: str, kind: int, flags: int, request: bytes) -> list[bytes]:
         while True:
             data = data or kernel.recv(1 << 16)
             length, found = HEADER.unpack_from(data)[:2]
-            answer, data = data[HEADER.size : length], data[length + -length % 4 :]
+            answer = data[HEADER.size : length]
+            data = data[length + -length % 4 :]
             if found not in (ERROR, DONE):
                 answers.append(answer)
             elif error := struct.unpack_from("i", answer)[0]:

@@ -41,7 +41,8 @@ def port_of(container: Row) -> str:
 
 def wanted_by(container: Row) -> Wanted:
     """The settings of a container and its network."""
-    network, options = container["network"], container["network_options"]
+    network = container["network"]
+    options = container["network_options"]
     return Wanted(
         mac=options.get("static_mac") or "",
         ips=options.get("static_ips") or [],

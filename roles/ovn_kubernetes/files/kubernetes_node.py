@@ -43,7 +43,8 @@ RULES = """
 table ip {table} {{
     chain prerouting {{ type nat hook prerouting priority -100; {forward}; }}
     chain output {{ type nat hook output priority -100; {forward}; }}
-    chain postrouting {{ type nat hook postrouting priority 99; oifname "{device}" ip daddr {target} snat to {source}; }}
+    chain postrouting {{ type nat hook postrouting priority 99; \
+oifname "{device}" ip daddr {target} snat to {source}; }}
 }}
 """
 
@@ -70,7 +71,8 @@ def read(name: str) -> Port:
                 f"the port {name} does not exist yet; kubectl describe node shows why if the node has joined the "
                 "cluster"
             )
-        keys, plan = rows[0]["external_ids"], host.plan(name, Wanted())
+        keys = rows[0]["external_ids"]
+        plan = host.plan(name, Wanted())
     networks = IPv4Network(keys["pods"]), IPv4Network(keys["services"])
     own = IPv4Address(keys["node-address"]) if keys.get("node-address") else None
     return Port(
@@ -174,7 +176,9 @@ def replace_rules(rules: str) -> None:
 
 def follow(node: str) -> None:
     """Keep the node connected. Without the Southbound, it keeps its last settings."""
-    port, connected, said = None, None, ""
+    port = None
+    connected = None
+    said = ""
     while True:
         state = ""
         try:
@@ -185,7 +189,8 @@ def follow(node: str) -> None:
             if port:
                 connect(port, port != connected)
                 announce()
-                connected, state = port, state or f"connected: {DEVICE} has {port.address}"
+                connected = port
+                state = state or f"connected: {DEVICE} has {port.address}"
                 if FORWARDING.read_text(encoding="ascii") == "0\n":
                     state = (
                         "failing: the host does not forward packets, so its node ports are closed; "

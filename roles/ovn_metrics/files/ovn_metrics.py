@@ -322,7 +322,8 @@ def opened(path: str) -> int:
     """Open a directory, but follow only links of root: other users may own a directory above it, and replace what is in
     there.
     """
-    directory, parts = os.open("/", os.O_PATH), os.path.abspath(path).split("/")[::-1]
+    directory = os.open("/", os.O_PATH)
+    parts = os.path.abspath(path).split("/")[::-1]
     while parts:
         part = parts.pop() or "."
         entry = os.open(part, os.O_PATH | os.O_NOFOLLOW, dir_fd=directory)
@@ -343,7 +344,8 @@ def opened(path: str) -> int:
 
 def write(path: str, text: str) -> None:
     """Write a file. It appears complete, because the collector may read it at any time."""
-    directory, name = opened(os.path.dirname(path) or "."), os.path.basename(path)
+    directory = opened(os.path.dirname(path) or ".")
+    name = os.path.basename(path)
     new = f"{name}.new"
     with contextlib.suppress(FileNotFoundError):
         os.unlink(new, dir_fd=directory)

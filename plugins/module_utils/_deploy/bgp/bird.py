@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
 from typing import Any
 
 from ..._base.program.run import Run
@@ -21,58 +20,53 @@ _PREFIX = re.compile(r"^([0-9a-f.:]+/\d+) ", re.MULTILINE)
 
 def sessions(text: str) -> list[dict[str, Any]]:
     """Return the sessions in the output of `show protocols all`."""
-    found = []
-    parts = [*_PROTOCOL.finditer(text)]
-    for part, end in zip(parts, [*(later.start() for later in parts[1:]), len(text)]):
-        details = dict(re.findall(r"^ +(\w[\w ]*): +(.*)$", text[part.end() : end], re.MULTILINE))
-        counts = re.match(r"(\d+) imported", details.get("Routes", ""))
-        found.append(
-            {
-                "name": part["name"],
-                "neighbor": details.get("Neighbor address", "").partition("%")[0],
-                "as": int(details.get("Neighbor AS", 0)),
-                "established": details.get("BGP state") == "Established",
-                "since": part["since"],
-                "reason": ""
-                if details.get("BGP state") == "Established"
-                else details.get("Last error", part["info"].strip()),
-                "learned": int(counts[1]) if counts else 0,
-            }
-        )
-    return found
+    headings = list(_PROTOCOL.finditer(text))
+    ends = [heading.start() for heading in headings[1:]] + [len(text)]
+    return [_session(heading, text[heading.end() : end]) for heading, end in zip(headings, ends)]
 
 
-def read(run: Run, socket: str) -> dict[str, Any]:
-    """Return the sessions with the prefixes that they announce, and the addresses that OVN advertises, by kernel
-    table.
-    """
-    birdc = ("BIRD", "birdc", "-r", "-s", socket, "show")
-    text, error = ask(run, *birdc, "protocols", "all")
-    found = sessions(text)
-    for session in found:
-        session["announced"] = (
-            _PREFIX.findall(ask(run, *birdc, "route", "export", session["name"])[0]) if session["established"] else []
-        )
-    tables: dict[str, list[str]] = {}
-    for table, prefix in _advertised(run):
-        tables.setdefault(table, []).append(prefix)
-    read_tables = set(re.findall(r"^kernel_ipv\d_(\d+) ", text, re.MULTILINE))
+def _session(heading: re.Match[str], body: str) -> dict[str, Any]:
+    details = dict(re.findall(r"^ +(\w[\w ]*): +(.*)$", body, re.MULTILINE))
+    established = details.get("BGP state") == "Established"
+    imported = re.match(r"(\d+) imported", details.get("Routes", ""))
     return {
-        "running": not error,
-        "message": error.strip(),
-        "sessions": found,
-        "tables": {
-            table: {"prefixes": sorted(set(prefixes)), "read": table in read_tables}
-            for table, prefixes in tables.items()
-        },
+        "name": heading["name"],
+        "neighbor": details.get("Neighbor address", "").partition("%")[0],
+        "as": int(details.get("Neighbor AS", 0)),
+        "established": established,
+        "since": heading["since"],
+        "reason": "" if established else details.get("Last error", heading["info"].strip()),
+        "learned": int(imported[1]) if imported else 0,
     }
 
 
-def _advertised(run: Run) -> Iterator[tuple[str, str]]:
-    """Return the table and prefix of each route that ovn-controller has written."""
-    for family, length in (("-4", 32), ("-6", 128)):
-        for route in json.loads(
-            run(["ip", "-json", family, "route", "show", "table", "all", "proto", "84"])[1] or "[]"
-        ):
-            prefix = {"default": "0.0.0.0/0" if family == "-4" else "::/0"}.get(route["dst"], route["dst"])
-            yield str(route.get("table", "main")), prefix if "/" in prefix else f"{prefix}/{length}"
+def read(run: Run, socket: str) -> dict[str, Any]:
+    """Return the sessions with their announced prefixes, and the addresses that OVN advertises, by kernel table."""
+    birdc = ("BIRD", "birdc", "-r", "-s", socket, "show")
+    text, error = ask(run, *birdc, "protocols", "all")
+    all_sessions = sessions(text)
+    for session in all_sessions:
+        session["announced"] = []
+        if session["established"]:
+            exported, _error = ask(run, *birdc, "route", "export", session["name"])
+            session["announced"] = _PREFIX.findall(exported)
+    read_by_bird = set(re.findall(r"^kernel_ipv\d_(\d+) ", text, re.MULTILINE))
+    tables = {}
+    for table, prefixes in _advertised(run).items():
+        tables[table] = {"prefixes": sorted(prefixes), "read": table in read_by_bird}
+    return {"running": not error, "message": error.strip(), "sessions": all_sessions, "tables": tables}
+
+
+def _advertised(run: Run) -> dict[str, set[str]]:
+    """Return the prefixes of the routes that ovn-controller has written, by kernel table."""
+    tables: dict[str, set[str]] = {}
+    for family, default, length in (("-4", "0.0.0.0/0", 32), ("-6", "::/0", 128)):
+        output = run(["ip", "-json", family, "route", "show", "table", "all", "proto", "84"])[1]
+        for route in json.loads(output or "[]"):
+            prefix = route["dst"]
+            if prefix == "default":
+                prefix = default
+            elif "/" not in prefix:
+                prefix += f"/{length}"
+            tables.setdefault(str(route.get("table", "main")), set()).add(prefix)
+    return tables

@@ -26,18 +26,20 @@ def read(run: Run, enabled: str = _ENABLED) -> dict[str, Any]:
 
     :param enabled: the directory with the enabled units of the network devices.
     """
-    sessions, tunnels, error = [], {}, ""
+    sessions = []
+    tunnels = {}
+    error = ""
     units = (re.fullmatch(r"ovn-evpn@(\d+)\.service", path.name) for path in Path(enabled).glob("*"))
     vnis = sorted(int(unit[1]) for unit in units if unit)
     up = {link.get("ifname") for link in json.loads(run(["ip", "-json", "link", "show", "up"])[1] or "[]")}
     try:
         summary = _show(run, "bgp l2vpn evpn summary")
         sessions = [_session(address, peer) for address, peer in summary.get("peers", {}).items()]
-        tunnels = {
-            vni: [str(one["ip"]) for one in _show(run, f"evpn vni {vni}").get("remoteVteps", [])] for vni in vnis
-        }
-    except (ValueError, KeyError, TypeError, AttributeError) as e:
-        error = str(e) if isinstance(e, _NoAnswer) else "FRR has answered something unknown"
+        tunnels = {vni: _remote_vteps(run, vni) for vni in vnis}
+    except _NoAnswer as e:
+        error = str(e)
+    except (ValueError, KeyError, TypeError, AttributeError):
+        error = "FRR has answered something unknown"
     return {
         "running": not error,
         "message": error,
@@ -59,6 +61,10 @@ def _show(run: Run, what: str) -> dict[str, Any]:
     if not isinstance(answer, dict):
         raise TypeError
     return answer
+
+
+def _remote_vteps(run: Run, vni: int) -> list[str]:
+    return [str(vtep["ip"]) for vtep in _show(run, f"evpn vni {vni}").get("remoteVteps", [])]
 
 
 def _session(address: str, peer: dict[str, Any]) -> dict[str, Any]:

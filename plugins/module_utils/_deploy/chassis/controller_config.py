@@ -154,7 +154,8 @@ def attempt(
 def _refuse_new_encap_types(keys: Keys, current: Mapping[str, str]) -> None:
     """Refuse other tunnel types: chassis without a common type lose their connection."""
     name = "ovn-encap-type"
-    old, new = current.get(name), keys.get(name)
+    old = current.get(name)
+    new = keys.get(name)
     if old and new and not _same(name, new, old):
         raise Conflict(
             f"this chassis has {old}; changing it to {new} would disconnect it from all chassis without "
@@ -171,7 +172,8 @@ def _refuse_new_encap_types(keys: Keys, current: Mapping[str, str]) -> None:
 
 def _refuse_new_system_id(keys: Keys, current: Mapping[str, str]) -> None:
     """Refuse another system-id while ovn-controller runs: any rows of the old one would stay in the Southbound."""
-    old, new = current.get("system-id"), keys.get("system-id")
+    old = current.get("system-id")
+    new = keys.get("system-id")
     if new and old and new != old:
         raise Conflict(
             (

@@ -103,8 +103,10 @@ def backups(db: Database, directory: str) -> list[Backup]:
 def backup_files(name: str, directory: str) -> dict[str, str]:
     """The backup files of a database in a directory, oldest first, by the time in their names."""
     pattern = re.compile(rf"{name}-(\d{{8}}T\d{{6}}Z)\.db\.gz")
-    found = map(pattern.fullmatch, sorted(os.listdir(directory)) if os.path.isdir(directory) else [])
-    return {match[1]: os.path.join(directory, match[0]) for match in found if match}
+    if not os.path.isdir(directory):
+        return {}
+    matches = map(pattern.fullmatch, sorted(os.listdir(directory)))
+    return {match[1]: os.path.join(directory, match[0]) for match in matches if match}
 
 
 def _verify(file: str) -> Backup:
@@ -112,10 +114,11 @@ def _verify(file: str) -> Backup:
         noted = read_text(f"{file}.sha256").split()
     except FileNotFoundError:
         return Backup(file, None, f"its checksum {file}.sha256 is missing")
-    found = file_checksum(file)
-    if noted[:1] != [found]:
-        return Backup(file, found, f"its checksum is {found}, but {file}.sha256 has {' '.join(noted[:1]) or 'nothing'}")
-    return Backup(file, found, None)
+    expected = noted[0] if noted else "nothing"
+    checksum = file_checksum(file)
+    if checksum != expected:
+        return Backup(file, checksum, f"its checksum is {checksum}, but {file}.sha256 has {expected}")
+    return Backup(file, checksum, None)
 
 
 def remove(backup: Backup) -> None:

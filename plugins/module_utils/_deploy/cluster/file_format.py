@@ -70,11 +70,14 @@ class Log:
 
 def read_log(file: str) -> Log:
     """Read the file of a member. Its server may be running and writing to it."""
-    name, entries, end = None, [], 0
+    name = None
+    entries = []
+    end = 0
     with open_file(file) as stream:
         try:
             for text in read_records(stream, MEMBER):
-                begin, end = end, stream.tell()
+                begin = end
+                end = stream.tell()
                 record = json.loads(text, object_pairs_hook=_plain)
                 if name is None:
                     name = record["name"]

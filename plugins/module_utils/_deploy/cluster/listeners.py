@@ -88,11 +88,11 @@ def is_foreign(address: str) -> bool:
 
 def listener_rows(listeners: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """The rows of the table Connection for the option `listeners` of ovsdb_member."""
-    return [
-        {"target": target, "role": one["role"], "inactivity_probe": one["inactivity_probe"]}
-        for one in listeners
-        for target in one["targets"]
-    ]
+    rows = []
+    for listener in listeners:
+        for target in listener["targets"]:
+            rows.append({"target": target, "role": listener["role"], "inactivity_probe": listener["inactivity_probe"]})
+    return rows
 
 
 def listener_operations(current: dict[str, dict[str, Any]], wanted: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -101,15 +101,15 @@ def listener_operations(current: dict[str, dict[str, Any]], wanted: list[dict[st
     references: list[list[str]] = []
     for number, listener in enumerate(wanted):
         row = {column: listener[column] for column in _COLUMNS}
-        found = current.get(row["target"])
-        if found is None:
+        existing = current.get(row["target"])
+        if existing is None:
             references.append(["named-uuid", f"listener{number}"])
             changes.append({"op": "insert", "table": "Connection", "uuid-name": f"listener{number}", "row": row})
             continue
-        references.append(found["_uuid"])
-        if any(found[column] != row[column] for column in _COLUMNS):
+        references.append(existing["_uuid"])
+        if any(existing[column] != row[column] for column in _COLUMNS):
             changes.append(
-                {"op": "update", "table": "Connection", "where": [["_uuid", "==", found["_uuid"]]], "row": row}
+                {"op": "update", "table": "Connection", "where": [["_uuid", "==", existing["_uuid"]]], "row": row}
             )
     if not changes and len(references) == len(current):
         return []

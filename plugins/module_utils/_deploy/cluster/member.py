@@ -54,6 +54,7 @@ class Database:
 
 
 _SCHEMAS = "/usr/share/ovn"
+_CLUSTERED, _STANDALONE = 0, 2  # exit codes of ovsdb-tool db-is-clustered
 # ovsdb-tool names a record that contradicts earlier ones, as after a full disk. No server opens such a file. A last
 # record that was cut short, as after a killed server, is harmless.
 _DAMAGED = re.compile(r": record \d+ ")
@@ -132,10 +133,10 @@ def observe(run: Run, db: Database) -> dict[str, Any]:
     if not os.path.exists(db.file):
         return member
     code, dummy, error = run(["ovsdb-tool", "db-is-clustered", db.file])
-    if code == 0:
+    if code == _CLUSTERED:
         member["storage"] = "clustered"
         _read_clustered(run, db, member, gone)
-    elif code == 2:
+    elif code == _STANDALONE:
         member["storage"] = "standalone"
         member["content"] = _has_content(run, db)
         member["replication"] = replication(run, db) if member["running"] else None
@@ -151,7 +152,7 @@ def replication(run: Run, db: Database) -> str:
 
 def _break(db: Database, member: dict[str, Any], error: str) -> None:
     """Record why no server can open the file."""
-    member.update(storage="broken", detail=error.strip().removeprefix(f"ovsdb-tool: {db.file}: "))
+    member.update(storage="broken", detail=_damage(db, error))
 
 
 def _unit(db: Database) -> Optional[str]:
@@ -206,10 +207,18 @@ def file_state(run: Run, db: Database) -> tuple[str, str]:
     if not os.path.exists(db.file):
         return "missing", ""
     code, dummy, error = run(["ovsdb-tool", "db-is-clustered", db.file])
-    if code == 0:
+    if code == _STANDALONE:
+        return "ok", ""
+    if code == _CLUSTERED:
         error = run(["ovsdb-tool", "check-cluster", db.file])[2]
-    damaged = _DAMAGED.search(error) if code == 0 else code != 2
-    return ("damaged", error.strip().removeprefix(f"ovsdb-tool: {db.file}: ")) if damaged else ("ok", "")
+        if not _DAMAGED.search(error):
+            return "ok", ""
+    return "damaged", _damage(db, error)
+
+
+def _damage(db: Database, error: str) -> str:
+    """The error of ovsdb-tool without the names of the program and the file."""
+    return error.strip().removeprefix(f"ovsdb-tool: {db.file}: ")
 
 
 def _has_content(run: Run, db: Database) -> bool:
@@ -221,21 +230,20 @@ def _has_content(run: Run, db: Database) -> bool:
 
 
 def settle(run: Run, db: Database, servers: int, timeout: float) -> dict[str, Any]:
-    """Wait until the member is in a cluster of this many servers with a leader, or until the timeout, and return its
-    state.
+    """Wait until the member is in a cluster of this many servers with a leader, or until the timeout.
 
-    If `servers` is 0, a running server is enough.
+    If `servers` is 0, a running server is enough. Returns the state of the member.
     """
     deadline = time.monotonic() + timeout
     while True:
         member = observe(run, db)
-        status = member["status"]
-        if servers:
-            ready = bool(
-                status and status["quorate"] and len(status["servers"]) == servers and not status["not_committed"]
-            )
-        else:
-            ready = member["running"]
-        if ready or time.monotonic() >= deadline:
+        if _is_settled(member, servers) or time.monotonic() >= deadline:
             return member
         time.sleep(0.5)
+
+
+def _is_settled(member: dict[str, Any], servers: int) -> bool:
+    if not servers:
+        return bool(member["running"])
+    status = member["status"]
+    return bool(status and status["quorate"] and len(status["servers"]) == servers and not status["not_committed"])

@@ -47,9 +47,10 @@ def processes(run: Run) -> list[Row]:
     users = {0, os.geteuid()}
     with suppress(KeyError):  # Debian has no such user
         users.add(pwd.getpwnam("openvswitch").pw_uid)
-    return [
-        row for pid in sorted(map(int, filter(str.isdecimal, os.listdir("/proc")))) for row in _daemon(run, pid, users)
-    ]
+    daemons: list[Row] = []
+    for pid in sorted(int(name) for name in os.listdir("/proc") if name.isdecimal()):
+        daemons += _daemon(run, pid, users)
+    return daemons
 
 
 def _daemon(run: Run, pid: int, users: set[int]) -> Iterator[Row]:
@@ -123,12 +124,10 @@ def _database(directory: str, files: list[str]) -> Row:
     return {"database": None, "file": None, "address": None}
 
 
-def controller_keys(found: list[Row]) -> dict[str, str]:
-    """Return the configuration of ovn-controller from the database of Open vSwitch, if one of the processes serves
-    it.
-    """
+def controller_keys(daemons: list[Row]) -> dict[str, str]:
+    """Return the configuration of ovn-controller, if one of the daemons serves the database of Open vSwitch."""
     select = {"op": "select", "table": "Open_vSwitch", "where": [], "columns": ["external_ids"]}
-    for row in found:
+    for row in daemons:
         if row["database"] == "Open_vSwitch":
             # A socket of systemd has no path on the command line. It is in the run directory, as the control socket.
             opened = f"{posixpath.dirname(row['control'] or '')}/db.sock"
@@ -149,14 +148,14 @@ def host_path(directory: str, path: str) -> Optional[str]:
     mounts = [mount for mount in _mounts(f"{directory}/mountinfo") if _below(path, mount.point)]
     if not mounts:
         return None
-    mount = max(mounts, key=lambda one: len(one.point))
-    within = os.path.join(mount.root, os.path.relpath(path, mount.point))
-    for own in _mounts("/proc/self/mountinfo"):
-        if own.device == mount.device and _below(within, own.root):
-            found = os.path.normpath(os.path.join(own.point, os.path.relpath(within, own.root)))
+    mount = max(mounts, key=lambda candidate: len(candidate.point))
+    on_device = os.path.join(mount.root, os.path.relpath(path, mount.point))
+    for host_mount in _mounts("/proc/self/mountinfo"):
+        if host_mount.device == mount.device and _below(on_device, host_mount.root):
+            on_host = os.path.normpath(os.path.join(host_mount.point, os.path.relpath(on_device, host_mount.root)))
             with suppress(OSError):
-                if os.path.samefile(found, f"{directory}/root{path}") and (found == path or mount.point != "/"):
-                    return os.path.realpath(found)
+                if os.path.samefile(on_host, f"{directory}/root{path}") and (on_host == path or mount.point != "/"):
+                    return os.path.realpath(on_host)
     return None
 
 

@@ -35,9 +35,9 @@ class Guard(NamedTuple):
 def wanted(ports: Iterable[Mapping[str, Any]], refused: Iterable[str]) -> Guard:
     """The rules for the module's options."""
     ports = list(ports)
-    for number in (port["port"] for port in ports):
-        if not 1 <= number <= 65535:
-            raise InvalidValue(f"port {number} must be between 1 and 65535", option="ports")
+    for port in ports:
+        if not 1 <= port["port"] <= 65535:
+            raise InvalidValue(f"port {port['port']} must be between 1 and 65535", option="ports")
     admitted = {port["port"]: _normal(port["admitted"], "ports: admitted") for port in ports}
     return Guard(admitted, _normal(refused, "refused"), {port["port"] for port in ports if not port["others"]})
 
@@ -75,20 +75,20 @@ def turned_away(guard: Guard) -> set[str]:
 
 def render(guard: Guard) -> str:
     """The rules as a file for `nft`, which replaces the table in one step."""
-    rules = "".join(f"\t\t{rule}\n" for rule in _rules(guard))
-    if "reject" not in rules:
+    if not guard.refused and not guard.closed:
         return ""
-    lines = [f"table {TABLE}", f"delete table {TABLE}", f"table {TABLE} {{", "\tchain input {"]
-    return "\n".join(
-        [
-            *lines,
-            "\t\ttype filter hook input priority -10; policy accept;",
-            '\t\tiif "lo" accept',
-            rules + "\t}",
-            "}",
-            "",
-        ]
-    )
+    lines = [
+        f"table {TABLE}",
+        f"delete table {TABLE}",
+        f"table {TABLE} {{",
+        "\tchain input {",
+        "\t\ttype filter hook input priority -10; policy accept;",
+        '\t\tiif "lo" accept',
+        *(f"\t\t{rule}" for rule in _rules(guard)),
+        "\t}",
+        "}",
+    ]
+    return "\n".join(lines) + "\n"
 
 
 def stored(path: str) -> str:
@@ -101,28 +101,31 @@ def stored(path: str) -> str:
 def loaded(run: Run, nft: str, text: str) -> bool:
     """Whether the kernel has these rules, or none if the text is empty."""
     status, listed, _error = run([nft, "--numeric", "list", "table", *TABLE.split()])
-    return not text if status else _meaning(listed) == _meaning(text)
+    if status:  # there is no such table
+        return not text
+    return _meaning(listed) == _meaning(text)
 
 
 def _meaning(text: str) -> list[str]:
-    """The words of a table, in one form for the file and for the list of `nft`, which sorts addresses and joins
-    adjacent ones to ranges.
+    """The words of a table, in one form for the file and for the list of `nft`.
+
+    `nft` sorts addresses, and joins adjacent ones to ranges.
     """
     table = text.partition(f"table {TABLE} {{")[2]
-    return re.findall(r"[^\s{},;]+", re.sub(r"(?<=saddr )(\{.*?\}|\S+)", lambda found: _collapsed(found[0]), table))
+    table = re.sub(r"(?<=saddr )(\{.*?\}|\S+)", lambda sources: _collapsed(sources[0]), table)
+    return re.findall(r"[^\s{},;]+", table)
 
 
 def _collapsed(sources: str) -> str:
-    found: list[object] = []
+    networks: list[object] = []
     try:
         for source in re.findall(r"[^\s{},]+", sources):
             first, _dash, last = source.partition("-")
-            found += (
-                ipaddress.summarize_address_range(ipaddress.ip_address(first), ipaddress.ip_address(last))
-                if last
-                else [first]
-            )
-        return " ".join(merged(map(str, found)))
+            if last:
+                networks += ipaddress.summarize_address_range(ipaddress.ip_address(first), ipaddress.ip_address(last))
+            else:
+                networks.append(first)
+        return " ".join(merged(map(str, networks)))
     except (ValueError, InvalidValue):  # a rule of somebody else, with a named set for instance
         return sources
 
@@ -131,7 +134,11 @@ def in_force(run: Run, guard: Guard, prune: bool) -> bool:
     """Whether the file and the kernel have these rules. Without `prune`, they may have more."""
     before = stored(FILE)
     text = render(guard if prune else extended(parse(before), guard))
-    return text == before and (loaded(run, "nft", text) if shutil.which("nft") else not text)
+    if text != before:
+        return False
+    if not shutil.which("nft"):
+        return not text
+    return loaded(run, "nft", text)
 
 
 def _rules(guard: Guard) -> Iterator[str]:
@@ -146,13 +153,11 @@ def _rules(guard: Guard) -> Iterator[str]:
 
 def _each(ports: Iterable[int], sources: set[str], verdict: str) -> Iterator[str]:
     """A rule for each IP version."""
-    for family, mine in (
-        ("ip", {source for source in sources if ":" not in source}),
-        ("ip6", {source for source in sources if ":" in source}),
-    ):
-        if mine:
+    ipv6 = {source for source in sources if ":" in source}
+    for family, of_family in (("ip", sources - ipv6), ("ip6", ipv6)):
+        if of_family:
             # nftables accepts no set with an address and its network.
-            distinct = merged(mine) if any("/" in source for source in mine) else sorted(mine)
+            distinct = merged(of_family) if any("/" in source for source in of_family) else sorted(of_family)
             yield f"tcp dport {{ {_list(ports)} }} {family} saddr {{ {', '.join(distinct)} }} {verdict}"
 
 
@@ -166,28 +171,33 @@ def parse(text: str) -> Guard:
     for ports, sources, verdict in _RULE.findall(text):
         numbers = {int(port) for port in ports.split(", ")}
         for number in numbers:
-            guard.admitted.setdefault(number, set()).update(sources.split(", ") if verdict == "accept" else [])
-        if verdict == "reject":
-            guard.refused.update(filter(None, sources.split(", ")))
-            guard.closed.update(set() if sources else numbers)
+            guard.admitted.setdefault(number, set())
+        if verdict == "accept":
+            for number in numbers:
+                guard.admitted[number].update(sources.split(", "))
+        elif sources:
+            guard.refused.update(sources.split(", "))
+        else:
+            guard.closed.update(numbers)
     return guard
 
 
 def peers(run: Run, program: str = "ss") -> dict[int, set[str]]:
     """The hosts that are connected to each TCP port of this host."""
-    found: dict[int, set[str]] = {}
+    connected: dict[int, set[str]] = {}
     for line in run([program, "--no-header", "--numeric", "--tcp", "state", "established"])[1].splitlines():
-        (own, _colon, port), (peer, _colon, _port) = (end.rpartition(":") for end in line.split()[2:4])
-        if peer != own:
-            found.setdefault(int(port), set()).add(re.sub(r"\[|\]|%.*|::ffff:(?=.*\.)", "", peer))
-    return found
+        local_end, remote_end = line.split()[2:4]
+        local, _colon, port = local_end.rpartition(":")
+        peer = remote_end.rpartition(":")[0]
+        if peer != local:
+            connected.setdefault(int(port), set()).add(re.sub(r"\[|\]|%.*|::ffff:(?=.*\.)", "", peer))
+    return connected
 
 
 def strangers(guard: Guard, port: int, connected: Iterable[str]) -> tuple[list[str], list[str]]:
-    """Who of the connected hosts is refused at a port: those that the rules list, and those that they only do not
-    admit.
-    """
-    listed, others = [], []
+    """The connected hosts that a port refuses: those that the rules list, and those that they only do not admit."""
+    listed = []
+    others = []
     for peer in sorted(connected):
         if peer in guard.admitted[port]:
             continue

@@ -55,11 +55,9 @@ def merged(sources: Iterable[str]) -> list[str]:
     An address has no prefix length, as in firewalls.
     """
     networks = [_network(source) for source in sources]
-    few = [
-        network
-        for version in (4, 6)
-        for network in ipaddress.collapse_addresses(n for n in networks if n.version == version)  # type: ignore[type-var]
-    ]
+    few: list[Network] = []
+    few += ipaddress.collapse_addresses(network for network in networks if network.version == 4)
+    few += ipaddress.collapse_addresses(network for network in networks if network.version == 6)
     return [str(network.network_address if network.num_addresses == 1 else network) for network in few]
 
 
@@ -101,7 +99,8 @@ def _admits(opening: Opening, protocol: str, port: int, source: str) -> bool:
         return False
     if not opening.source:
         return True
-    inner, outer = ipaddress.ip_network(source), ipaddress.ip_network(opening.source, strict=False)
+    inner = ipaddress.ip_network(source)
+    outer = ipaddress.ip_network(opening.source, strict=False)
     return inner.version == outer.version and inner.subnet_of(outer)  # type: ignore[arg-type]
 
 

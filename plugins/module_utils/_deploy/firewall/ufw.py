@@ -60,7 +60,8 @@ def parse(words: Sequence[str]) -> Iterator[Opening]:
     if rest[0] == "on":
         rest = rest[2:]
     pairs = dict(zip(rest[::2], rest[1::2]))
-    ports, protocol = pairs.get("port", ""), pairs.get("proto", "")
+    ports = pairs.get("port", "")
+    protocol = pairs.get("proto", "")
     # the short form, such as 22/tcp, or the name of an application
     if rest and rest[0] not in ("from", "to", "proto", "comment"):
         ports, _slash, protocol = rest[0].partition("/")

@@ -103,14 +103,14 @@ def inspect(
     _check_files(files)
     if files.problems:
         return
-    own = read_certificate(run, files, "certificate", files.certificate, "".join(certificates(files.certificate)[:1]))
+    leaf = read_certificate(run, files, "certificate", files.certificate, "".join(certificates(files.certificate)[:1]))
     signers = [
         read_certificate(run, files, "CA certificate", files.ca_cert, pem) for pem in certificates(files.ca_cert)
     ]
     if files.problems:
         return
     for name in ("common_name", "subject_alt_names", "not_after", "days_old", "days_left"):
-        setattr(files, name, own[name])
+        setattr(files, name, leaf[name])
     files.authorities = [
         {name: signer[name] for name in ("common_name", "fingerprint", "not_after", "days_old", "days_left")}
         for signer in signers
@@ -118,14 +118,15 @@ def inspect(
     signer = next((signer for signer in signers if _signed(run, signer, files.certificate)), None)
     files.authority = signer["fingerprint"] if signer else None
     _check_chain(run, files, usages)
-    _check_dates(files, own, signer, valid_days)
+    _check_dates(files, leaf, signer, valid_days)
     _check_key(run, files)
     if authority is not None:
         _check_authority(files, set(PEM.findall(authority)))
 
 
 def _check_authority(files: Files, wanted: set[str]) -> None:
-    trusted, new = set(certificates(files.ca_cert)), Path(f"{files.ca_cert}.new")
+    trusted = set(certificates(files.ca_cert))
+    new = Path(f"{files.ca_cert}.new")
     if not wanted <= trusted:
         files.problems.append(f"CA certificate {files.ca_cert} lacks the certificate of the CA on the CA host.")
     # the host missed the last step of a replacement
@@ -184,11 +185,13 @@ def check_access(files: Files, group: str) -> None:
 
 
 def _permits(path: Path, group: str, permission: int) -> bool:
+    """Whether others have a permission, or the group or the owner if they have this name."""
     mode = path.stat().st_mode
     allowed = mode
-    for name, shift in ((path.group, 3), (path.owner, 6)):
+    for read_name, shift in ((path.group, 3), (path.owner, 6)):
         with suppress(KeyError):  # an id without a name
-            allowed |= mode >> shift if name() == group else 0
+            if read_name() == group:
+                allowed |= mode >> shift
     return bool(allowed & permission)
 
 
@@ -241,13 +244,8 @@ def _canonical(name: str) -> str:
 
 def _signed(run: Run, signer: dict[str, Any], certificate: str) -> bool:
     """Whether a CA signed a certificate directly, also if it is an intermediate CA."""
-    return (
-        run(
-            ["openssl", "verify", "-no_check_time", "-partial_chain", "-CAfile", "/dev/stdin", certificate],
-            data=signer["pem"],
-        )[0]
-        == 0
-    )
+    command = ["openssl", "verify", "-no_check_time", "-partial_chain", "-CAfile", "/dev/stdin", certificate]
+    return run(command, data=signer["pem"])[0] == 0
 
 
 def _check_chain(run: Run, files: Files, usages: Iterable[str]) -> None:
@@ -265,11 +263,13 @@ def _check_chain(run: Run, files: Files, usages: Iterable[str]) -> None:
             return
 
 
-def _check_dates(files: Files, own: dict[str, Any], signer: dict[str, Any] | None, valid_days: int) -> None:
-    for label, path, found in (("certificate", files.certificate, own), ("CA certificate", files.ca_cert, signer)):
-        if found and found["days_left"] < 0:
+def _check_dates(files: Files, leaf: dict[str, Any], signer: dict[str, Any] | None, valid_days: int) -> None:
+    for label, path, contents in (("certificate", files.certificate, leaf), ("CA certificate", files.ca_cert, signer)):
+        if not contents:
+            continue
+        if contents["days_left"] < 0:
             files.problems.append(f"{label} {path} has expired. Renew it.")
-        elif found and found["days_left"] < valid_days:
+        elif contents["days_left"] < valid_days:
             files.problems.append(f"{label} {path} expires within {valid_days} days. Renew it.")
 
 

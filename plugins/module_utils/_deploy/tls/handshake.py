@@ -67,7 +67,8 @@ def check_peers(files: Files, endpoints: list[str], timeout: int) -> list[str]:
 
     Unreachable servers are a problem only if no other one responds.
     """
-    found, silent = [], []
+    found = []
+    silent = []
     for endpoint in endpoints:
         try:
             served_fingerprint(files, endpoint, timeout)

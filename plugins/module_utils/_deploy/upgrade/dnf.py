@@ -61,8 +61,7 @@ def opened() -> Iterator[Any]:
 
 
 def packages(base: Any, wanted: Optional[str], releases: Mapping[str, Optional[str]]) -> list[dict[str, Any]]:
-    """The packages of OVN and Open vSwitch on this host, each with its installed version, its successor, and the
-    offered version of that.
+    """The packages of OVN and Open vSwitch on this host, each with its successor and the offered version of that.
 
     :param releases: for each source, the release in the names of the successors; `None` keeps the names.
     """
@@ -96,11 +95,8 @@ def packages(base: Any, wanted: Optional[str], releases: Mapping[str, Optional[s
 
 def _versions(candidates: Iterable[Any]) -> list[str]:
     """The versions of packages, newest first."""
-    return list(
-        dict.fromkeys(
-            package.evr for package in sorted(candidates, key=cmp_to_key(hawkey.Package.evr_cmp), reverse=True)
-        )
-    )
+    newest_first = sorted(candidates, key=cmp_to_key(hawkey.Package.evr_cmp), reverse=True)
+    return list(dict.fromkeys(package.evr for package in newest_first))
 
 
 def resolve(base: Any, successors: Mapping[str, str]) -> PackageChange:
@@ -126,7 +122,8 @@ def resolve(base: Any, successors: Mapping[str, str]) -> PackageChange:
         if installed[label].name not in updated:
             base.remove(label)
     base.resolve(allow_erasing=True)
-    coming, going = base.transaction.install_set, base.transaction.remove_set
+    coming = base.transaction.install_set
+    going = base.transaction.remove_set
     return PackageChange(
         old=old,
         new=new,
@@ -137,10 +134,9 @@ def resolve(base: Any, successors: Mapping[str, str]) -> PackageChange:
 
 
 def consequences(base: Any, successors: Mapping[str, str]) -> PackageChange:
-    """The effects of a replacement, after a check that its dependencies can be installed before it, with their
-    scriptlets.
+    """The effects of a replacement. Installs nothing.
 
-    Installs nothing.
+    Checks that its dependencies can be installed before it, with their scriptlets.
     """
     change = resolve(base, successors)
     if change.dependencies and not change.removed:
@@ -148,10 +144,8 @@ def consequences(base: Any, successors: Mapping[str, str]) -> PackageChange:
         for label in change.dependencies:
             base.install(label)
         base.resolve(allow_erasing=True)
-        if {*map(_label, base.transaction.install_set), *map(_label, base.transaction.remove_set)} & {
-            *change.old,
-            *change.new,
-        }:
+        touched = {*map(_label, base.transaction.install_set), *map(_label, base.transaction.remove_set)}
+        if touched.intersection(change.old + change.new):
             raise PackageError(
                 (
                     f"{', '.join(change.dependencies)}: dnf can only install this together with "
@@ -163,9 +157,7 @@ def consequences(base: Any, successors: Mapping[str, str]) -> PackageChange:
 
 
 def commit(base: Any) -> None:
-    """Download the packages of the prepared transaction, check their signatures as `dnf --assumeyes` does, and run
-    it.
-    """
+    """Download the packages, check their signatures as `dnf --assumeyes` does, and run the prepared transaction."""
     coming = list(base.transaction.install_set)
     base.download_packages(coming)
     for package in coming:

@@ -27,11 +27,11 @@ class PackageError(OvsdbError):
 
 def packages(run: Run, wanted: Optional[str]) -> list[dict[str, Any]]:
     """The packages of OVN and Open vSwitch on this host, each with its installed and its offered version."""
-    found: list[dict[str, Any]] = []
+    installed: list[dict[str, Any]] = []
     for line in run_checked(run, ["dpkg-query", "--show", f"--showformat={_FIELDS}"], PackageError).splitlines():
         source, name, wish, status, version = f"{line} ".split(" ")[:5]
         if source in SOURCES and status not in ("not-installed", "config-files"):
-            found.append(
+            installed.append(
                 {
                     "name": name,
                     "source": source,
@@ -40,16 +40,16 @@ def packages(run: Run, wanted: Optional[str]) -> list[dict[str, Any]]:
                     "held": wish == "hold",
                 }
             )
-    if found:
+    if installed:
         known = offered(
-            run_checked(run, ["apt-cache", "policy", *(package["name"] for package in found)], PackageError)
+            run_checked(run, ["apt-cache", "policy", *(package["name"] for package in installed)], PackageError)
         )
-        for package in found:
+        for package in installed:
             candidate, versions = known.get(package["name"], (None, []))
             package["successor"] = package["name"]
             package["versions"] = versions
             package["offered"] = choose(versions, wanted) if wanted and package["source"] == "ovn" else candidate
-    return found
+    return installed
 
 
 def offered(text: str) -> dict[str, tuple[Optional[str], list[str]]]:
@@ -70,9 +70,10 @@ def offered(text: str) -> dict[str, tuple[Optional[str], list[str]]]:
 
 def choose(versions: Iterable[str], wanted: str) -> Optional[str]:
     """The newest version that matches a release such as 25.03, 25.03.1 or 25.03.1-2."""
-    return next(
-        (version for version in versions if re.match(rf"(\d+:)?{re.escape(wanted)}(?![0-9a-z])", version)), None
-    )
+    for version in versions:
+        if re.match(rf"(\d+:)?{re.escape(wanted)}(?![0-9a-z])", version):
+            return version
+    return None
 
 
 def consequences(run: Run, names: list[str]) -> tuple[list[str], int]:
@@ -81,22 +82,8 @@ def consequences(run: Run, names: list[str]) -> tuple[list[str], int]:
     Installs nothing.
     """
     # --simulate prints no sizes, and --assume-no alone installs if apt has no question.
-    return read_consequences(
-        run_checked(
-            run,
-            [
-                "apt-get",
-                "--print-uris",
-                "--assume-no",
-                "--no-install-recommends",
-                "-o",
-                "Debug::NoLocking=1",
-                "install",
-                *names,
-            ],
-            PackageError,
-        )
-    )
+    options = ["--print-uris", "--assume-no", "--no-install-recommends", "-o", "Debug::NoLocking=1"]
+    return read_consequences(run_checked(run, ["apt-get", *options, "install", *names], PackageError))
 
 
 def read_consequences(text: str) -> tuple[list[str], int]:
@@ -104,5 +91,9 @@ def read_consequences(text: str) -> tuple[list[str], int]:
     removed = re.search(r"^The following packages will be REMOVED:\n((?: .*\n)+)", text, re.M)
     fetched = re.search(r"^Need to get (?:\S+ \S+/)?([\d.,]+) (\S+) of archives", text, re.M)
     grown = re.search(r"^After this operation, ([\d.,]+) (\S+) of additional disk space will be used", text, re.M)
-    needed = sum(int(float(found[1].replace(",", "")) * _UNITS[found[2]]) for found in (fetched, grown) if found)
-    return (removed[1].replace("*", "").split() if removed else [], needed)
+    needed = 0
+    for size in filter(None, (fetched, grown)):
+        number, unit = size.groups()
+        needed += int(float(number.replace(",", "")) * _UNITS[unit])
+    names = removed[1].replace("*", "").split() if removed else []
+    return names, needed

@@ -33,7 +33,8 @@ def find_container(run: Run, client: Client, name: str) -> dict[str, Any]:
             remedy="use letters, digits, dots, hyphens and underscores",
             object=name,
         )
-    found, errors = list[dict[str, Any]](), list[OvsdbError]()
+    found = list[dict[str, Any]]()
+    errors = list[OvsdbError]()
     for runtime in filter(shutil.which, RUNTIMES):
         try:
             found += [{"name": name, **container} for container in _inspect(run, runtime, name)]

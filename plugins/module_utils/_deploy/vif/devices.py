@@ -13,7 +13,7 @@ from typing import Any
 from ..._base.errors import OvsdbError
 from ..._base.program.run import Run
 from ..ovs import interfaces
-from . import link as _link
+from . import link
 
 NAMESPACES = "/run/netns"
 
@@ -22,38 +22,41 @@ class Devices:
     """The network devices of this host, managed with ip(8).
 
     :param find_program: `AnsibleModule.get_bin_path`.
-    :param advertised: see `_link.parse`.
+    :param advertised: see `link.parse`.
     """
 
     def __init__(self, run: Run, find_program: Callable[..., Any], advertised: bool) -> None:
-        self._run, self._find_program, self._advertised = run, find_program, advertised
+        self._run = run
+        self._find_program = find_program
+        self._advertised = advertised
         self._ip = find_program("ip", required=True, opt_dirs=["/sbin", "/usr/sbin"])
 
     def namespaces(self) -> list[str]:
         """The names of all network namespaces."""
         return sorted(os.listdir(NAMESPACES)) if os.path.isdir(NAMESPACES) else []
 
-    def read(self, netns: str, name: str) -> _link.Device | None:
+    def read(self, netns: str, name: str) -> link.Device | None:
         """The device in a namespace, which is empty for the host's own; `None` if it does not exist."""
         outputs = []
-        for command in _link.reads(netns, name):
+        for command in link.reads(netns, name):
             rc, out, _err = self._run([self._ip, *command])
             if rc:
                 return None
             outputs.append(out)
-        return _link.parse(netns, outputs, advertised=self._advertised)
+        return link.parse(netns, outputs, advertised=self._advertised)
 
-    def find(self, name: str, wanted: str | None) -> tuple[_link.Device | None, bool]:
+    def find(self, name: str, wanted: str | None) -> tuple[link.Device | None, bool]:
         """The device in any namespace, and whether the one in the namespace `wanted` is stale.
 
         Open vSwitch creates devices in the host's own namespace. When it recreates one after a restart, the userspace
         datapath leaves the old one in the namespace to which it was moved.
         """
-        here, there = self.read("", name), self.read(wanted, name) if wanted else None
+        here = self.read("", name)
+        there = self.read(wanted, name) if wanted else None
         if here or there:
             return here or there, bool(here and there)
         others = (self.read(netns, name) for netns in self.namespaces() if netns != wanted)
-        return next((link for link in others if link), None), False
+        return next(filter(None, others), None), False
 
     def receives(self, name: str) -> bool:
         """Whether a program receives the packets of a device.
@@ -62,7 +65,7 @@ class Devices:
         """
         return socket.if_nametoindex(name) in interfaces.with_packet_socket()
 
-    def run(self, commands: list[_link.Command]) -> None:
+    def run(self, commands: list[link.Command]) -> None:
         """Run commands; the first failure ends the module."""
         for command in commands:
             rc, _out, err = self._run([self._ip, *command])
@@ -76,5 +79,5 @@ class Devices:
 
     def contains_only(self, netns: str, name: str) -> bool:
         """Whether the namespace contains no device other than `name`."""
-        _rc, out, _err = self._run([self._ip, *_link.at(netns, "-json", "link", "show")])
-        return not _link.other_devices(out, name)
+        _rc, out, _err = self._run([self._ip, *link.at(netns, "-json", "link", "show")])
+        return not link.other_devices(out, name)

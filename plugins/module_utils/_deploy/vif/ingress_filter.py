@@ -26,7 +26,8 @@ class IngressFilter:
     """The filter of one device."""
 
     def __init__(self, tc: Tc, device: str) -> None:
-        self._tc, self._device = tc, device
+        self._tc = tc
+        self._device = device
 
     def is_set(self) -> bool:
         """Whether the device has the filter, or the sysctls that replace it."""

@@ -53,7 +53,11 @@ class Wanted:
         internal: bool = False,
         mtu: str = "",
     ) -> None:
-        self.mac, self.ips, self.subnets, self.internal, self.mtu = mac, ips, subnets, internal, mtu
+        self.mac = mac
+        self.ips = ips
+        self.subnets = subnets
+        self.internal = internal
+        self.mtu = mtu
 
 
 class Port:
@@ -68,7 +72,8 @@ class Port:
     domains: Sequence[str] = ()
 
     def __init__(self, entries: Sequence[str] = (), routers: Sequence[Address] = ()) -> None:
-        self.entries, self.routers = entries, routers
+        self.entries = entries
+        self.routers = routers
 
 
 def plain(value: Value) -> Value:
@@ -96,10 +101,11 @@ def read_port(bindings: Callable[..., list[Row]], port: str) -> Port:
         for row in neighbors
         if row["type"] in ("patch", "l3gateway") and "peer" in row["options"]
     ]
-    texts = [
-        text for peer in peers for row in bindings(["logical_port", "==", peer], "mac") for text in strings(row["mac"])
-    ]
-    routers = [ipaddress.ip_interface(word) for text in texts for word in text.split()[1:]]
+    routers = []
+    for peer in peers:
+        for row in bindings(["logical_port", "==", peer], "mac"):
+            for text in strings(row["mac"]):  # a MAC address, and the router's addresses with their prefix lengths
+                routers += [ipaddress.ip_interface(word) for word in text.split()[1:]]
     try:
         return recorded(found[0]["external_ids"], Port(strings(found[0]["mac"]), routers))
     except ValueError as error:

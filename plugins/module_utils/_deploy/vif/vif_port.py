@@ -135,7 +135,8 @@ def complete(given: Device, port: Port, name: str) -> Device:
         mac, ips = ("", ()) if given.mac and given.addresses is not None else choose_addresses(port.entries, Wanted())
     except Problem as problem:
         raise InvalidValue(f"{name}: {problem}, or set mac and addresses", option="port", object=name) from problem
-    addresses, gateways = given.addresses, given.gateways
+    addresses = given.addresses
+    gateways = given.gateways
     if given.up:  # a device that is down has no routes, and loses its IPv6 addresses
         if addresses is None and ips:
             addresses = tuple(_subnet(ip, port, name, internal=True, remedy="addresses")["ipnet"] for ip in ips)
@@ -150,12 +151,14 @@ def _gateways(addresses: Sequence[str], port: Port, name: str) -> tuple[str, ...
         *(ipaddress.ip_network(subnet) for subnet, _gateway in port.subnets),
         *(router.network for router in port.routers),
     ]
-    found: dict[int, str] = {}
-    for ip in (ipaddress.ip_interface(address).ip for address in addresses):
-        if ip.version not in found and any(ip in network for network in networks):
+    by_version: dict[int, str] = {}
+    for address in addresses:
+        ip = ipaddress.ip_interface(address).ip
+        if ip.version not in by_version and any(ip in network for network in networks):
             gateway = _subnet(str(ip), port, name, internal=False, remedy="gateways")["gateway"]
-            found.update({ip.version: gateway} if gateway else {})
-    return tuple(found.values())
+            if gateway:
+                by_version[ip.version] = gateway
+    return tuple(by_version.values())
 
 
 def _subnet(ip: str, port: Port, name: str, internal: bool, remedy: str) -> Row:

@@ -120,9 +120,8 @@ def _plan_removal(
             result["leave"].append(host)
 
     leftovers = [server for server in status["servers"] if server["address"] in addresses and server["sid"] != sid]
-    for server in leftovers:
-        _refuse_running(host, member, server)
-        result["remove"].append(server["sid"])
+    _refuse_running(host, member, leftovers)
+    result["remove"] += [server["sid"] for server in leftovers]
     if leftovers and member is None and operation == "replace":
         _require_replacement(host, seen)
 
@@ -143,13 +142,14 @@ def _refuse_disconnected(host: str, member: Member) -> None:
         )
 
 
-def _refuse_running(host: str, member: Optional[Member], server: Server) -> None:
-    if server["alive"]:
-        reason = "is unreachable for Ansible" if member is None else "has no member's file"
-        raise _Refused(
-            f"{host} {reason}, but the server {server['sid']} at {server['address']} is running. "
-            "Make the host reachable, or stop that server."
-        )
+def _refuse_running(host: str, member: Optional[Member], servers: Iterable[Server]) -> None:
+    for server in servers:
+        if server["alive"]:
+            reason = "is unreachable for Ansible" if member is None else "has no member's file"
+            raise _Refused(
+                f"{host} {reason}, but the server {server['sid']} at {server['address']} is running. "
+                "Make the host reachable, or stop that server."
+            )
 
 
 def _require_replacement(host: str, seen: Mapping[str, Member]) -> None:

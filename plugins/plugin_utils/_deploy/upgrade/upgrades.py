@@ -23,7 +23,8 @@ def can_roll(old: str, new: str) -> bool:
 
     OVN supports this from an LTS to all releases up to the next LTS, and from any other release to the next LTS only.
     """
-    one, other = release(old), release(new)
+    one = release(old)
+    other = release(new)
     if one == other:
         return True
     is_lts = one >= FIRST_LTS and one[0] % 2 == 0 and one[1] == 3

@@ -31,13 +31,13 @@ def bgp_hosts(hosts: Sequence[str], hostvars: Mapping[str, Any]) -> list[str]:
 
     A check of the syntax knows no variables.
     """
-    known = {host: hostvars[host] for host in hosts if host in hostvars}
-    return [
-        host
-        for host, own in known.items()
-        if own.get("ovn_bgp_as")
-        and ("ovn_bgp_evpn" in own or boolean(own.get("ovn_controller_gateway", False), strict=False))
-    ]
+    return [host for host in dict.fromkeys(hosts) if host in hostvars and _speaks_bgp(hostvars[host])]
+
+
+def _speaks_bgp(variables: Mapping[str, Any]) -> bool:
+    if not variables.get("ovn_bgp_as"):
+        return False
+    return "ovn_bgp_evpn" in variables or bool(boolean(variables.get("ovn_controller_gateway", False), strict=False))
 
 
 def as_number(option: str, value: Any) -> int:
@@ -49,30 +49,30 @@ def as_number(option: str, value: Any) -> int:
 
 
 def _interfaces(option: str, texts: Sequence[Any]) -> list[Interface]:
-    found = []
+    interfaces = []
     for text in texts:
         try:
-            one = ipaddress.ip_interface(str(text))
+            interface = ipaddress.ip_interface(str(text))
         except ValueError:
-            one = None
-        if one is None or one.network.num_addresses == 1:
+            interface = None
+        if interface is None or interface.network.num_addresses == 1:
             raise InvalidBgpSetting(
                 f"{option}: {text!r} is not an address with a prefix length. Write it like 172.16.0.11/24."
             )
-        found.append(one)
-    return found
+        interfaces.append(interface)
+    return interfaces
 
 
 def own_interfaces(facts: Mapping[str, Any]) -> Iterator[Interface]:
     """The addresses of the host's interfaces, with their networks."""
     for name in facts.get("interfaces") or []:
         interface = facts.get(name.replace("-", "_")) or {}
-        for one in [interface.get("ipv4") or {}, *(interface.get("ipv4_secondaries") or [])]:
-            if one.get("address") and one.get("netmask"):
-                yield ipaddress.ip_interface(f"{one['address']}/{one['netmask']}")
-        for one in interface.get("ipv6") or []:
-            if one.get("scope") == "global":
-                yield ipaddress.ip_interface(f"{one['address']}/{one['prefix']}")
+        for entry in [interface.get("ipv4") or {}, *(interface.get("ipv4_secondaries") or [])]:
+            if entry.get("address") and entry.get("netmask"):
+                yield ipaddress.ip_interface(f"{entry['address']}/{entry['netmask']}")
+        for entry in interface.get("ipv6") or []:
+            if entry.get("scope") == "global":
+                yield ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}")
 
 
 def nearby(given: Mapping[str, Any], own: Sequence[Interface]) -> tuple[Address, Optional[Interface]]:
@@ -81,7 +81,10 @@ def nearby(given: Mapping[str, Any], own: Sequence[Interface]) -> tuple[Address,
         neighbor = ipaddress.ip_address(str(given.get("address")))
     except ValueError:
         raise InvalidBgpSetting(f"ovn_bgp_neighbors: address: {given.get('address')!r} is not an IP address.") from None
-    return neighbor, next((one for one in own if neighbor in one.network and one.ip != neighbor), None)
+    for interface in own:
+        if neighbor in interface.network and interface.ip != neighbor:
+            return neighbor, interface
+    return neighbor, None
 
 
 def _session(given: Mapping[str, Any], own: Sequence[Interface], host: str) -> dict[str, Any]:
@@ -110,7 +113,7 @@ def _session(given: Mapping[str, Any], own: Sequence[Interface], host: str) -> d
 
 def _prefixes(router: str, texts: Sequence[Any]) -> dict[str, list[str]]:
     """The networks that limit what a router announces, by family."""
-    found: dict[str, list[str]] = {}
+    prefixes: dict[str, list[str]] = {}
     for text in texts:
         try:
             network = ipaddress.ip_network(str(text))
@@ -118,8 +121,8 @@ def _prefixes(router: str, texts: Sequence[Any]) -> dict[str, list[str]]:
             raise InvalidBgpSetting(
                 f"ovn_bgp_routers: {router}: prefixes: {text!r} is not a network ({e}). Write it like 198.51.100.0/24."
             ) from None
-        found.setdefault(f"ipv{network.version}", []).append(str(network))
-    return found
+        prefixes.setdefault(f"ipv{network.version}", []).append(str(network))
+    return prefixes
 
 
 def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapath: Mapping[str, Any]) -> dict[str, Any]:
@@ -129,7 +132,7 @@ def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapat
         raise InvalidBgpSetting(
             f"ovn_bgp_routers: {name}: {unknown[0]} is unknown. The settings are announce, prefixes and learn."
         )
-    wrong = [one for one in given.get("announce", ()) if one not in _ANNOUNCED]
+    wrong = [kind for kind in given.get("announce", ()) if kind not in _ANNOUNCED]
     if wrong:
         raise InvalidBgpSetting(
             f"ovn_bgp_routers: {name}: announce: {wrong[0]!r} must be one of {', '.join(_ANNOUNCED)}."
@@ -145,7 +148,7 @@ def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapat
             f"kernel. Give the router a free number: ovn-nbctl --no-leader-only set Logical_Router {name} "
             f"options:requested-tnl-key=4000 options:{_VRF}=4000"
         )
-    announced = ",".join(_ANNOUNCED[one] for one in given.get("announce", ()))
+    announced = ",".join(_ANNOUNCED[kind] for kind in given.get("announce", ()))
     learn = boolean(given.get("learn", False))
     options = {"dynamic-routing": bool(announced or learn), "dynamic-routing-redistribute": announced or None}
     return {
@@ -157,13 +160,14 @@ def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapat
 
 
 def _identifier(sessions: Sequence[Mapping[str, Any]], host: str) -> str:
-    """A number in the form of an IPv4 address, which must differ between the speakers of a network: other addresses of
-    a host may exist on each host.
+    """The BGP router ID, which must differ between the speakers of a network.
+
+    Only the address of a session will do: other addresses of a host may exist on each host.
     """
-    return next(
-        (one["local"] for one in sessions if one["family"] == "ipv4"),
-        str(ipaddress.IPv4Address(zlib.crc32(host.encode()) | 1)),
-    )
+    for session in sessions:
+        if session["family"] == "ipv4":
+            return str(session["local"])
+    return str(ipaddress.IPv4Address(zlib.crc32(host.encode()) | 1))
 
 
 def _join(
@@ -173,19 +177,20 @@ def _join(
     sessions: Sequence[dict[str, Any]],
 ) -> bool:
     """Add a router to the sessions with neighbors in a network of one of its ports. Return whether there is one."""
-    found = False
+    joined = False
     for session in sessions:
-        hop = next((one for one in networks if ipaddress.ip_address(session["neighbor"]) in one.network), None)
-        if hop:
+        neighbor = ipaddress.ip_address(session["neighbor"])
+        hops = [interface for interface in networks if neighbor in interface.network]
+        if hops:
             entry = {
                 "table": router["table"],
-                "next_hop": str(hop.ip),
-                "network": str(hop.network),
+                "next_hop": str(hops[0].ip),
+                "network": str(hops[0].network),
                 "prefixes": prefixes.get(session["family"], []) if prefixes else None,
             }
             session["routers"].append(entry)
-            found = True
-    return found
+            joined = True
+    return joined
 
 
 def _routers(
@@ -200,19 +205,19 @@ def _routers(
         for row in northbound["Logical_Router_Port"]
     }
     datapaths = {row["external_ids"].get("logical-router"): row for row in southbound["Datapath_Binding"]}
-    found = []
+    routers = []
     for row in northbound["Logical_Router"]:
-        if row["name"] in given and row["_uuid"] in datapaths:
-            settings = given[row["name"]] or {}
-            router = _router(row["name"], settings, row, datapaths[row["_uuid"]])
-            if _join(
-                router,
-                [one for port in row["ports"] for one in networks[port]],
-                _prefixes(row["name"], settings.get("prefixes", ())),
-                sessions,
-            ):
-                found.append(router)
-    return found
+        if row["name"] not in given or row["_uuid"] not in datapaths:
+            continue
+        settings = given[row["name"]] or {}
+        router = _router(row["name"], settings, row, datapaths[row["_uuid"]])
+        router_networks = []
+        for port in row["ports"]:
+            router_networks += networks[port]
+        prefixes = _prefixes(row["name"], settings.get("prefixes", ()))
+        if _join(router, router_networks, prefixes, sessions):
+            routers.append(router)
+    return routers
 
 
 def _check_learning(routers: Mapping[str, Any], controlled: bool, permissions: Rows) -> None:

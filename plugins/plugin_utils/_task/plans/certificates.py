@@ -105,10 +105,11 @@ def pki_endpoints(
     endpoints = []
     # a virtual address presents the certificate of the active host only
     if "ovn_central" in groups and mode != "active-backup":
-        endpoints += remotes(
-            host_addresses([host], hostvars) if listen is None else listen,
-            [port for server in servers for port in server["ports"]],
-        )
+        addresses = host_addresses([host], hostvars) if listen is None else listen
+        ports = []
+        for server in servers:
+            ports += server["ports"]
+        endpoints += remotes(addresses, ports)
         if mode == "raft":
             endpoints += remotes(
                 host_addresses([host], hostvars) if raft is None else [raft],

@@ -58,7 +58,9 @@ def removal_script(
         "links": ["ip -json address show"],
         "switch": _SWITCH,
     }
-    lines = [line for heading, commands in sections.items() for line in (f"echo '== {heading}'", *commands)]
+    lines = []
+    for heading, commands in sections.items():
+        lines += [f"echo '== {heading}'", *commands]
     return "\n".join([LIST, *lines, ""])
 
 
