@@ -1,11 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Warnings about values that the server accepts, but OVN ignores: unknown keys of maps, and rows that lack what they
-need.
-
-Pure.
-"""
+"""Warn about what the server accepts, but OVN ignores: unknown keys of maps, and incomplete rows. Pure."""
 
 from __future__ import annotations
 
@@ -18,7 +14,7 @@ from ..._base.ovsdb.schema import Schema
 from ..._ovn.match.acl_conflicts import STOPS
 from ..._ovn.match.warnings import only_exempt
 from ..._ovn.tables.declare import Column, Entity
-from ..._ovn.tables.keys import Addition
+from ..._ovn.tables.keys import Addition, Key
 from ..._ovn.tables.needs import NEEDS
 from ..._ovn.tables.releases import lacks, release
 from .desired import Desired
@@ -32,21 +28,9 @@ def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = 
     :param row: its options after the task, as far as they are known; by default only the desired ones.
     """
     entity = desired.entity
-    for column in entity.known_maps:
-        for key, value in desired.columns.get(column.name, {}).items():
-            if value is not None:
-                yield from (f"{column.option}: {text}" for text in _ignored(entity, column, key, value, schema))
-    for column in entity.columns:
-        if column.additions:
-            yield from (
-                f"{column.option}: {text}"
-                for text in _not_understood(column.additions, desired.columns.get(column.name), schema)
-            )
-    if (
-        entity.table == "ACL"
-        and desired.columns.get("action") in STOPS
-        and only_exempt(desired.columns.get("match") or "")
-    ):
+    yield from _ignored_values(desired, schema)
+    is_stopping_acl = entity.table == "ACL" and desired.columns.get("action") in STOPS
+    if is_stopping_acl and only_exempt(desired.columns.get("match") or ""):
         yield "match: OVN always allows neighbor discovery and MLD of IPv6, so this rule drops nothing; remove it"
     if entity.table in NEEDS:
         yield from NEEDS[entity.table]({**desired.columns, **desired.children} if row is None else row)
@@ -61,18 +45,18 @@ def summary(rows: Iterable[tuple[object, Desired, Optional[Mapping[str, Any]]]],
 
     :param rows: each row with its name for the user, and its options after the task.
     """
-    found: dict[str, list[object]] = {}
+    names_by_text: dict[str, list[object]] = {}
     for name, desired, row in rows:
         for text in advice(desired, schema, row):
-            found.setdefault(text, []).append(name)
-    warnings = [
-        f"{names[0]}{f' and {len(names) - 1} more' if names[1:] else ''}: {text}" for text, names in found.items()
-    ]
-    return (
-        warnings
-        if len(warnings) <= SHOWN
-        else [*warnings[: SHOWN - 1], f"and {len(warnings) - SHOWN + 1} more warnings about values that OVN ignores"]
-    )
+            names_by_text.setdefault(text, []).append(name)
+    warnings = []
+    for text, names in names_by_text.items():
+        more = f" and {len(names) - 1} more" if len(names) > 1 else ""
+        warnings.append(f"{names[0]}{more}: {text}")
+    if len(warnings) <= SHOWN:
+        return warnings
+    shown = warnings[: SHOWN - 1]
+    return [*shown, f"and {len(warnings) - len(shown)} more warnings about values that OVN ignores"]
 
 
 def spaces(desired: Desired, option: str = "name") -> Iterator[str]:
@@ -82,46 +66,69 @@ def spaces(desired: Desired, option: str = "name") -> Iterator[str]:
         yield f'{option}: "{name}" begins or ends with a space; remove it if "{name.strip()}" is meant'
 
 
-def _ignored(entity: Entity, column: Column, name: str, value: Any, schema: Schema) -> Iterator[str]:
+def _ignored_values(desired: Desired, schema: Schema) -> Iterator[str]:
+    """Return the warnings about the keys of maps, and about parts of values, that this server ignores."""
+    entity = desired.entity
+    for column in entity.known_maps:
+        for key, value in desired.columns.get(column.name, {}).items():
+            if value is not None:
+                for text in _ignored_key(entity, column, key, value, schema):
+                    yield f"{column.option}: {text}"
+    for column in entity.columns:
+        if column.additions:
+            for text in _not_understood(column.additions, desired.columns.get(column.name), schema):
+                yield f"{column.option}: {text}"
+
+
+def _ignored_key(entity: Entity, column: Column, name: str, value: Any, schema: Schema) -> Iterator[str]:
     """Return why this server ignores a key of a map, or its value."""
-    key = column.keys.get(name) or next(
-        (key for known, key in column.keys.items() if known.endswith("*") and name.startswith(known[:-1])), None
-    )
-    stops = entity.table == "DHCP_Options"
+    key = _declared_key(column, name)
+    stops_dhcp = entity.table == "DHCP_Options"
     if key is None:
-        if not any(other.key == name and other.name == column.name for other in entity.columns):
-            near = difflib.get_close_matches(name, [known for known in column.keys if not known.endswith("*")], 1)
-            remedy = f"did you mean {near[0]}?" if near else "see ovn-nb(5) for the known names"
-            yield f"{name} is unknown, so OVN {'answers no requests' if stops else 'probably ignores it'}; {remedy}"
+        has_option = any(other.key == name and other.name == column.name for other in entity.columns)
+        if not has_option:
+            effect = "answers no requests" if stops_dhcp else "probably ignores it"
+            yield f"{name} is unknown, so OVN {effect}; {_remedy_for_unknown(column, name)}"
     elif lacks(schema.name, key.since, key.until, schema.version):
-        yield (
-            f"{name} {_releases(key.since, key.until, schema)}, "
-            f"which {'answers no requests with it' if stops else 'ignores it'}"
-        )
+        effect = "answers no requests with it" if stops_dhcp else "ignores it"
+        yield f"{name} {_releases(key.since, key.until, schema)}, which {effect}"
     elif key.additions:
-        yield from (f"{name}: {text}" for text in _not_understood(key.additions, value, schema))
+        for text in _not_understood(key.additions, value, schema):
+            yield f"{name}: {text}"
+
+
+def _declared_key(column: Column, name: str) -> Optional[Key]:
+    """Return the declaration of a key. One that ends with `*` stands for all keys with its prefix."""
+    if name in column.keys:
+        return column.keys[name]
+    for pattern, key in column.keys.items():
+        if pattern.endswith("*") and name.startswith(pattern.removesuffix("*")):
+            return key
+    return None
+
+
+def _remedy_for_unknown(column: Column, name: str) -> str:
+    similar = difflib.get_close_matches(name, [known for known in column.keys if not known.endswith("*")], 1)
+    return f"did you mean {similar[0]}?" if similar else "see ovn-nb(5) for the known names"
 
 
 def _not_understood(additions: Iterable[Addition], value: Any, schema: Schema) -> Iterator[str]:
     """Return what this server does not understand in a text, in a list of texts, or in the values of a map."""
-    texts = (
-        [value]
-        if isinstance(value, str)
-        else [text for text in value.values() if text]
-        if isinstance(value, dict)
-        else value or []
-    )
+    if isinstance(value, str):
+        texts = [value]
+    elif isinstance(value, dict):
+        texts = [text for text in value.values() if text]
+    else:
+        texts = value or []
     for addition in additions:
-        if lacks(schema.name, addition.since, addition.until, schema.version) and any(
-            re.search(addition.pattern, text) for text in texts
-        ):
+        is_lacking = lacks(schema.name, addition.since, addition.until, schema.version)
+        if is_lacking and any(re.search(addition.pattern, text) for text in texts):
             yield f"{addition.what} {_releases(addition.since, addition.until, schema)}"
 
 
 def _releases(since: str, until: str, schema: Schema) -> str:
-    change = (
-        f"was removed after OVN {until}"
-        if lacks(schema.name, "", until, schema.version)
-        else f"needs OVN {since} or newer"
-    )
+    if lacks(schema.name, "", until, schema.version):
+        change = f"was removed after OVN {until}"
+    else:
+        change = f"needs OVN {since} or newer"
     return f"{change}; this server has OVN {release(schema.name, schema.version)}"

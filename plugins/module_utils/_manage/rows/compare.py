@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from ..._base.ovsdb.schema import Schema
@@ -52,54 +53,41 @@ class RowComparison:
             if isinstance(value, dict):
                 value = self.native(entity, name, value)
                 if name in desired.cleared:
-                    foreign = owner(desired, row.values)
-                    kept = foreign.keys if foreign and foreign.keys else frozenset()
-                    column = self._column(entity, name)
-                    others = {
-                        key for key in clearable(entity, name, actual) - kept if column.canonical_key(key) not in value
-                    }
-                    value = {**dict.fromkeys(others), **value}
+                    value = {**dict.fromkeys(self._keys_to_clear(entity, name, value, row, desired)), **value}
                 changes = self._map_changes(entity, name, value, actual)
                 if changes:
                     keys[name] = changes
                 continue
             new = self.native(entity, name, value)
-            column = self._column(entity, name)
-            if (
-                new != actual
-                and not self._same(column, new, actual)
-                and not (column.lasting and column.lasting(row.values) == new)
-            ):
+            if new != actual and not self._can_stay(self._column(entity, name), new, row):
                 update[name] = new
         return update, keys
 
     def new(self, entity: Entity, columns: dict[str, Any]) -> dict[str, Any]:
-        """Return the native values of a new row, with references resolved, and without map keys that are to be
-        absent.
-        """
+        """Return the native values of a new row: references resolved, and without map keys that are to be absent."""
         values = {}
         for name, value in columns.items():
             if isinstance(value, dict):
-                value = {k: v for k, v in value.items() if v is not None}
+                value = {key: item for key, item in value.items() if item is not None}
             values[name] = self.native(entity, name, value)
         return values
 
     def native(self, entity: Entity, name: str, value: Any) -> Any:
-        """Return the native form of a desired value: references resolved, and `None` for an empty string in an optional
-        column.
-        """
+        """Return the native form of a desired value: references resolved, and `None` for an empty optional text."""
         column = self._column(entity, name)
         if column.ref and value:
-            if isinstance(value, list):
-                return sorted({self._uuids[column.ref.table, item] for item in value})
-            if isinstance(value, dict):
-                return {
-                    key: None if item is None else self._uuids[column.ref.table, item] for key, item in value.items()
-                }
-            return self._uuids[column.ref.table, value]
+            return self._resolved(column.ref.table, value)
         if value == "" and self._schema.column(entity.table, name).is_optional:
             return None
         return value
+
+    def _resolved(self, table: str, names: Any) -> Any:
+        """Return the value of a column of references with uuids in place of names."""
+        if isinstance(names, list):
+            return sorted({self._uuids[table, name] for name in names})
+        if isinstance(names, dict):
+            return {key: None if name is None else self._uuids[table, name] for key, name in names.items()}
+        return self._uuids[table, names]
 
     def _column(self, entity: Entity, name: str) -> Column:
         column = self._columns.get((entity.table, name))
@@ -107,29 +95,48 @@ class RowComparison:
             column = self._columns[entity.table, name] = declared(entity, name)
         return column
 
+    def _keys_to_clear(
+        self, entity: Entity, name: str, wanted: dict[str, Any], row: StoredRow, desired: Desired
+    ) -> set[str]:
+        """Return the keys that a cleared map loses. Those of another program remain."""
+        keys = clearable(entity, name, row.values[name])
+        foreign = owner(desired, row.values)
+        if foreign and foreign.keys:
+            keys -= foreign.keys
+        column = self._column(entity, name)
+        return {key for key in keys if column.canonical_key(key) not in wanted}
+
     def _map_changes(self, entity: Entity, name: str, wanted: dict[str, Any], actual: dict[str, Any]) -> dict[str, Any]:
         """Return the keys that differ, with their new values; `None` removes a key."""
         column = self._column(entity, name)
         changes: dict[str, Any] = {}
-        spelled: dict[str, str] = {}
-        for key in actual if column.key_check else ():
-            canonical = column.canonical_key(key)
-            if key in wanted or canonical not in wanted:
-                continue
-            if column.canonical_key(key, stored=True) == canonical and not self._literal:
-                spelled[canonical] = key
-            else:
-                changes[key] = None  # OVN does not find this spelling
+        spelled: dict[str, str] = {}  # the stored spelling of wanted keys
+        if column.key_check:
+            for key, canonical in _other_spellings(column, wanted, actual):
+                if column.canonical_key(key, stored=True) == canonical and not self._literal:
+                    spelled[canonical] = key
+                else:
+                    changes[key] = None  # OVN does not find this spelling
         for wanted_key, value in wanted.items():
             key = wanted_key if wanted_key in actual else spelled.get(wanted_key, wanted_key)
-            if value is None:
-                if key in actual:
-                    changes[key] = None
-            elif key not in actual or (
-                actual[key] != value and (self._literal or _read(column, {key: actual[key]}) != {wanted_key: value})
-            ):
+            if key not in actual:
+                if value is not None:
+                    changes[key] = value
+            elif actual[key] != value and not self._same_item(column, {wanted_key: value}, {key: actual[key]}):
                 changes[key] = value
         return changes
+
+    def _same_item(self, column: Column, wanted: dict[str, Any], actual: dict[str, Any]) -> bool:
+        """Whether two different items of a map are equivalent."""
+        if self._literal or None in wanted.values():
+            return False
+        return bool(_read(column, actual) == wanted)
+
+    def _can_stay(self, column: Column, new: Any, row: StoredRow) -> bool:
+        """Whether the stored value of a column need not be replaced by a different one."""
+        if self._same(column, new, row.values[column.name]):
+            return True
+        return bool(column.lasting and column.lasting(row.values) == new)
 
     def _same(self, column: Column, new: Any, actual: Any) -> bool:
         """Whether two values are equivalent: different spellings, or an empty column and its default."""
@@ -140,6 +147,14 @@ class RowComparison:
         if column.empty is not None and actual in (None, ""):
             return bool(new == column.empty)
         return bool(_read(column, actual) == new)
+
+
+def _other_spellings(column: Column, wanted: dict[str, Any], actual: dict[str, Any]) -> Iterator[tuple[str, str]]:
+    """Return the stored keys of a map that are wanted in another spelling, each with this canonical one."""
+    for key in actual:
+        canonical = column.canonical_key(key)
+        if key not in wanted and canonical in wanted:
+            yield key, canonical
 
 
 def _read(column: Column, value: Any) -> Any:

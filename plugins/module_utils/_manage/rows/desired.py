@@ -64,7 +64,7 @@ class Desired:
             return f"{self.entity.table} {self.uuid}"
         if self.entity.singleton:
             return self.entity.table
-        words = " ".join(str(v) for v in self.identity.values() if v != "")
+        words = " ".join(str(value) for value in self.identity.values() if value != "")
         where = f" in {self.parent[0].option} {self.parent[1]}" if self.parent else ""
         return f"{self.entity.table} {words!r}{where}"
 
@@ -86,11 +86,12 @@ def desired(
     columns: dict[str, Any] = {}
     values: dict[str, Any] = {}
     cleared: set[str] = set()
+    convert = native or canonical_option
     for column in entity.columns:
         value = arguments.get(column.option)
         if value is None:
             continue
-        value = values[column.option] = (native or canonical_option)(entity, column, value, path)
+        value = values[column.option] = convert(entity, column, value, path)
         if matches:
             for key, text in matches_in(column, value):
                 matches.add(entity, column, text, path, arguments.get("direction"), key)
@@ -98,7 +99,8 @@ def desired(
     uuid = arguments.get("uuid")
     if uuid and not is_uuid(uuid):
         raise InvalidValue(
-            f"{path}uuid: {uuid!r} is not a valid uuid",
+            f"{uuid!r} is not a valid uuid",
+            option=f"{path}uuid",
             remedy=f"to identify the row by name, use {entity.identity[0]}",
             table=entity.table,
         )
@@ -112,11 +114,7 @@ def desired(
         cleared=frozenset(cleared),
         parent=_parent(entity, arguments),
         children=_inline(entity, arguments, path, matches, native),
-        attachments={
-            a.option: sorted(set(arguments[a.option]))
-            for a in entity.attachments
-            if arguments.get(a.option) is not None
-        },
+        attachments=_attachments(entity, arguments),
     )
 
 
@@ -125,9 +123,9 @@ def put_option(column: Column, value: Any, columns: dict[str, Any], cleared: set
     if column.key:
         columns.setdefault(column.name, {})[column.key] = column.in_map(value)
     elif column.type == "dict":
-        if not value or value.get(OTHERS, "") is None:
+        if not value or _clears_others(value):
             cleared.add(column.name)
-            value = {key: item for key, item in value.items() if key != OTHERS}
+            value = _without_others(value)
         columns[column.name] = {**value, **columns.get(column.name, {})}
     else:
         columns[column.name] = value
@@ -139,25 +137,33 @@ def clearable(entity: Entity, name: str, actual: dict[str, Any]) -> set[str]:
     Keys that start with a kept key and a colon are kept too.
     """
     column = declared(entity, name)
-    kept = column.daemon_keys | column.kept_keys | {c.key for c in entity.columns if c.name == name and c.key}
+    with_options = {other.key for other in entity.columns if other.name == name and other.key}
+    kept = column.daemon_keys | column.kept_keys | with_options
     prefixes = tuple(f"{key}:" for key in column.kept_keys)
     return {key for key in actual if key not in kept and not str(key).startswith(prefixes)}
 
 
 def declared(entity: Entity, name: str) -> Column:
     """Return the declaration of a whole column, or of one of its keys if only those are declared."""
-    own = [c for c in entity.columns if c.name == name]
-    return min(own, key=lambda c: c.key is not None)
+    columns = [column for column in entity.columns if column.name == name]
+    return min(columns, key=lambda column: column.key is not None)
 
 
 def _check_identity(entity: Entity, values: dict[str, Any], arguments: dict[str, Any], path: str) -> None:
-    missing = [o for o in entity.identity if o not in values and (entity.column(o).required or o == entity.identity[0])]
-    if entity.parents and not entity.unique and all(p.option and not arguments.get(p.option) for p in entity.parents):
-        missing.insert(0, " or ".join(p.option for p in entity.parents))
+    missing = []
+    if entity.parents and not entity.unique:
+        options = [parent.option for parent in entity.parents]
+        if all(option and not arguments.get(option) for option in options):
+            missing.append(" or ".join(options))
+    for option in entity.identity:
+        if option not in values and (entity.column(option).required or option == entity.identity[0]):
+            missing.append(option)
     if missing:
-        otherwise = "" if path else "; alternatively, set uuid"
         raise InvalidValue(
-            f"{path}{', '.join(missing)}: needed to identify the {entity.table}{otherwise}", table=entity.table
+            f"needed to identify the {entity.table}",
+            option=path + ", ".join(missing),
+            remedy=None if path else "alternatively, set uuid",
+            table=entity.table,
         )
 
 
@@ -172,54 +178,75 @@ def _identity(entity: Entity, values: dict[str, Any]) -> dict[str, Any]:
 
 
 def _parent(entity: Entity, arguments: dict[str, Any]) -> Optional[tuple[Parent, str]]:
-    given = [(p, arguments[p.option]) for p in entity.parents if p.option and arguments.get(p.option) is not None]
+    given = [parent for parent in entity.parents if parent.option and arguments.get(parent.option) is not None]
     if len(given) > 1:
         raise InvalidValue(
             "mutually exclusive",
-            option=" and ".join((p.option for p, _name in given)),
+            option=" and ".join(parent.option for parent in given),
             remedy="set only one of them",
             table=entity.table,
         )
-    given += [(p, "") for p in entity.parents if not p.option]
-    return given[0] if given else None
+    if given:
+        return given[0], arguments[given[0].option]
+    for parent in entity.parents:
+        if not parent.option:  # the single row of its table
+            return parent, ""
+    return None
+
+
+def _attachments(entity: Entity, arguments: dict[str, Any]) -> dict[str, list[str]]:
+    attachments = {}
+    for attachment in entity.attachments:
+        names = arguments.get(attachment.option)
+        if names is not None:
+            attachments[attachment.option] = sorted(set(names))
+    return attachments
 
 
 def _inline(
     entity: Entity, arguments: dict[str, Any], path: str, matches: Optional[Matches], native: Optional[Native]
 ) -> dict[str, list[Desired]]:
-    """The inline rows by option.
-
-    Those that are one and the same shared row are one object, with what all of them say.
-    """
-    given = [child for child in entity.children if arguments.get(child.option) is not None]
-    children = {
-        child.option: _children(child, _items(child, arguments[child.option]), path, matches, native) for child in given
-    }
-    known: dict[tuple[Any, ...], tuple[Desired, str]] = {}
-    for child in given:
-        for index, row in enumerate(children[child.option] if child.shared else []):
-            one, option = known.setdefault((row.entity.table, *row.identity.items()), (row, child.option))
-            for name, value in row.columns.items():
-                if one.columns.setdefault(name, value) != value:
-                    who = " ".join(map(str, row.identity.values()))
-                    message = (
-                        f"{path}{child.option}: {name} of {row.entity.table} {who} differs from its value in "
-                        f"{option}; set it once, or to the same value"
-                    )
-                    raise InvalidValue(message, table=row.entity.table, column=name)
-            children[child.option][index] = one
+    """Return the inline rows by option."""
+    children = {}
+    for child in entity.children:
+        given = arguments.get(child.option)
+        if given is not None:
+            children[child.option] = _children(child, _items(child, given), path, matches, native)
+    if children:
+        _merge_shared(entity, children, path)
     return children
+
+
+def _merge_shared(entity: Entity, children: dict[str, list[Desired]], path: str) -> None:
+    """Make the inline rows that describe the same shared row one object, with the columns of all of them."""
+    known: dict[tuple[Any, ...], tuple[Desired, str]] = {}  # the first row and its option, by table and identity
+    for child in entity.children:
+        if not child.shared:
+            continue
+        rows = children.get(child.option, [])
+        for index, row in enumerate(rows):
+            first, first_option = known.setdefault((row.entity.table, *row.identity.items()), (row, child.option))
+            for name, value in row.columns.items():
+                if first.columns.setdefault(name, value) != value:
+                    identity = " ".join(map(str, row.identity.values()))
+                    raise InvalidValue(
+                        f"{name} of {row.entity.table} {identity} differs from its value in {first_option}",
+                        option=path + child.option,
+                        remedy="set it once, or to the same value",
+                        table=row.entity.table,
+                        column=name,
+                    )
+            rows[index] = first
 
 
 @contextmanager
 def within(option: str) -> Iterator[None]:
-    """Add the option of an inline row to its error messages."""
+    """Add the option of an inline row to its errors."""
     try:
         yield
     except InvalidValue as e:
-        raise InvalidValue(
-            f"{e.message}", option=option, table=e.table, column=e.column, object=e.object, details=e.details
-        ) from e
+        e.add_context(option)
+        raise
 
 
 def _items(child: Child, given: Any) -> list[dict[str, Any]]:
@@ -237,13 +264,12 @@ def _children(
     for index, item in enumerate(items):
         where = f"{path}{child.option}" if child.single else f"{path}{child.option}[{index}]"
         row = desired(child.entity, item, f"{where}.", matches, native)
-        what = row.identity or row.columns
-        known = len(seen)
-        seen.add(repr(sorted(what.items())))
-        if native is None and len(seen) == known:
-            raise InvalidValue(
-                f"{' '.join(map(str, what.values()))} is listed twice", option=where, table=child.entity.table
-            )
+        identifying = row.identity or row.columns
+        fingerprint = repr(sorted(identifying.items()))
+        if native is None and fingerprint in seen:
+            values = " ".join(map(str, identifying.values()))
+            raise InvalidValue(f"{values} is listed twice", option=where, table=child.entity.table)
+        seen.add(fingerprint)
         rows.append(row)
     return rows
 
@@ -253,58 +279,73 @@ def canonical_option(entity: Entity, column: Column, value: Any, path: str) -> A
 
     :raises InvalidValue: the value is not valid.
     """
-    where = {"table": entity.table, "column": column.name}
+    try:
+        return _canonical(entity, column, value)
+    except InvalidValue as e:
+        e.option = path + column.option
+        e.table = entity.table
+        e.column = column.name
+        raise
+
+
+def _canonical(entity: Entity, column: Column, value: Any) -> Any:
     problem = too_long(value)
     if problem:
-        raise InvalidValue(f"{path}{column.option}: {problem}", **where)
-    if column.type == "dict" and not column.key and value.get(OTHERS, "") is None:
-        return {
-            **canonical_option(entity, column, {key: item for key, item in value.items() if key != OTHERS}, path),
-            OTHERS: None,
-        }
-    if column.type == "dict" and not column.key:
-        owned = sorted(set(value) & column.daemon_keys)
-        if owned:
-            raise InvalidValue(
-                f"{path}{column.option}: {', '.join(owned)} is written by OVN's daemons and cannot be set",
-                remedy="remove it",
-                **where,
-            )
-        for other in entity.columns:
-            if other.name == column.name and other.key in value:
-                raise InvalidValue(
-                    f"{path}{column.option}: cannot contain {other.key}",
-                    remedy=f"use the option {other.option} instead",
-                    **where,
-                )
+        raise InvalidValue(problem)
+    is_map = is_whole_map(column)
+    if is_map and _clears_others(value):
+        return {**_canonical(entity, column, _without_others(value)), OTHERS: None}
+    if is_map:
+        _refuse_reserved_keys(entity, column, value)
     if column.choices and column.type in ("list", "dict"):
         wrong = sorted(set(value) - set(column.choices))
         if wrong:
             raise InvalidValue(
-                (
-                    f"{path}{column.option}: {', '.join(wrong)} is not supported; "
-                    f"must be one of {', '.join(column.choices)}"
-                ),
-                **where,
+                f"{', '.join(wrong)} is not supported", remedy=f"must be one of {', '.join(column.choices)}"
             )
     if value == "" and not column.required and column.option not in entity.identity:
         return value  # clears the column
     try:
-        if column.type == "dict" and not column.key:
-            value = {str(k): None if v is None else _map_value(column, str(k), v) for k, v in value.items()}
+        if is_map:
+            value = {str(key): _map_value(column, str(key), item) for key, item in value.items()}
         return column.canonical(value)
     except ValueError as e:
-        raise InvalidValue(f"{path}{column.option}: {e}", details=repr(value), **where) from e
+        raise InvalidValue(str(e), details=repr(value)) from e
+
+
+def is_whole_map(column: Column) -> bool:
+    """Whether an option is a map column, and not one of its keys."""
+    return column.type == "dict" and not column.key
+
+
+def _clears_others(value: dict[str, Any]) -> bool:
+    return OTHERS in value and value[OTHERS] is None
+
+
+def _without_others(value: dict[str, Any]) -> dict[str, Any]:
+    return {key: item for key, item in value.items() if key != OTHERS}
+
+
+def _refuse_reserved_keys(entity: Entity, column: Column, value: dict[str, Any]) -> None:
+    """Refuse the keys of a map that daemons write, and those that have their own options."""
+    of_daemons = sorted(set(value) & column.daemon_keys)
+    if of_daemons:
+        raise InvalidValue(f"{', '.join(of_daemons)} is written by OVN's daemons and cannot be set", remedy="remove it")
+    for other in entity.columns:
+        if other.name == column.name and other.key in value:
+            raise InvalidValue(f"cannot contain {other.key}", remedy=f"use the option {other.option} instead")
 
 
 def as_stored(_entity: Entity, column: Column, value: Any, _path: str = "") -> Any:
     """Return the value of an option as a database contains it, valid or not, and in the spelling of the task."""
-    if column.type == "dict" and not column.key:
-        return {
-            str(key): item if item is None or column.values == "int" else syntax.map_text(item)
-            for key, item in value.items()
-        }
-    return sorted(set(value)) if column.type == "list" else value
+    if column.type == "list":
+        return sorted(set(value))
+    if not is_whole_map(column):
+        return value
+    stored = {}
+    for key, item in value.items():
+        stored[str(key)] = item if item is None or column.values == "int" else syntax.map_text(item)
+    return stored
 
 
 def valid_or_stored(entity: Entity, column: Column, value: Any, path: str = "") -> Any:
@@ -312,13 +353,12 @@ def valid_or_stored(entity: Entity, column: Column, value: Any, path: str = "") 
     try:
         return canonical_option(entity, column, value, path)
     except InvalidValue:
-        if column.type == "dict" and not column.key and len(value) > 1:
-            return {
-                key: item
-                for one in value
-                for key, item in valid_or_stored(entity, column, {one: value[one]}, path).items()
-            }
-        return as_stored(entity, column, value)
+        if not is_whole_map(column) or len(value) <= 1:
+            return as_stored(entity, column, value)
+        key_by_key = {}
+        for key, item in value.items():
+            key_by_key.update(valid_or_stored(entity, column, {key: item}, path))
+        return key_by_key
 
 
 def _map_value(column: Column, key: str, value: Any) -> Any:
@@ -326,6 +366,8 @@ def _map_value(column: Column, key: str, value: Any) -> Any:
 
     Checked texts can also be YAML lists, which the check then joins in OVN's form.
     """
+    if value is None:
+        return None
     try:
         if column.values == "int":
             return whole_number(number(value))

@@ -23,13 +23,11 @@ class ExpectedRows:
     @property
     def warnings(self) -> list[str]:
         """The warnings about the first missing rows, and the number of the others."""
-        found = [f"{missing}; check mode assumes that an earlier task creates it" for missing in self._missing[:SHOWN]]
+        warnings = [f"{text}; check mode assumes that an earlier task creates it" for text in self._missing[:SHOWN]]
         more = len(self._missing) - SHOWN
-        return (
-            [*found, f"{more:,} more missing rows, which check mode assumes that earlier tasks create"]
-            if more > 0
-            else found
-        )
+        if more > 0:
+            warnings.append(f"{more:,} more missing rows, which check mode assumes that earlier tasks create")
+        return warnings
 
     def __contains__(self, uuid: str) -> bool:
         return uuid in self._uuids.values()

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import TYPE_CHECKING, Any, Optional
 
 from ..._base.errors import Ambiguous, InvalidValue, NotFound
@@ -32,27 +33,43 @@ class Search:
 
 
 def references(desired: Desired, present: bool) -> Iterable[tuple[Ref, str, str]]:
-    """Return (reference, name, option) for each row that the desired row refers to; if not `present`, only for those
-    that identify it.
+    """Return (reference, name, option) for each row that the desired row refers to.
+
+    :param present: if not, return only those that identify it.
     """
     entity = desired.entity
     if desired.parent:
         parent, name = desired.parent
         yield parent.ref(), name, parent.option
     for column in entity.columns:
-        if column.ref and desired.columns.get(column.name) and (present or column.option in desired.identity):
-            value = desired.columns[column.name]
-            names = value.values() if isinstance(value, dict) else value if isinstance(value, list) else [value]
-            for name in names:
-                if name is not None:
-                    yield column.ref, name, column.option
-    for attachment in entity.attachments if present else ():
+        if column.ref and (present or column.option in desired.identity):
+            for name in _names_in_column(desired.columns.get(column.name)):
+                yield column.ref, name, column.option
+    if not present:
+        return
+    for attachment in entity.attachments:
         for name in desired.attachments.get(attachment.option, []):
             yield Ref(attachment.table, attachment.key), name, attachment.option
-    for option, children in desired.children.items() if present else ():
+    for option, children in desired.children.items():
         for child in children:
             for ref, name, child_option in references(child, present):
                 yield ref, name, f"{option}: {child_option}"
+
+
+def _names_in_column(value: Any) -> list[str]:
+    """Return the names in the desired value of a column of references. In a map, `None` removes a key."""
+    if not value:
+        return []
+    if isinstance(value, dict):
+        return [name for name in value.values() if name is not None]
+    if isinstance(value, list):
+        return [name for name in value if name is not None]
+    return [value]
+
+
+def uuids_of(wires: Iterable[WireRow]) -> list[str]:
+    """Return the uuids of rows that a select has found."""
+    return [wire["_uuid"][1] for wire in wires]
 
 
 def name_of(ref: Ref, wire: WireRow) -> Optional[str]:
@@ -74,7 +91,10 @@ def naming(schema: Schema, table: str) -> Optional[Ref]:
     """Return the columns that name the rows of a table; `None` if they have only uuids."""
     if schema.name == "OVN_Northbound" and table in NAMED:
         return NAMED[table]
-    for key in ([["name"]] if schema.has(table, "name") else []) + schema.indexes(table):
+    keys = schema.indexes(table)
+    if schema.has(table, "name"):
+        keys.insert(0, ["name"])
+    for key in keys:
         columns = [schema.column(table, name) for name in key]
         if all(column.is_plain and column.atomic_type == "string" for column in columns):
             return Ref(table, " ".join(key))
@@ -133,11 +153,12 @@ def naming_selects(targets: Iterable[tuple[Ref, str]]) -> list[tuple[Ref, Select
 
 def names_in(selects: Iterable[tuple[Ref, Select]], results: Iterable[list[WireRow]]) -> dict[str, str]:
     """Return the names of rows by uuid, from the results of these selects. Rows without a name get their uuid."""
-    return {
-        wire["_uuid"][1]: name_of(ref, wire) or wire["_uuid"][1]
-        for (ref, _select), rows in zip(selects, results)
-        for wire in rows
-    }
+    names = {}
+    for (ref, _select), wires in zip(selects, results):
+        for wire in wires:
+            uuid = wire["_uuid"][1]
+            names[uuid] = name_of(ref, wire) or uuid
+    return names
 
 
 def names_of(client: Client, targets: Iterable[tuple[Ref, str]]) -> dict[str, str]:
@@ -147,30 +168,26 @@ def names_of(client: Client, targets: Iterable[tuple[Ref, str]]) -> dict[str, st
 
 
 class NameSearch(Search):
-    """The search for the rows with certain names: one select for each name, or one for the whole table if there are
-    many.
-    """
+    """The search for rows by name: one select for each name, or one for the whole table if there are many."""
 
     def __init__(self, wanted: Iterable[tuple[Ref, str, str]]) -> None:
         wanted = list(wanted)
         counts = Counter(ref for ref, _name, _option in wanted)
         self._singly = [(ref, name) for ref, name, _option in wanted if counts[ref] <= MANY]
         self._scanned = [ref for ref, count in counts.items() if count > MANY]
-        super().__init__(
-            [named(ref, name, option) for ref, name, option in wanted if counts[ref] <= MANY]
-            + [scan(ref) for ref in self._scanned]
-        )
+        selects = [named(ref, name, option) for ref, name, option in wanted if counts[ref] <= MANY]
+        super().__init__([*selects, *map(scan, self._scanned)])
 
     def found(self, results: list[list[WireRow]]) -> dict[tuple[Ref, str], list[str]]:
         """Return the uuids of the rows for each name.
 
         :param results: the results of `selects`, and possibly of others after them.
         """
-        found = {target: [row["_uuid"][1] for row in rows] for target, rows in zip(self._singly, results)}
+        uuids = {target: uuids_of(rows) for target, rows in zip(self._singly, results)}
         for ref, rows in zip(self._scanned, results[len(self._singly) :]):
             for row in rows:
-                found.setdefault((ref, name_of(ref, row) or ""), []).append(row["_uuid"][1])
-        return found
+                uuids.setdefault((ref, name_of(ref, row) or ""), []).append(row["_uuid"][1])
+        return uuids
 
 
 def lookup(
@@ -189,42 +206,60 @@ def lookup(
     :raises Ambiguous: several rows have the name.
     """
     wanted = list(wanted)
-    by_uuid = [(ref, name) for ref, name, _option in wanted if is_uuid(name)]
-    names = NameSearch([item for item in wanted if not is_uuid(item[1])])
-    results = client.select(
-        *(of_uuid(ref, name) for ref, name in by_uuid), *names.selects, *(also.selects if also else ())
-    )
-    found = {target: [row["_uuid"][1] for row in rows] for target, rows in zip(by_uuid, results)}
-    found.update(names.found(results[len(by_uuid) :]))
-    if also:
-        also.results = results[len(by_uuid) + len(names.selects) :]
-    # OpenStack names ports like uuids, which are not those of the rows
-    unknown = NameSearch(
-        [item for item in wanted if found.get(item[:2]) == [] and is_uuid(item[1]) and item[0].columns() == ("name",)]
-    )
-    found.update(unknown.found(client.select(*unknown.selects)))
+    matching = _matching_rows(client, wanted, also or Search([]))
     uuids = {}
     for ref, name, option in wanted:
-        rows_found = found.get((ref, name), [])
-        if not rows_found and not ref.key and not name:
-            continue
-        if not rows_found:
-            missing = f"{option}: no {ref.table} named {name!r}"
-            if expected and name in expected:
-                rows_found = [name]
-            elif expected and can_be_named(ref.table, name) and not is_uuid(name):
-                rows_found = [expected.uuid(ref.table, name, missing)]
-            else:
-                raise NotFound(missing, remedy="create it first, or check the spelling", table=ref.table, object=name)
-        if len(rows_found) > 1:
-            all_of = ", ".join(rows_found)
-            raise Ambiguous(
-                f"{len(rows_found)} rows of {ref.table} are named {name!r} ({all_of})",
-                option=option,
-                remedy="use the uuid instead",
-                table=ref.table,
-                object=name,
-                details=all_of,
-            )
-        uuids[ref.table, name] = rows_found[0]
+        candidates = matching.get((ref, name), [])
+        if len(candidates) > 1:
+            raise _ambiguous(ref, name, option, candidates)
+        if candidates:
+            uuids[ref.table, name] = candidates[0]
+        elif ref.key or name:
+            uuids[ref.table, name] = _expected_uuid(ref, name, option, expected)
     return uuids
+
+
+def _matching_rows(
+    client: Client, wanted: list[tuple[Ref, str, str]], also: Search
+) -> dict[tuple[Ref, str], list[str]]:
+    """Return the uuids of the rows that have each name or uuid, and run another search in the same transaction."""
+    by_uuid = [(ref, name, option) for ref, name, option in wanted if is_uuid(name)]
+    by_name = NameSearch((ref, name, option) for ref, name, option in wanted if not is_uuid(name))
+    uuid_selects = [of_uuid(ref, uuid) for ref, uuid, _option in by_uuid]
+    results = iter(client.select(*uuid_selects, *by_name.selects, *also.selects))
+    matching = {(ref, uuid): uuids_of(next(results)) for ref, uuid, _option in by_uuid}
+    matching.update(by_name.found(list(islice(results, len(by_name.selects)))))
+    also.results = list(results)
+
+    # OpenStack names ports like uuids, which are not those of the rows
+    like_uuids = NameSearch(
+        (ref, name, option) for ref, name, option in by_uuid if not matching[ref, name] and ref.columns() == ("name",)
+    )
+    matching.update(like_uuids.found(client.select(*like_uuids.selects)))
+    return matching
+
+
+def _expected_uuid(ref: Ref, name: str, option: str, expected: Optional[ExpectedRows]) -> str:
+    """Return the uuid that check mode gives to a missing row.
+
+    :raises NotFound: no earlier task can have been meant to create it.
+    """
+    problem = f"no {ref.table} named {name!r}"
+    if expected and name in expected:
+        return name
+    if expected and can_be_named(ref.table, name) and not is_uuid(name):
+        return expected.uuid(ref.table, name, f"{option}: {problem}")
+    remedy = "create it first, or check the spelling"
+    raise NotFound(problem, option=option, remedy=remedy, table=ref.table, object=name)
+
+
+def _ambiguous(ref: Ref, name: str, option: str, uuids: list[str]) -> Ambiguous:
+    listed = ", ".join(uuids)
+    return Ambiguous(
+        f"{len(uuids)} rows of {ref.table} are named {name!r} ({listed})",
+        option=option,
+        remedy="use the uuid instead",
+        table=ref.table,
+        object=name,
+        details=listed,
+    )

@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from ..._base.ovsdb.client import Select, guard, map_mutations
+from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
 from .compare import KeyChanges, Update
 from .current import StoredRow
@@ -22,7 +23,7 @@ def unchanged(schema: Schema, table: str, row: StoredRow, columns: Iterable[str]
     known = {"_uuid": row.uuid}
     names = tuple(dict.fromkeys(columns)) or ("_uuid",)
     wire = {name: schema.column(table, name).to_wire(known.get(name) or row.values[name]) for name in names}
-    return guard(Select(table, (("_uuid", "==", ["uuid", row.uuid]),), names), [wire])
+    return guard(Select(table, by_uuid(row.uuid), names), [wire])
 
 
 def writes(schema: Schema, table: str, row: StoredRow, update: Update, keys: KeyChanges) -> list[Operation]:
@@ -41,11 +42,11 @@ def writes(schema: Schema, table: str, row: StoredRow, update: Update, keys: Key
 
 def changed_values(row: StoredRow, update: Update, keys: KeyChanges) -> dict[str, Any]:
     """Return the columns that change, with their new values."""
-    merged = {
-        name: {k: v for k, v in {**row.values[name], **changes}.items() if v is not None}
-        for name, changes in keys.items()
-    }
-    return {**update, **merged}
+    values = dict(update)
+    for name, changes in keys.items():
+        merged = {**row.values[name], **changes}
+        values[name] = {key: value for key, value in merged.items() if value is not None}
+    return values
 
 
 def update_references(
@@ -57,8 +58,11 @@ def update_references(
     """
     if single and (added or gone):
         return [{"op": "update", "table": table, "where": _this(uuid), "row": {column: ["set", added]}}]
-    # Insert first: some sets must never be empty.
-    mutations = [[column, mutator, ["set", rows]] for mutator, rows in (("insert", added), ("delete", gone)) if rows]
+    mutations = []
+    if added:  # first, since some sets must never be empty
+        mutations.append([column, "insert", ["set", added]])
+    if gone:
+        mutations.append([column, "delete", ["set", gone]])
     return [mutate(table, uuid, *mutations)] if mutations else []
 
 

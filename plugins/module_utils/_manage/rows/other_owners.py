@@ -53,12 +53,13 @@ def refuse_change(desired: Desired, values: dict[str, Any], changed: set[str]) -
     :param changed: the columns that differ, and the keys of maps that do.
     """
     foreign = owner(desired, values)
-    if foreign and (changed if foreign.keys is None else changed & foreign.keys):
-        raise _conflict(
-            desired,
-            foreign,
-            "overwrites " + ("it" if foreign.keys is None else ", ".join(sorted(changed & foreign.keys))),
-        )
+    if not foreign or not changed:
+        return
+    if foreign.keys is None:
+        raise _conflict(desired, foreign, "overwrites it")
+    overwritten = sorted(changed & foreign.keys)
+    if overwritten:
+        raise _conflict(desired, foreign, f"overwrites {', '.join(overwritten)}")
 
 
 def _conflict(desired: Desired, foreign: Foreign, why: str) -> Conflict:

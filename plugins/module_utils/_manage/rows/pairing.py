@@ -26,13 +26,16 @@ def match(
     taken: dict[int, int] = {}  # position in found to position in wanted
 
     def place(index: int, seen: set[int]) -> bool:
+        """Give a desired row a free row that fits; or a taken one, whose desired row then gets another one."""
         fitting = [position for position, row in enumerate(found) if fits(wanted[index], row)]
-        free = next((position for position in fitting if position not in taken), None)
-        for position in [free] if free is not None else fitting:
+        for position in fitting:
+            if position not in taken:
+                taken[position] = index
+                return True
+        for position in fitting:
             if position not in seen:
                 seen.add(position)
-                # the desired row that has it takes another one, if possible
-                if position not in taken or place(taken[position], seen):
+                if place(taken[position], seen):
                     taken[position] = index
                     return True
         return False
@@ -42,5 +45,12 @@ def match(
     pairs: list[Optional[Found]] = [None] * len(wanted)
     for position, index in taken.items():
         pairs[index] = found[position]
-    rest = iter([row for position, row in enumerate(found) if change and position not in taken])
-    return [next(rest, None) if row is None else row for row in pairs]
+    if change:
+        _fill_gaps(pairs, [row for position, row in enumerate(found) if position not in taken])
+    return pairs
+
+
+def _fill_gaps(pairs: list[Optional[Found]], remaining: list[Found]) -> None:
+    gaps = [index for index, row in enumerate(pairs) if row is None]
+    for index, row in zip(gaps, remaining):
+        pairs[index] = row

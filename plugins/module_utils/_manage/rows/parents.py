@@ -42,6 +42,15 @@ def places(parent: Parent, wire: WireRow, uuid: str) -> Iterator[tuple[Parent, W
             yield replace(parent, at=key), wire
 
 
+def held_by(parent: Parent, wires: list[WireRow], schema: Schema) -> list[str]:
+    """Return the uuids of the rows in some parents, which were read with their column."""
+    column = schema.column(parent.table, parent.column)
+    uuids = []
+    for wire in wires:
+        uuids += held(parent, column.to_native(wire[parent.column]))
+    return uuids
+
+
 def held(parent: Parent, value: Any) -> list[str]:
     """Return the uuids in a parent's column; for a map, only the one at the row's key."""
     if isinstance(value, dict):

@@ -55,12 +55,12 @@ def plan(desired: Desired, current: Current, schema: Schema, present: bool = Tru
     :raises InvalidValue: the schema or the rules of the declaration reject a value.
     :raises SchemaMismatch: the server's release ignores a value.
     """
-    newer = too_new(desired, current.row, schema) if present else ""
-    if newer:
-        raise SchemaMismatch(newer, table=desired.entity.table)
-    return Planner(completed(desired, current.row, current.warnings) if present else desired, current, schema).plan(
-        present
-    )
+    if present:
+        problem = too_new(desired, current.row, schema)
+        if problem:
+            raise SchemaMismatch(problem, table=desired.entity.table)
+        desired = completed(desired, current.row, current.warnings)
+    return Planner(desired, current, schema).plan(present)
 
 
 class Planner:
@@ -71,7 +71,7 @@ class Planner:
         self.entity = desired.entity
         self.current = current
         self.schema = schema
-        self.view = ResultFormatter(self.desired, current)
+        self.formatter = ResultFormatter(self.desired, current)
         self.compare = RowComparison(current, schema)
         # by table and identity: uuid on the wire, and the new row
         self._shared: dict[tuple[Any, ...], tuple[list[str], StoredRow]] = {}
@@ -91,9 +91,12 @@ class Planner:
     # -- create ------------------------------------------------------------------------
 
     def _create(self) -> None:
-        entity, result = self.entity, self.result
-        parents = " or ".join(parent.option or "parent" for parent in entity.parents) if not self.current.holder else ""
-        refuse_incomplete(self.desired, self.desired.columns, self.schema, parents)
+        entity = self.entity
+        result = self.result
+        missing_parent = ""
+        if not self.current.holder:
+            missing_parent = " or ".join(parent.option or "parent" for parent in entity.parents)
+        refuse_incomplete(self.desired, self.desired.columns, self.schema, missing_parent)
         if self.current.found:
             result.guards.append(guard(*self.current.found))
         values = self.compare.new(self.entity, self.desired.columns)
@@ -101,40 +104,36 @@ class Planner:
         row = self._new_row(entity, values)
         for child in entity.children:
             for desired, actual in self._pairs(child, self.current.shared.get(child.option, [])):
-                wire.setdefault(child.column, ["set", []])[1].append(self._put_child(child, desired, actual, row))
+                _set, members = wire.setdefault(child.column, ["set", []])
+                members.append(self._put_child(child, desired, actual, row))
         result.operations.append({"op": "insert", "table": entity.table, "row": wire, "uuid-name": str(NEW)})
         if self.current.holder:
             self._insert_into_parent(self.current.holder, self.current.parent)
         attached = self._attach(["named-uuid", str(NEW)])
         self._guard_references()
-        result.row = {**self.view.row(row), **attached}
-        result.after = self.view.managed(result.row)
+        result.row = {**self.formatter.row(row), **attached}
+        result.after = self.formatter.managed(result.row)
 
     def _new_row(self, entity: Entity, values: dict[str, Any]) -> StoredRow:
         """Return a new row with these values, and the schema's defaults for other columns."""
-        return StoredRow(
-            "",
-            {
-                **{name: self.schema.column(entity.table, name).empty for name in columns_of(entity, self.schema)},
-                **values,
-            },
-        )
+        defaults = {name: self.schema.column(entity.table, name).empty for name in columns_of(entity, self.schema)}
+        return StoredRow("", {**defaults, **values})
 
     # -- inline rows -------------------------------------------------------------------
 
     def _pairs(self, child: Child, rows: list[StoredRow]) -> list[tuple[Desired, Optional[StoredRow]]]:
         """Return every desired inline row with its existing row, if there is one among `rows`."""
         wanted = self.desired.children.get(child.option, [])
-        found = (
-            match(wanted, rows, self.compare.identifies)
-            if child.entity.identity
-            else match(wanted, rows, self.compare.holds, change=True)
-        )
-        return list(zip(wanted, found))
+        if child.entity.identity:
+            existing = match(wanted, rows, self.compare.identifies)
+        else:
+            existing = match(wanted, rows, self.compare.holds, change=True)
+        return list(zip(wanted, existing))
 
     def _put_child(self, child: Child, desired: Desired, actual: Optional[StoredRow], parent: StoredRow) -> list[str]:
-        """Insert or update an inline row, add it to `parent`, which is the new state of the row, and return its uuid on
-        the wire.
+        """Insert or update an inline row, and return its uuid on the wire.
+
+        :param parent: the new state of the row, to which the inline row is added.
         """
         key = (child.entity.table, *desired.identity.items())
         with within(child.option):
@@ -146,7 +145,8 @@ class Planner:
                 values = self._update_columns(child.entity, actual, desired)
                 if values or child.shared:
                     self.result.guards.append(unchanged(self.schema, child.entity.table, actual, desired.columns))
-                uuid, row = ["uuid", actual.uuid], replace(actual, values={**actual.values, **values})
+                uuid = ["uuid", actual.uuid]
+                row = replace(actual, values={**actual.values, **values})
         if child.shared:
             self._shared[key] = uuid, row
         parent.children.setdefault(child.option, []).append(row)
@@ -154,11 +154,9 @@ class Planner:
 
     def _insert_child(self, child: Child, desired: Desired, parent: StoredRow) -> tuple[list[str], StoredRow]:
         if child.shared:
-            self.result.guards += [
-                guard(*found)
-                for found in self.current.looked_up
-                if found[0].table == child.entity.table and not found[1]
-            ]
+            for select, rows in self.current.looked_up:
+                if select.table == child.entity.table and not rows:
+                    self.result.guards.append(guard(select, rows))
         values = self.compare.new(child.entity, desired.columns)
         if child.derive:
             values.update(child.derive({**parent.values, "_uuid": parent.uuid or NEW}, values))
@@ -172,54 +170,51 @@ class Planner:
     def _update_children(self, row: StoredRow, after: StoredRow) -> None:
         """Insert, update and remove inline rows, and add their new state to `after`."""
         for child in self.entity.children:
-            if child.option not in self.desired.children:
-                continue
-            members = row.children.get(child.option, [])
-            own = [["uuid", member.uuid] for member in members]
-            after.children[child.option] = []
-            others = [other for other in self.current.shared.get(child.option, []) if ["uuid", other.uuid] not in own]
-            wanted = [
-                self._put_child(child, desired, actual, after)
-                for desired, actual in self._pairs(child, [*members, *others])
-            ]
-            least = self.schema.least(self.entity.table, child.column)
-            if len(wanted) < least:
-                raise InvalidValue(
-                    f"must contain at least {least}",
-                    option=child.option,
-                    table=self.entity.table,
-                    object=str(self.desired),
-                )
-            added, gone = [uuid for uuid in wanted if uuid not in own], [uuid for uuid in own if uuid not in wanted]
-            self.result.operations += update_references(
-                self.entity.table, row.uuid, child.column, added, gone, child.single
+            if child.option in self.desired.children:
+                self._update_child_option(child, row, after)
+        # another option can have changed a shared row
+        changed = {shared.uuid: shared for _uuid, shared in self._shared.values() if shared.uuid}
+        for option, rows in after.children.items():
+            after.children[option] = [changed.get(inline.uuid, inline) for inline in rows]
+
+    def _update_child_option(self, child: Child, row: StoredRow, after: StoredRow) -> None:
+        members = row.children.get(child.option, [])
+        stored = [["uuid", member.uuid] for member in members]
+        others = [other for other in self.current.shared.get(child.option, []) if ["uuid", other.uuid] not in stored]
+        after.children[child.option] = []
+        wanted = []
+        for desired, actual in self._pairs(child, [*members, *others]):
+            wanted.append(self._put_child(child, desired, actual, after))
+        table = self.entity.table
+        least = self.schema.least(table, child.column)
+        if len(wanted) < least:
+            raise InvalidValue(
+                f"must contain at least {least}", option=child.option, table=table, object=str(self.desired)
             )
-        changed = {shared.uuid: shared for dummy, shared in self._shared.values() if shared.uuid}
-        after.children.update(
-            {option: [changed.get(inline.uuid, inline) for inline in rows] for option, rows in after.children.items()}
-        )
+        added = [uuid for uuid in wanted if uuid not in stored]
+        gone = [uuid for uuid in stored if uuid not in wanted]
+        self.result.operations += update_references(table, row.uuid, child.column, added, gone, child.single)
 
     # -- update ------------------------------------------------------------------------
 
     def _update(self, row: StoredRow) -> None:
         result = self.result
-        before = self.view.row(row)
+        before = self.formatter.row(row)
         self._restore_parent(row, before)
         values = self._update_columns(self.entity, row, self.desired)
         after = StoredRow(row.uuid, {**row.values, **values}, dict(row.children))
         self._update_children(row, after)
         attached = self._attach(["uuid", row.uuid])
         if result.operations:
-            compared = [
-                *self.desired.columns,
-                *(c.column for c in self.entity.children if c.option in self.desired.children),
-            ]
+            compared = list(self.desired.columns)
+            compared += [child.column for child in self.entity.children if child.option in self.desired.children]
             result.guards.insert(0, unchanged(self.schema, self.entity.table, row, compared))
             self._guard_references()
         else:
             result.guards.clear()
-        result.row = {**self.view.row(after), **attached}
-        result.before, result.after = self.view.managed(before), self.view.managed(result.row)
+        result.row = {**self.formatter.row(after), **attached}
+        result.before = self.formatter.managed(before)
+        result.after = self.formatter.managed(result.row)
 
     def _restore_parent(self, row: StoredRow, before: dict[str, Any]) -> None:
         """Insert a row into its parent if it has none.
@@ -236,17 +231,17 @@ class Planner:
                 table=self.entity.table,
                 object=str(self.desired),
             )
-        own = ["uuid", row.uuid]
+        reference = ["uuid", row.uuid]
         before[self.current.holder.option] = None
         self.result.guards += [
             guard(holding(parent, row.uuid, self.schema), []) for parent in self.entity.parents if parent.at is None
         ]
-        self._mutate_parent(self.current.holder, self.current.parent, "insert", own)
+        self._mutate_parent(self.current.holder, self.current.parent, "insert", reference)
 
     def _update_columns(self, entity: Entity, row: StoredRow, desired: Desired) -> dict[str, Any]:
         """Add the operations for a row's own columns, and return the new values."""
         update, keys = self.compare.differences(entity, row, desired)
-        refuse_change(desired, row.values, {*update, *(key for changes in keys.values() for key in changes)})
+        refuse_change(desired, row.values, set(update).union(*keys.values()))
         self.result.operations += writes(self.schema, entity.table, row, update, keys)
         return changed_values(row, update, keys)
 
@@ -254,35 +249,33 @@ class Planner:
 
     def _delete(self, row: StoredRow) -> None:
         refuse_removal(self.desired, row.values)
-        own = ["uuid", row.uuid]
-        self.result.before = self.view.row(row)
+        reference = ["uuid", row.uuid]
+        self.result.before = self.formatter.row(row)
         self.result.guards.append(guard_existence(self.entity.table, row.uuid))
         for holder, parent in self.current.holders:
-            self._mutate_parent(holder, parent, "delete", own)
-        kept = self.schema.strong_references(self.entity.table) - {
-            (parent.table, parent.column) for parent in self.entity.parents
-        }
+            self._mutate_parent(holder, parent, "delete", reference)
+        of_parents = {(parent.table, parent.column) for parent in self.entity.parents}
+        others_can_refer = bool(self.schema.strong_references(self.entity.table) - of_parents)
         # Without an explicit delete, a row that others still refer to would stay, but without a parent. With it, the
         # server rejects the transaction.
-        if not self.current.holders or (kept and not self.current.has_other_parents):
+        if not self.current.holders or (others_can_refer and not self.current.has_other_parents):
             self.result.operations.append(delete(self.entity.table, row.uuid))
         self.result.operations += [delete(table, uuid) for table, uuid in self.current.dependents]
 
     # -- shared ------------------------------------------------------------------------
 
-    def _attach(self, own: list[str]) -> dict[str, list[str]]:
+    def _attach(self, reference: list[str]) -> dict[str, list[str]]:
         """Add the operations that add or remove references from other rows to this one; return these options."""
         for attachment in self.entity.attachments:
             if attachment.option not in self.desired.attachments:
                 continue
-            wanted = {
-                self.current.uuids[attachment.table, name] for name in self.desired.attachments[attachment.option]
-            }
+            names = self.desired.attachments[attachment.option]
+            wanted = {self.current.uuids[attachment.table, name] for name in names}
             actual = set(self.current.attached.get(attachment.option, []))
             for uuid in sorted(wanted - actual):
-                self.result.operations += update_references(attachment.table, uuid, attachment.column, [own], [])
+                self.result.operations += update_references(attachment.table, uuid, attachment.column, [reference], [])
             for uuid in sorted(actual - wanted):
-                self.result.operations += update_references(attachment.table, uuid, attachment.column, [], [own])
+                self.result.operations += update_references(attachment.table, uuid, attachment.column, [], [reference])
         return dict(self.desired.attachments)
 
     def _insert_into_parent(self, holder: Parent, uuid: Optional[str]) -> None:
@@ -290,30 +283,28 @@ class Planner:
 
         If the parent is the single row of its table and does not exist, create it.
         """
-        own = ["named-uuid", str(NEW)]
+        reference = ["named-uuid", str(NEW)]
         if uuid:
-            self._mutate_parent(holder, uuid, "insert", own)
+            self._mutate_parent(holder, uuid, "insert", reference)
         else:
             self.result.operations.append(
-                {"op": "insert", "table": holder.table, "row": {holder.column: ["set", [own]]}}
+                {"op": "insert", "table": holder.table, "row": {holder.column: ["set", [reference]]}}
             )
 
-    def _mutate_parent(self, holder: Parent, uuid: str, mutator: str, own: list[str]) -> None:
+    def _mutate_parent(self, holder: Parent, uuid: str, mutator: str, reference: list[str]) -> None:
         """Insert the row into a parent, or remove it from there."""
-        members = ["set", [own]] if holder.at is None else ["map", [[holder.at, own]]]
+        members = ["set", [reference]] if holder.at is None else ["map", [[holder.at, reference]]]
         self.result.operations.append(mutate(holder.table, uuid, [holder.column, mutator, members]))
 
     def _guard_references(self) -> None:
-        """Add guards that fail if a row that was found by its name no longer exists, or if another row has taken the
-        name of this one.
-        """
+        """Add guards that fail if a row that was found by name is gone, or if another row takes this one's name."""
         for table, uuid in sorted({(table, uuid) for (table, _name), uuid in self.current.uuids.items()}):
             self.result.guards.append(guard_existence(table, uuid))
         self.result.guards += self.current.name_guards
 
     def _to_wire(self, entity: Entity, values: dict[str, Any]) -> dict[str, Any]:
-        return {
-            name: self.schema.column(entity.table, name).to_wire(value)
-            for name, value in values.items()
-            if value is not None
-        }
+        wire = {}
+        for name, value in values.items():
+            if value is not None:
+                wire[name] = self.schema.column(entity.table, name).to_wire(value)
+        return wire

@@ -7,25 +7,27 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from itertools import chain
 from typing import Any, Optional
 
 from ..._base.errors import Ambiguous, Conflict, NotFound
 from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.tables.declare import Column, Entity, Parent, Ref
+from ..._ovn.tables.declare import Attachment, Child, Column, Entity, Parent, Ref
 from .current import Current, StoredRow
 from .desired import Desired, within
 from .expected import ExpectedRows
-from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references
+from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references, uuids_of
 from .other_owners import owner
-from .parents import held, holding, places, uuids_in
+from .parents import held_by, holding, places, uuids_in
 from .text_names import TextNames, text_references
 from .validate import check_choices, check_release
 
 
 def columns_of(entity: Entity, schema: Schema) -> list[str]:
     """Return the declared columns that this server has."""
-    names = [c.name for c in entity.columns] + [c.column for c in entity.children]
+    names = [column.name for column in entity.columns] + [child.column for child in entity.children]
     return [name for name in dict.fromkeys(names) if schema.has(entity.table, name)]
 
 
@@ -42,25 +44,22 @@ def read(client: Client, desired: Desired, present: bool = True, expected: Optio
     schema = client.schema
     check_release(desired, schema)
     check_choices(desired, schema)
-    texts = TextNames(text_references(desired, schema) if present else ())
-    try:
-        current = find(
-            client, desired, present, expected, text_references(desired, schema, vital=True) if present else (), texts
-        )
-    except NotFound:
-        if present:
-            raise
-        return Current()
-    if desired.uuid and not current.row and present:
+    if not present:
+        try:
+            return find(client, desired, present=False)
+        except NotFound:
+            return Current()
+    texts = TextNames(text_references(desired, schema))
+    current = find(client, desired, True, expected, text_references(desired, schema, vital=True), texts)
+    if desired.uuid and not current.row:
         raise NotFound(
             f"no row {desired.uuid} in {desired.entity.table}",
             option="uuid",
             table=desired.entity.table,
             object=desired.uuid,
         )
-    if present:
-        _read_shared(client, desired, current)
-        current.warnings += texts.warnings(client)
+    _read_shared(client, desired, current)
+    current.warnings += texts.warnings(client)
     return current
 
 
@@ -79,18 +78,18 @@ def find(
     """
     schema = client.schema
     current = Current()
-    current.uuids = lookup(
-        client, dict.fromkeys([*references(desired, present), *also]), expected if present else None, texts
-    )
+    wanted = dict.fromkeys([*references(desired, present), *also])
+    current.uuids = lookup(client, wanted, expected if present else None, texts)
     if desired.parent:
         parent, name = desired.parent
-        current.holder, current.parent = parent, current.uuids.get((parent.table, name))
+        current.holder = parent
+        current.parent = current.uuids.get((parent.table, name))
     if current.holder and not current.parent:  # the single row of its table, which is created with its first child
-        current.found, candidates = (Select(current.holder.table, (), ("_uuid",)), []), []
-    else:
-        candidates = _candidates(client, desired, current, present)
+        current.found = (Select(current.holder.table, (), ("_uuid",)), [])
+        return current
+    candidates = _candidates(client, desired, current, present)
     if len(candidates) > 1:
-        uuids = ", ".join(row["_uuid"][1] for row in candidates)
+        uuids = ", ".join(uuids_of(candidates))
         raise Ambiguous(
             f"{desired}: {len(candidates)} rows match ({uuids})",
             remedy="set uuid to select one",
@@ -100,7 +99,7 @@ def find(
         )
     if candidates:
         current.row = row_of(desired.entity, candidates[0], schema)
-        _read_around(client, desired, current)
+        _read_around(client, desired, current, current.row)
     return current
 
 
@@ -109,43 +108,52 @@ def _candidates(client: Client, desired: Desired, current: Current, present: boo
 
     Store the select in `current.found`.
     """
-    entity, schema = desired.entity, client.schema
-    columns = ("_uuid", *columns_of(entity, schema))
-    placed = _needs_siblings(desired)
-    if placed and desired.parent:
+    schema = client.schema
+    if desired.parent and current.parent and _needs_siblings(desired):
         parent, _name = desired.parent
-        select = Select(parent.table, (("_uuid", "==", ["uuid", current.parent]),), (parent.column,))
-        found = client.select(select)[0]
-        members = [
-            uuid
-            for row in found
-            for uuid in held(parent, schema.column(parent.table, parent.column).to_native(row[parent.column]))
-        ]
-        results = client.select(
-            *(Select(entity.table, (("_uuid", "==", ["uuid", uuid]),), columns) for uuid in members)
-        )
-        rows = [row for result in results for row in result]
-        current.found = (select, found)
-    else:
-        select = Select(entity.table, tuple(conditions(desired, schema)), columns)
-        rows = client.select(select)[0]
-        current.found = (select._replace(columns=("_uuid",)), [{"_uuid": row["_uuid"]} for row in rows])
-    fitting = [row for row in rows if matches(desired, row, current, schema) and not _is_ignored(desired, row, schema)]
-    if placed and present and not fitting:
-        _refuse_rival(desired, rows, current, schema)
-    return fitting if placed or desired.is_unique else _members(client, desired, current, fitting)
+        select = Select(parent.table, by_uuid(current.parent), (parent.column,))
+        (parents,) = client.select(select)
+        current.found = (select, parents)
+        selects = [_whole_rows(desired.entity, by_uuid(uuid), schema) for uuid in held_by(parent, parents, schema)]
+        siblings = list(chain.from_iterable(client.select(*selects)))
+        fitting = _fitting(desired, siblings, current, schema)
+        if present and not fitting:
+            _refuse_rival(desired, siblings, current, schema)
+        return fitting
+    select = _whole_rows(desired.entity, conditions(desired, schema), schema)
+    (rows,) = client.select(select)
+    current.found = _only_uuids(select, rows)
+    fitting = _fitting(desired, rows, current, schema)
+    return fitting if desired.is_unique else _members(client, desired, current, fitting)
+
+
+def _whole_rows(entity: Entity, where: Iterable[tuple[str, str, Any]], schema: Schema) -> Select:
+    """Return the select for rows with all declared columns."""
+    return Select(entity.table, tuple(where), ("_uuid", *columns_of(entity, schema)))
+
+
+def _only_uuids(select: Select, rows: list[WireRow]) -> tuple[Select, list[WireRow]]:
+    """Return a select and its result for a guard that only fails if other rows match."""
+    return select._replace(columns=("_uuid",)), [{"_uuid": row["_uuid"]} for row in rows]
+
+
+def _fitting(desired: Desired, rows: list[WireRow], current: Current, schema: Schema) -> list[WireRow]:
+    return [row for row in rows if matches(desired, row, current, schema) and not _is_ignored(desired, row, schema)]
 
 
 def _refuse_rival(desired: Desired, siblings: list[WireRow], current: Current, schema: Schema) -> None:
     """Refuse a new row if a sibling has values that must be unique for OVN."""
     entity = desired.entity
-    rival = replace(desired, identity=entity.rivals(desired.columns) if entity.rivals else {})
-    for row in siblings if rival.identity else []:
+    unique_values = entity.rivals(desired.columns) if entity.rivals else {}
+    if not unique_values:
+        return
+    rival = replace(desired, identity=unique_values)
+    for row in siblings:
         if matches(rival, row, current, schema):
             uuid = row["_uuid"][1]
+            values = " ".join(str(value) for value in unique_values.values() if value)
             raise Conflict(
-                f"{desired}: row {uuid} already has "
-                f"{' '.join(str(value) for value in rival.identity.values() if value)}; "
+                f"{desired}: row {uuid} already has {values}; "
                 "OVN would apply either of them. Remove that row first, or set uuid to change it",
                 table=entity.table,
                 object=str(desired),
@@ -155,13 +163,12 @@ def _refuse_rival(desired: Desired, siblings: list[WireRow], current: Current, s
 
 def _needs_siblings(desired: Desired) -> bool:
     """Whether all rows of the parent must be read to find the desired one."""
+    if desired.uuid:
+        return False
     identity = [desired.entity.column(option) for option in desired.entity.identity]
-    no_identity = not identity and not desired.conditions
-    return (
-        desired.parent is not None
-        and not desired.uuid
-        and (no_identity or any(column.spellings for column in identity))
-    )
+    if not identity:
+        return not desired.conditions
+    return any(column.spellings for column in identity)
 
 
 def _is_ignored(desired: Desired, wire: WireRow, schema: Schema) -> bool:
@@ -219,14 +226,10 @@ def _members(client: Client, desired: Desired, current: Current, candidates: lis
     if not desired.parent or not candidates:
         return candidates
     parent, _name = desired.parent
-    selects = [
-        Select(
-            parent.table,
-            (("_uuid", "==", ["uuid", current.parent]), (parent.column, "includes", row["_uuid"])),
-            ("_uuid",),
-        )
-        for row in candidates
-    ]
+    is_parent = ("_uuid", "==", ["uuid", current.parent])
+    selects = []
+    for row in candidates:
+        selects.append(Select(parent.table, (is_parent, (parent.column, "includes", row["_uuid"])), ("_uuid",)))
     return [row for row, rows in zip(candidates, client.select(*selects)) if rows]
 
 
@@ -239,71 +242,64 @@ def row_of(entity: Entity, wire: WireRow, schema: Schema) -> StoredRow:
 def _read_shared(client: Client, desired: Desired, current: Current) -> None:
     """Read the existing rows that match desired inline rows, in any parent."""
     schema = client.schema
-    wanted = [
-        (child, row)
-        for child in desired.entity.children
-        if child.shared
-        for row in desired.children.get(child.option, [])
-    ]
-    selects = []
-    for child, row in wanted:
-        with within(child.option):
-            selects.append(
-                Select(child.entity.table, tuple(conditions(row, schema)), ("_uuid", *columns_of(child.entity, schema)))
-            )
-    for (child, dummy), select, rows in zip(wanted, selects, client.select(*selects)):
-        current.shared.setdefault(child.option, []).extend(row_of(child.entity, row, schema) for row in rows)
-        current.looked_up.append((select._replace(columns=("_uuid",)), [{"_uuid": row["_uuid"]} for row in rows]))
-    targets = [
-        target
-        for child, dummy in wanted
-        for row in current.shared[child.option]
-        for target in referred(child.entity, row.values)
-    ]
+    searches: list[tuple[Child, Select]] = []
+    for child in desired.entity.children:
+        if child.shared:
+            with within(child.option):
+                for row in desired.children.get(child.option, []):
+                    searches.append((child, _whole_rows(child.entity, conditions(row, schema), schema)))
+    targets: list[tuple[Ref, str]] = []
+    for (child, select), wires in zip(searches, client.select(*(select for _child, select in searches))):
+        current.looked_up.append(_only_uuids(select, wires))
+        for wire in wires:
+            stored = row_of(child.entity, wire, schema)
+            current.shared.setdefault(child.option, []).append(stored)
+            targets += referred(child.entity, stored.values)
     current.names.update(names_of(client, targets))
 
 
-def _read_around(client: Client, desired: Desired, current: Current) -> None:
+def _read_around(client: Client, desired: Desired, current: Current, row: StoredRow) -> None:
     """Read the row's parents and children, and the names of the rows that it refers to, in a second round trip."""
-    entity, row, schema = desired.entity, current.row, client.schema
-    if row is None:
-        return
-    own = ["uuid", row.uuid]
-    holders = [holding(parent, row.uuid, schema) for parent in entity.parents]
-    attached = [Select(a.table, ((a.column, "includes", own),), ("_uuid", a.key)) for a in entity.attachments]
-    children = [
-        (
-            child,
-            Select(
-                child.entity.table, (("_uuid", "==", ["uuid", uuid]),), ("_uuid", *columns_of(child.entity, schema))
-            ),
-        )
-        for child in entity.children
-        if schema.has(entity.table, child.column)
-        for uuid in uuids_in(row.values[child.column])
-    ]
+    entity = desired.entity
+    schema = client.schema
+    parents = [holding(parent, row.uuid, schema) for parent in entity.parents]
+    attached = [_attached_to(attachment, row.uuid) for attachment in entity.attachments]
+    children = _selects_of_children(entity, row, schema)
     names = naming_selects(referred(entity, row.values))
-    results = iter(client.select(*holders, *attached, *(s for _child, s in children), *(s for _ref, s in names)))
-    _find_parents(
-        desired,
-        current,
-        [holder for parent in entity.parents for wire in next(results) for holder in places(parent, wire, row.uuid)],
-    )
+    results = iter(client.select(*parents, *attached, *(select for _owner, select in [*children, *names])))
+
+    holders: list[tuple[Parent, WireRow]] = []
+    for parent in entity.parents:
+        for wire in next(results):
+            holders += places(parent, wire, row.uuid)
+    _find_parents(desired, current, holders)
     for attachment in entity.attachments:
-        rows = next(results)
-        current.attached[attachment.option] = [r["_uuid"][1] for r in rows]
-        current.names.update({r["_uuid"][1]: r[attachment.key] for r in rows})
+        wires = next(results)
+        current.attached[attachment.option] = uuids_of(wires)
+        current.names.update({wire["_uuid"][1]: wire[attachment.key] for wire in wires})
     row.children = {child.option: [] for child in entity.children}
+    targets: list[tuple[Ref, str]] = []
     for child, _select in children:
-        row.children[child.option] += [row_of(child.entity, wire, schema) for wire in next(results)]
+        for wire in next(results):
+            inline = row_of(child.entity, wire, schema)
+            row.children[child.option].append(inline)
+            targets += referred(child.entity, inline.values)
     current.names.update(names_in(names, results))
-    targets = [
-        target
-        for child in entity.children
-        for inline in row.children[child.option]
-        for target in referred(child.entity, inline.values)
-    ]
     current.names.update(names_of(client, targets))
+
+
+def _attached_to(attachment: Attachment, uuid: str) -> Select:
+    """Return the select for the rows that refer to a row."""
+    return Select(attachment.table, ((attachment.column, "includes", ["uuid", uuid]),), ("_uuid", attachment.key))
+
+
+def _selects_of_children(entity: Entity, row: StoredRow, schema: Schema) -> list[tuple[Child, Select]]:
+    """Return a select for each inline row."""
+    selects = []
+    for child in entity.children:
+        for uuid in uuids_in(row.values.get(child.column)):
+            selects.append((child, _whole_rows(child.entity, by_uuid(uuid), schema)))
+    return selects
 
 
 def referred(entity: Entity, values: dict[str, Any]) -> Iterable[tuple[Ref, str]]:
@@ -318,19 +314,21 @@ def _find_parents(desired: Desired, current: Current, holders: list[tuple[Parent
     """Store the row's parents in `current`, and refuse to move it to another one."""
     others = []
     for parent, wire in holders:
-        uuid, name = wire["_uuid"][1], name_of(parent.ref(), wire) or ""
+        uuid = wire["_uuid"][1]
+        name = name_of(parent.ref(), wire) or uuid
         if desired.parent is None or (desired.parent[0] == parent and current.parent == uuid):
             current.holders.append((parent, uuid))
-            current.names[uuid] = name or uuid
+            current.names[uuid] = name
         else:
-            others.append(f"{parent.option} {name or uuid}")
+            others.append(f"{parent.option} {name}")
     current.has_other_parents = bool(others)
     if current.holders:
         current.holder, current.parent = current.holders[-1]
     elif others and desired.parent and desired.is_unique:
         raise Conflict(
-            f"{desired} is already in {others[0]}; rows cannot be moved, so remove it there first",
+            f"{desired} is already in {others[0]}",
             option=desired.parent[0].option,
+            remedy="rows cannot be moved, so remove it there first",
             table=desired.entity.table,
             object=str(desired),
         )

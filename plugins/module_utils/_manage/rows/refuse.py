@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
-from ..._base.errors import Conflict
+from ..._base.errors import Conflict, ConstraintViolation, ReferentialViolation, few
 from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.query import by_uuid
+from ..._base.ovsdb.schema import Schema, SchemaColumn
+from ..._ovn.tables.declare import Entity, Parent
 from ..._ovn.tables.releases import SEVERAL_SINCE
 from .clashes import clashes
 from .current import Current
 from .desired import Desired
-from .parents import held
-from .referrers import refuse_if_used, refuse_to_empty
+from .names import name_of, naming
+from .parents import held_by
 from .removal import check_removal
 from .templates import missing_variables
 from .validate import second_row
@@ -25,8 +28,8 @@ def refuse_unusable(client: Client, desired: Desired, current: Current) -> None:
     """
     if not current.row:
         _refuse_second(client, desired, current)
-    found, current.name_guards = clashes(client, [(str(desired), desired, current.row)])
-    for path, message in found:
+    problems, current.name_guards = clashes(client, [(str(desired), desired, current.row)])
+    for path, message in problems:
         raise Conflict(f"{path}: {message}", table=desired.entity.table, object=path)
     current.warnings += missing_variables(client, [("", desired)])
 
@@ -38,21 +41,68 @@ def refuse_to_remove(client: Client, desired: Desired, current: Current) -> None
     :raises ConstraintViolation: it is the last row in a set that must not be empty.
     """
     if current.row:
-        refuse_if_used(client, desired, current.row.uuid)
-        refuse_to_empty(client, desired, current.holders)
+        _refuse_if_used(client, desired, current.row.uuid)
+        _refuse_to_empty(client, desired, current.holders)
         check_removal(client, desired, current)
 
 
 def _refuse_second(client: Client, desired: Desired, current: Current) -> None:
     """Refuse a second row in the same parent if this release does not support it."""
-    if desired.parent and current.parent and desired.entity.table in SEVERAL_SINCE:
-        parent = desired.parent[0]
-        holders = client.select(Select(parent.table, (("_uuid", "==", ["uuid", current.parent]),), (parent.column,)))[0]
-        siblings = [
-            uuid
-            for wire in holders
-            for uuid in held(parent, client.schema.column(parent.table, parent.column).to_native(wire[parent.column]))
-        ]
-        problem = second_row(desired.entity, len(siblings) + 1, client.schema)
-        if problem:
-            raise Conflict(f"{desired}: {problem}", table=desired.entity.table, object=str(desired))
+    if not desired.parent or not current.parent or desired.entity.table not in SEVERAL_SINCE:
+        return
+    parent, _name = desired.parent
+    (parents,) = client.select(Select(parent.table, by_uuid(current.parent), (parent.column,)))
+    siblings = held_by(parent, parents, client.schema)
+    problem = second_row(desired.entity, len(siblings) + 1, client.schema)
+    if problem:
+        raise Conflict(f"{desired}: {problem}", table=desired.entity.table, object=str(desired))
+
+
+def _refuse_if_used(client: Client, desired: Desired, uuid: str) -> None:
+    """Refuse to remove a row to which other rows than its parents have strong references.
+
+    The server would reject the removal too, but only at commit, which check mode never reaches, and without naming the
+    referring rows.
+    """
+    columns = _referring_columns(desired.entity, client.schema)
+    refs = [naming(client.schema, column.table) for column in columns]
+    selects = []
+    for column, ref in zip(columns, refs):
+        naming_columns = ref.columns() if ref else ()
+        selects.append(Select(column.table, ((column.name, "includes", ["uuid", uuid]),), ("_uuid", *naming_columns)))
+    referrers = []
+    for column, ref, wires in zip(columns, refs, client.select(*selects)):
+        for wire in wires:
+            name = (ref and name_of(ref, wire)) or wire["_uuid"][1]
+            referrers.append(f"{column.name} of {column.table} {name!r}")
+    if referrers:
+        raise ReferentialViolation(
+            f"{desired}: still referenced by {few(referrers)}",
+            remedy="remove the remaining references first",
+            table=desired.entity.table,
+            object=str(desired),
+            details=", ".join(referrers),
+        )
+
+
+def _referring_columns(entity: Entity, schema: Schema) -> list[SchemaColumn]:
+    """Return the columns with strong references to rows of a table, except those of its parents, and maps."""
+    of_parents = {(parent.table, parent.column) for parent in entity.parents}
+    columns = [schema.column(*place) for place in sorted(schema.strong_references(entity.table) - of_parents)]
+    return [column for column in columns if not column.is_map]
+
+
+def _refuse_to_empty(client: Client, desired: Desired, holders: list[tuple[Parent, str]]) -> None:
+    """Refuse to remove the last row from a set that must not be empty."""
+    strict = [(parent, uuid) for parent, uuid in holders if client.schema.column(parent.table, parent.column).least]
+    selects = [Select(parent.table, by_uuid(uuid), (parent.column,)) for parent, uuid in strict]
+    for (parent, uuid), wires in zip(strict, client.select(*selects)):
+        column = client.schema.column(parent.table, parent.column)
+        if any(len(column.to_native(wire[column.name])) <= column.least for wire in wires):
+            raise ConstraintViolation(
+                f"{desired}: last row in {column.name} of {parent.table} {uuid}, which must not be empty",
+                remedy=f"add another row first, or remove the {parent.table}",
+                table=parent.table,
+                column=column.name,
+                object=str(desired),
+            )

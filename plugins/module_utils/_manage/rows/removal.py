@@ -9,16 +9,19 @@ The server only knows references by uuid.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from itertools import chain
 from typing import NamedTuple
 
 from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.query import by_uuid
+from ..._base.ovsdb.schema import Schema
 from ..._ovn.match.task import sets_in
 from ..._ovn.tables.declare import Ref
 from ..._ovn.tables.releases import older
-from ..._ovn.tables.text_references import TEXT_REFERENCES
+from ..._ovn.tables.text_references import TEXT_REFERENCES, TextReference
 from .current import Current
 from .desired import Desired
-from .names import names_of, of_uuid
+from .names import WireRow, names_of, of_uuid
 
 # The columns with match expressions, which can contain the names of address sets and port groups.
 _MATCHES = (
@@ -38,7 +41,7 @@ class Removed(NamedTuple):
 
 
 class Dependent(NamedTuple):
-    """A row without which `ovn-northd` would work again, after the row that it names was removed."""
+    """A row that names a removed row, and with which `ovn-northd` would therefore stop."""
 
     table: str
     uuid: str
@@ -47,13 +50,12 @@ class Dependent(NamedTuple):
 
 def check_removal(client: Client, desired: Desired, current: Current) -> None:
     """Find the rows that must be removed together with a row, and warn about what no longer works."""
-    row, table = current.row, desired.entity.table
+    row = current.row
     if row is None or desired.entity.database != "OVN_Northbound":
         return
-    removed = {
-        row.uuid: Removed(table, row.values.get("name") or ""),
-        **(router_ports(client, row.uuid) if table == "Logical_Router" else {}),
-    }
+    removed = {row.uuid: Removed(desired.entity.table, row.values.get("name") or "")}
+    if desired.entity.table == "Logical_Router":
+        removed.update(router_ports(client, row.uuid))
     for dependent in dependents(client, removed):
         current.dependents.append((dependent.table, dependent.uuid))
         current.warnings.append(
@@ -66,10 +68,8 @@ def check_removal(client: Client, desired: Desired, current: Current) -> None:
 def router_ports(client: Client, uuid: str) -> dict[str, Removed]:
     """Return the ports of a router by uuid."""
     (router,) = client.select(of_uuid(Ref("Logical_Router", "ports"), uuid))[0]
-    ports = [
-        (Ref("Logical_Router_Port"), port)
-        for port in client.schema.column("Logical_Router", "ports").to_native(router["ports"])
-    ]
+    uuids = client.schema.column("Logical_Router", "ports").to_native(router["ports"])
+    ports = [(Ref("Logical_Router_Port"), port) for port in uuids]
     return {port: Removed("Logical_Router_Port", name) for port, name in names_of(client, ports).items()}
 
 
@@ -78,69 +78,79 @@ def dependents(client: Client, removed: Mapping[str, Removed]) -> Iterator[Depen
 
     :param removed: the removed rows by uuid.
     """
-    schema = client.schema
-    for table, reference in (
-        (table, reference) for table, references in TEXT_REFERENCES.items() for reference in references
-    ):
-        since, until = reference.vital_since, reference.vital_until
+    for table, reference in _text_references():
         names = {row.name for row in removed.values() if row.table == reference.target.table}
-        is_vital = (since and not older(schema.name, since, schema.version)) or (
-            until and older(schema.name, until, schema.version)
-        )
-        for wire in client.select(Select(table, (), ("_uuid", reference.column)))[0] if names and is_vital else ():
+        if not names or not _is_vital(reference, client.schema):
+            continue
+        for wire in client.select(Select(table, (), ("_uuid", reference.column)))[0]:
             if wire[reference.column] in names and wire["_uuid"][1] not in removed:
                 yield Dependent(table, wire["_uuid"][1], f'{reference.target.table} "{wire[reference.column]}"')
+
+
+def _text_references() -> Iterator[tuple[str, TextReference]]:
+    """Return each column whose text names a row, with its table."""
+    for table, references in TEXT_REFERENCES.items():
+        for reference in references:
+            yield table, reference
+
+
+def _is_vital(reference: TextReference, schema: Schema) -> bool:
+    """Whether `ovn-northd` of this release stops if the named row is missing."""
+    if reference.vital_since and not older(schema.name, reference.vital_since, schema.version):
+        return True
+    return bool(reference.vital_until) and older(schema.name, reference.vital_until, schema.version)
 
 
 def warnings(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
     """Return warnings about what no longer works without the removed rows."""
     yield from _skipped_rules(client, removed)
-    yield from _unlimited(client, removed)
-    selects = [
-        Select(row.table, (("_uuid", "==", ["uuid", uuid]),), ("variables",))
-        for uuid, row in removed.items()
-        if row.table == "Chassis_Template_Var"
-    ]
-    if any(row["variables"][1] for rows in client.select(*selects) for row in rows):
+    yield from _used_meter(client, removed)
+    yield from _template_variables(client, removed)
+
+
+def _skipped_rules(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
+    """Return a warning for each removed address set and port group that a match still names."""
+    sets = {(row.table, row.name) for row in removed.values() if row.table in ("Address_Set", "Port_Group")}
+    if not sets:
+        return
+    columns = [(table, column) for table, column in _MATCHES if client.schema.has(table, column)]
+    results = client.select(*(Select(table, (), ("_uuid", column)) for table, column in columns))
+    users: dict[tuple[str, str], list[str]] = {}
+    for (table, column), wires in zip(columns, results):
+        for wire in _remaining(wires, removed):
+            for used_set in sets.intersection(sets_in(str(wire[column]))):
+                users.setdefault(used_set, []).append(f"{table} {wire[column]!r}")
+    for (kind, name), matches in users.items():
+        yield (
+            f'{kind} "{name}" is still used by {len(matches)} matches, for instance of {matches[0]}; '
+            "OVN skips these rules until it exists again"
+        )
+
+
+def _used_meter(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
+    """Return a warning for the first row that still names a removed meter."""
+    meters = {row.name for row in removed.values() if row.table == "Meter"}
+    if not meters:
+        return
+    users = [(table, reference) for table, reference in _text_references() if reference.target.table == "Meter"]
+    results = client.select(*(Select(table, (), ("_uuid", reference.column)) for table, reference in users))
+    for (table, reference), wires in zip(users, results):
+        column = client.schema.column(table, reference.column)
+        for wire in _remaining(wires, removed):
+            for name in meters.intersection(reference.found({column.name: column.to_native(wire[column.name])})):
+                yield f'Meter "{name}" is still used by {table} {wire["_uuid"][1]}, which OVN no longer limits'
+                return
+
+
+def _template_variables(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
+    uuids = [uuid for uuid, row in removed.items() if row.table == "Chassis_Template_Var"]
+    results = client.select(*(Select("Chassis_Template_Var", by_uuid(uuid), ("variables",)) for uuid in uuids))
+    if any(wire["variables"][1] for wire in chain.from_iterable(results)):
         yield (
             "Chassis_Template_Var: ovn-controller crashes if the removed variables are created again while it runs;"
             " to remove them for a while, set variables to {} instead"
         )
 
 
-def _unlimited(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
-    meters = {row.name for row in removed.values() if row.table == "Meter"}
-    users = [
-        (table, reference)
-        for table, references in TEXT_REFERENCES.items()
-        for reference in references
-        if meters and reference.target.table == "Meter"
-    ]
-    columns = [client.schema.column(table, reference.column) for table, reference in users]
-    results = client.select(*(Select(column.table, (), ("_uuid", column.name)) for column in columns))
-    for (table, reference), column, rows in zip(users, columns, results):
-        for row in rows:
-            for name in (
-                meters.intersection(reference.found({column.name: column.to_native(row[column.name])}))
-                if row["_uuid"][1] not in removed
-                else ()
-            ):
-                yield f'Meter "{name}" is still used by {table} {row["_uuid"][1]}, which OVN no longer limits'
-                return
-
-
-def _skipped_rules(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
-    names = {(row.table, row.name) for row in removed.values() if row.table in ("Address_Set", "Port_Group")}
-    columns = [(table, column) for table, column in _MATCHES if names and client.schema.has(table, column)]
-    users: dict[tuple[str, str], list[str]] = {}
-    for (table, column), rows in zip(
-        columns, client.select(*(Select(table, (), ("_uuid", column)) for table, column in columns))
-    ):
-        for row in rows:
-            for name in names.intersection(sets_in(str(row[column]))) if row["_uuid"][1] not in removed else ():
-                users.setdefault(name, []).append(f"{table} {row[column]!r}")
-    for (kind, set_name), found in users.items():
-        yield (
-            f'{kind} "{set_name}" is still used by {len(found)} matches, for instance of {found[0]}; '
-            "OVN skips these rules until it exists again"
-        )
+def _remaining(wires: list[WireRow], removed: Mapping[str, Removed]) -> list[WireRow]:
+    return [wire for wire in wires if wire["_uuid"][1] not in removed]

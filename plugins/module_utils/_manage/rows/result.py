@@ -27,33 +27,35 @@ class ResultFormatter:
 
     def row(self, row: StoredRow) -> Shown:
         """Return all options of a row, including its parent, its inline rows and its attachments."""
-        entity, current = self._desired.entity, self._current
+        entity = self._desired.entity
+        current = self._current
         shown = options(entity, row.values, self._names)
         if current.holder and current.holder.option and current.parent:
             shown = {current.holder.option: self._names.get(current.parent), **shown}
         for child in entity.children:
             rows = self.children(child, row.children.get(child.option, []))
-            shown[child.option] = (rows[0] if rows else {}) if child.single else rows
+            if child.single:
+                shown[child.option] = rows[0] if rows else {}
+            else:
+                shown[child.option] = rows
         for attachment in entity.attachments:
-            shown[attachment.option] = sorted(
-                self._names.get(uuid, uuid) for uuid in current.attached.get(attachment.option, [])
-            )
+            shown[attachment.option] = with_names(current.attached.get(attachment.option, []), self._names)
         return shown
 
     def children(self, child: Child, rows: list[StoredRow]) -> list[Shown]:
         """Return inline rows, sorted by their identity, or by all values if they have none."""
         shown = [options(child.entity, row.values, self._names) for row in rows]
-        return sorted(shown, key=lambda one: [str(one[option]) for option in child.entity.identity or one])
+        return sorted(shown, key=lambda row: [str(row[option]) for option in child.entity.identity or row])
 
     def managed(self, shown: Shown) -> Shown:
         """Return the options for a diff: those that the task sets, and those that identify the row."""
-        desired, entity = self._desired, self._desired.entity
-        managed = {
-            c.option
-            for c in entity.columns
-            if (c.name in desired.cleared and not c.key) or _is_managed(entity, c, desired.columns)
-        }
-        managed |= {*desired.children, *desired.attachments, *entity.identity}
+        desired = self._desired
+        entity = desired.entity
+        managed = {*desired.children, *desired.attachments, *entity.identity}
+        for column in entity.columns:
+            is_cleared = column.name in desired.cleared and not column.key
+            if is_cleared or _is_managed(entity, column, desired.columns):
+                managed.add(column.option)
         if desired.parent:
             managed.add(desired.parent[0].option)
         return {option: value for option, value in shown.items() if option in managed}
@@ -76,7 +78,7 @@ def options(entity: Entity, values: Mapping[str, Any], names: Mapping[str, str])
             value = with_names(value, names)
         elif isinstance(value, dict):
             hidden = column.daemon_keys | _keys_with_options(entity, column)
-            value = {k: v for k, v in value.items() if k not in hidden and not str(k).startswith(JOURNAL_KEY)}
+            value = {key: value[key] for key in value if key not in hidden and not str(key).startswith(JOURNAL_KEY)}
         shown[column.option] = value
     return shown
 
@@ -89,7 +91,7 @@ def identity_label(entity: Entity, shown: Shown) -> str:
 
 def _keys_with_options(entity: Entity, column: Column) -> frozenset[str]:
     """Return the keys of a map column that have their own options."""
-    return frozenset(c.key for c in entity.columns if c.key and c.name == column.name)
+    return frozenset(other.key for other in entity.columns if other.key and other.name == column.name)
 
 
 def _is_managed(entity: Entity, column: Column, desired: Shown) -> bool:
@@ -97,5 +99,5 @@ def _is_managed(entity: Entity, column: Column, desired: Shown) -> bool:
         return False
     if column.key:
         return column.key in desired[column.name]
-    own = _keys_with_options(entity, column)
-    return not own or not own.issuperset(desired[column.name])
+    with_options = _keys_with_options(entity, column)
+    return not with_options or not with_options.issuperset(desired[column.name])

@@ -8,7 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Container, Iterable
 
-from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.view import View
 from ..._ovn.tables.nearest import hint
 from .desired import Desired
 
@@ -26,15 +27,20 @@ def missing_variables(
     """
     used: dict[str, str] = {}
     for path, desired in rows:
-        for vip, backends in desired.columns.get("vips", {}).items() if desired.entity.table == "Load_Balancer" else ():
+        if desired.entity.table != "Load_Balancer":
+            continue
+        for vip, backends in desired.columns.get("vips", {}).items():
             for name in _VARIABLE.findall(f"{vip} {backends or ''}"):
                 used.setdefault(name, path)
     if not used or not client.schema.has("Chassis_Template_Var"):
         return []
-    chassis = client.select(Select("Chassis_Template_Var", (), ("_uuid", "variables")))[0]
-    known = {name for row in chassis if row["_uuid"][1] not in removed for name, _value in row["variables"][1]} | {*own}
-    return [
-        f'{path}vips: no chassis has the template variable "{name}", so OVN ignores the address{hint(name, known)}'
-        for name, path in used.items()
-        if name not in known
-    ]
+    known = set(own)
+    for chassis in View(client, {"Chassis_Template_Var": ("variables",)}).all("Chassis_Template_Var"):
+        if chassis.uuid not in removed:
+            known.update(chassis.variables)
+    warnings = []
+    for name, path in used.items():
+        if name not in known:
+            problem = f'no chassis has the template variable "{name}", so OVN ignores the address'
+            warnings.append(f"{path}vips: {problem}{hint(name, known)}")
+    return warnings

@@ -27,23 +27,24 @@ def text_references(
     :param vital: return only rows without which `ovn-northd` crashes, or only the others.
     :param path: precedes the options.
     """
-    for reference in (
-        TEXT_REFERENCES.get(desired.entity.table, ()) if desired.entity.database == "OVN_Northbound" else ()
-    ):
+    if desired.entity.database != "OVN_Northbound":
+        return
+    for reference in TEXT_REFERENCES.get(desired.entity.table, ()):
         is_vital = bool(reference.vital_since) and not older(schema.name, reference.vital_since, schema.version)
-        for name in reference.found(desired.columns) if is_vital is vital else ():
-            yield reference.target, name, path + reference.column.replace(":", ": ")
+        if is_vital == vital:
+            for name in reference.found(desired.columns):
+                yield reference.target, name, path + reference.column.replace(":", ": ")
 
 
 class TextNames(NameSearch):
     """The search for the names in the texts of a task.
 
-    :param found: reference, name and option of each.
+    :param wanted: reference, name and option of each.
     """
 
-    def __init__(self, found: Iterable[tuple[Ref, str, str]]) -> None:
+    def __init__(self, wanted: Iterable[tuple[Ref, str, str]]) -> None:
         self._options: dict[tuple[Ref, str], str] = {}
-        for ref, name, option in found:
+        for ref, name, option in wanted:
             self._options.setdefault((ref, name), option)
         super().__init__((ref, name, option) for (ref, name), option in self._options.items())
 
@@ -52,25 +53,23 @@ class TextNames(NameSearch):
 
         :param removed: the uuids of rows that the same transaction removes.
         """
-        found = self.found(self.results)
-        return [wanted for wanted in self._options if all(uuid in removed for uuid in found.get(wanted, ()))]
+        uuids = self.found(self.results)
+        return [wanted for wanted in self._options if all(uuid in removed for uuid in uuids.get(wanted, ()))]
 
     def warnings(self, client: Client, removed: Container[str] = ()) -> list[str]:
         """Return a warning for each of them, with the most similar name."""
         missing = self.missing(removed)
-        some = missing[:_SHOWN]
-        names: dict[Ref, list[str]] = {ref: [] for ref, _name in some}
-        for ref, rows in zip(names, client.select(*map(scan, names))):
-            names[ref] += [name_of(ref, row) or "" for row in rows if row["_uuid"][1] not in removed]
-        found = [
-            (
-                f'{self._options[ref, name]}: {_kind(ref)} "{name}" does not exist, '
-                f"so OVN ignores this value{hint(name, names[ref])}"
-            )
-            for ref, name in some
-        ]
-        more = len(missing) - len(some)
-        return [*found, f"{more} more names of rows that do not exist"] if more > 0 else found
+        shown = missing[:_SHOWN]
+        existing: dict[Ref, list[str]] = {ref: [] for ref, _name in shown}
+        for ref, rows in zip(existing, client.select(*map(scan, existing))):
+            existing[ref] += [name_of(ref, row) or "" for row in rows if row["_uuid"][1] not in removed]
+        warnings = []
+        for ref, name in shown:
+            problem = f'{_kind(ref)} "{name}" does not exist, so OVN ignores this value'
+            warnings.append(f"{self._options[ref, name]}: {problem}{hint(name, existing[ref])}")
+        if len(missing) > len(shown):
+            warnings.append(f"{len(missing) - len(shown)} more names of rows that do not exist")
+        return warnings
 
 
 def _kind(ref: Ref) -> str:

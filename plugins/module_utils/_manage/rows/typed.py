@@ -64,9 +64,7 @@ def typed(column: Column, value: Any) -> Any:
 
 
 def too_long(value: Any) -> str:
-    """Return the message about a list or dictionary with so many elements that no daemon would finish with it; empty
-    for others.
-    """
+    """Return the message about a value with more elements than a daemon can handle; empty for other values."""
     if not isinstance(value, (list, dict)) or len(value) <= MOST_ELEMENTS:
         return ""
     return f"has {len(value):,} elements, but must have at most {MOST_ELEMENTS:,}; divide it among several rows"
@@ -78,9 +76,8 @@ def _scalar(type_: str, value: Any) -> Any:
             return value
         if isinstance(value, (int, float)) and not isinstance(value, bool):
             return FromNumber(value) if isinstance(value, int) else str(value)
-        raise InvalidValue(
-            f"must be a string, not {value!r}" + ("; write it in quotes" if isinstance(value, (bool, date)) else "")
-        )
+        remedy = "write it in quotes" if isinstance(value, (bool, date)) else None
+        raise InvalidValue(f"must be a string, not {value!r}", remedy=remedy)
     if type_ == "bool":
         if str(value).lower() in BOOLEANS:
             return BOOLEANS[str(value).lower()]
@@ -93,11 +90,19 @@ def _scalar(type_: str, value: Any) -> Any:
 
 def number(value: Any) -> Any:
     """Return a number of YAML without the text that was written."""
-    return int(value) if isinstance(value, WrittenInt) else float(value) if isinstance(value, WrittenFloat) else value
+    if isinstance(value, WrittenInt):
+        return int(value)
+    if isinstance(value, WrittenFloat):
+        return float(value)
+    return value
 
 
 def kind_of(value: Any) -> str:
     """Return what a value of YAML is, for messages."""
     if isinstance(value, str):
         return f'the text "{value}"'
-    return "a dictionary" if isinstance(value, dict) else "a list" if isinstance(value, list) else repr(value)
+    if isinstance(value, dict):
+        return "a dictionary"
+    if isinstance(value, list):
+        return "a list"
+    return repr(value)

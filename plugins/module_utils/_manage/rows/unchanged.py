@@ -17,7 +17,7 @@ from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Entity
 from .current import Current
-from .desired import OTHERS, Desired, as_stored, desired, valid_or_stored
+from .desired import OTHERS, Desired, as_stored, desired, is_whole_map, valid_or_stored
 from .plan import Plan, Planner
 from .read import find
 
@@ -26,8 +26,9 @@ REFUSALS = (InvalidValue, SchemaMismatch, NotFound, Conflict)  # the errors with
 
 
 def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optional[tuple[dict[str, Any], str]]:
-    """Return the options whose values the existing row does not have, with its uuid, and its name for messages; `None`
-    if there is no such row.
+    """Return the options whose values the existing row does not have, with its uuid, and its name for messages.
+
+    :return: `None` if there is no such row.
     """
     try:
         whole = desired(entity, arguments, native=valid_or_stored)
@@ -36,18 +37,14 @@ def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optio
         return None
     if current.row is None:
         return None
-    left: dict[str, Any] = {
-        parent.option: arguments[parent.option] for parent in entity.parents if arguments.get(parent.option)
-    }
-    left["uuid"] = current.row.uuid
+    options = {parent.option: arguments[parent.option] for parent in entity.parents if arguments.get(parent.option)}
+    options["uuid"] = current.row.uuid
     for option, part in _parts(entity, arguments):
-        parts = [
-            desired(entity, {option: part, "uuid": current.row.uuid}, native=native)
-            for native in (as_stored, valid_or_stored)
-        ]
-        if all(_changes(part, current, client.schema) for part in parts):
-            left[option] = {**left[option], **part} if option in left else part
-    return left, str(whole)
+        alone = {option: part, "uuid": current.row.uuid}
+        spellings = [desired(entity, alone, native=native) for native in (as_stored, valid_or_stored)]
+        if all(_changes(spelling, current, client.schema) for spelling in spellings):
+            options[option] = {**options[option], **part} if option in options else part
+    return options, str(whole)
 
 
 def unchanged(client: Client, desired: Desired) -> Optional[tuple[Current, Plan]]:
@@ -64,11 +61,15 @@ def unchanged(client: Client, desired: Desired) -> Optional[tuple[Current, Plan]
 
 def _parts(entity: Entity, arguments: dict[str, Any]) -> Iterator[tuple[str, Any]]:
     """Return each given option with its value, and maps key by key."""
-    maps = {column.option for column in entity.columns if column.type == "dict" and not column.key}
-    for option in (one.option for some in (entity.columns, entity.children, entity.attachments) for one in some):
+    maps = {column.option for column in entity.columns if is_whole_map(column)}
+    options = [column.option for column in entity.columns]
+    options += [child.option for child in entity.children]
+    options += [attachment.option for attachment in entity.attachments]
+    for option in options:
         value = arguments.get(option)
         if option in maps and value and OTHERS not in value:
-            yield from ((option, {key: item}) for key, item in value.items())
+            for key, item in value.items():
+                yield option, {key: item}
         elif value is not None:
             yield option, value
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator
+from copy import copy
 from dataclasses import replace
 from typing import Any, Optional
 
@@ -24,38 +25,48 @@ def check_release(desired: Desired, schema: Schema) -> None:
     """
     entity = desired.entity
     if not schema.has(entity.table):
-        values = [
-            (column, desired.columns.get(column.name, "")) for column in entity.newer_choices if column.type == "str"
-        ]
-        later = [
-            (column.later[value], f"{column.option}: {value}") for column, value in values if value in column.later
-        ]
-        since, subject = max([(entity.since, entity.table), *later])
-        raise SchemaMismatch(f"{subject} {needs(schema.name, since, schema.version)}", table=entity.table)
-    for column in entity.columns if not schema.has_all(entity.table, desired.columns) else ():
-        if column.name in desired.columns and not schema.has(entity.table, column.name):
-            if desired.columns[column.name] in (column.empty, "", [], {}):
-                desired.columns = {name: value for name, value in desired.columns.items() if name != column.name}
-                continue
-            raise SchemaMismatch(
-                f"{needs(schema.name, column.since, schema.version)}",
-                option=column.option,
-                table=entity.table,
-                column=column.name,
-            )
-    for child in entity.children if desired.children else ():
-        if child.option in desired.children and not schema.has(entity.table, child.column):
-            if not desired.children[child.option]:
-                del desired.children[child.option]
-                continue
-            raise SchemaMismatch(
-                f"{needs(schema.name, child.since, schema.version)}",
-                option=child.option,
-                table=entity.table,
-                column=child.column,
-            )
-        for row in desired.children.get(child.option, []):
-            check_release(row, schema)
+        raise _missing_table(desired, schema)
+    if not schema.has_all(entity.table, desired.columns):
+        _check_missing_columns(desired, schema)
+    if desired.children:
+        _check_children(desired, schema)
+
+
+def _missing_table(desired: Desired, schema: Schema) -> SchemaMismatch:
+    """Return the error for a table that the server lacks. It names a value that needs an even later release."""
+    entity = desired.entity
+    requirements = [(entity.since, entity.table)]
+    for column in entity.newer_choices:
+        value = desired.columns.get(column.name, "")
+        if column.type == "str" and value in column.later:
+            requirements.append((column.later[value], f"{column.option}: {value}"))
+    since, subject = max(requirements)
+    return SchemaMismatch(f"{subject} {needs(schema.name, since, schema.version)}", table=entity.table)
+
+
+def _check_missing_columns(desired: Desired, schema: Schema) -> None:
+    table = desired.entity.table
+    for column in desired.entity.columns:
+        if column.name not in desired.columns or schema.has(table, column.name):
+            continue
+        if desired.columns[column.name] not in (column.empty, "", [], {}):
+            problem = needs(schema.name, column.since, schema.version)
+            raise SchemaMismatch(problem, option=column.option, table=table, column=column.name)
+        desired.columns = {name: value for name, value in desired.columns.items() if name != column.name}
+
+
+def _check_children(desired: Desired, schema: Schema) -> None:
+    table = desired.entity.table
+    for child in desired.entity.children:
+        rows = desired.children.get(child.option, [])
+        if schema.has(table, child.column):
+            for row in rows:
+                check_release(row, schema)
+        elif rows:
+            problem = needs(schema.name, child.since, schema.version)
+            raise SchemaMismatch(problem, option=child.option, table=table, column=child.column)
+        else:
+            desired.children.pop(child.option, None)
 
 
 def too_new(desired: Desired, row: Optional[StoredRow], schema: Schema) -> str:
@@ -63,19 +74,20 @@ def too_new(desired: Desired, row: Optional[StoredRow], schema: Schema) -> str:
 
     :param row: the current row, if it exists.
     """
-    for column in desired.entity.columns:
-        if (
-            column.optional_since
-            and not desired.columns.get(column.name, True)
-            and column.name in schema.needed(desired.entity.table)
-        ):
+    entity = desired.entity
+    for column in entity.columns:
+        is_emptied = column.optional_since and not desired.columns.get(column.name, True)
+        if is_emptied and column.name in schema.needed(entity.table):
             return f"{column.option}: an empty value {needs(schema.name, column.optional_since, schema.version)}"
-    newer = desired.entity.newer(desired.columns, row.values if row else {}) if desired.entity.newer else None
-    return (
-        f"{newer[0]} {needs(schema.name, newer[1], schema.version)}"
-        if newer and older(schema.name, newer[1], schema.version)
-        else ""
-    )
+    if not entity.newer:
+        return ""
+    newer = entity.newer(desired.columns, row.values if row else {})
+    if not newer:
+        return ""
+    subject, since = newer
+    if not older(schema.name, since, schema.version):
+        return ""
+    return f"{subject} {needs(schema.name, since, schema.version)}"
 
 
 def check_choices(desired: Desired, schema: Schema) -> None:
@@ -94,12 +106,15 @@ def _check_choice(entity: Entity, column: Column, value: Any, schema: Schema) ->
     if value is None:
         return
     admitted = schema.column(entity.table, column.name).choices
-    for choice in [value] if isinstance(value, str) else value:  # the elements of a list, the keys of a map
-        if choice in column.later and (
-            older(schema.name, column.later[choice], schema.version) if admitted is None else choice not in admitted
-        ):
-            release = needs(schema.name, column.later[choice], schema.version)
-            raise SchemaMismatch(f"{choice} {release}", option=column.option, table=entity.table, column=column.name)
+    choices = [value] if isinstance(value, str) else value  # the elements of a list, the keys of a map
+    for choice in choices:
+        if choice not in column.later:
+            continue
+        since = column.later[choice]
+        is_too_new = older(schema.name, since, schema.version) if admitted is None else choice not in admitted
+        if is_too_new:
+            problem = f"{choice} {needs(schema.name, since, schema.version)}"
+            raise SchemaMismatch(problem, option=column.option, table=entity.table, column=column.name)
 
 
 def completed(desired: Desired, row: Optional[StoredRow], warnings: list[str]) -> Desired:
@@ -113,24 +128,14 @@ def completed(desired: Desired, row: Optional[StoredRow], warnings: list[str]) -
     if entity.prepare is None:
         return desired
     columns = dict(desired.columns)
-    remaining: Optional[dict[str, Any]] = None
-    children = (
-        {option: [one.columns for one in rows] for option, rows in desired.children.items()} if desired.children else {}
-    )
+    children = {}
+    for option, rows in desired.children.items():
+        children[option] = [child.columns for child in rows]
     current = None
+    remaining = None
     if row:
-        own = entity.children if row.children else ()
-        inline = {
-            child.column: [one.values for one in row.children[child.option]]
-            for child in own
-            if child.option in row.children
-        }
-        current = {**row.values, **inline} if inline else row.values
-        remaining = (
-            {**current, **{name: _kept(entity, name, current[name]) for name in desired.cleared.intersection(current)}}
-            if desired.cleared
-            else current
-        )
+        current = _with_inline_rows(entity, row)
+        remaining = _after_clearing(desired, current)
     try:
         entity.prepare(columns, remaining, children)
     except InvalidRow as e:
@@ -143,26 +148,39 @@ def completed(desired: Desired, row: Optional[StoredRow], warnings: list[str]) -
     return desired if columns == desired.columns else replace(desired, columns=columns)
 
 
-def _kept(entity: Entity, name: str, actual: dict[str, Any]) -> dict[str, Any]:
-    """Return the keys of a map that remain when it is cleared."""
-    removed = clearable(entity, name, actual)
-    return {key: value for key, value in actual.items() if key not in removed}
+def _with_inline_rows(entity: Entity, row: StoredRow) -> dict[str, Any]:
+    """Return the values of a row, with the values of its inline rows in place of their uuids."""
+    if not row.children:
+        return row.values
+    values = dict(row.values)
+    for child in entity.children:
+        if child.option in row.children:
+            values[child.column] = [inline.values for inline in row.children[child.option]]
+    return values
+
+
+def _after_clearing(desired: Desired, current: dict[str, Any]) -> dict[str, Any]:
+    """Return the values of a row without the keys of maps that the task clears."""
+    if not desired.cleared:
+        return current
+    remaining = dict(current)
+    for name in desired.cleared.intersection(current):
+        removed = clearable(desired.entity, name, current[name])
+        remaining[name] = {key: value for key, value in current[name].items() if key not in removed}
+    return remaining
 
 
 def _earlier_problems(desired: Desired, current: dict[str, Any], children: Children) -> Iterator[str]:
-    """Return the problems that the current row already has with the same columns, as an existing row and as a new
-    one.
-    """
+    """Return the problems that the current row already has, as an existing row and as a new one."""
+    prepare = desired.entity.prepare
+    if prepare is None:
+        return
     inline = {child.option: current[child.column] for child in desired.entity.children if child.option in children}
     for names, existing in ((desired.columns, current), (current, None)):
-        columns = {
-            name: dict(value) if isinstance(value, dict) else value
-            for name in names
-            if (value := current.get(name)) is not None
-        }
+        # copies, since `prepare` changes maps
+        columns = {name: copy(current[name]) for name in names if current.get(name) is not None}
         try:
-            if desired.entity.prepare:
-                desired.entity.prepare(columns, existing, inline)
+            prepare(columns, existing, inline)
         except ValueError as e:
             yield str(e)
 
@@ -184,19 +202,20 @@ def refuse_incomplete(desired: Desired, values: Container[str], schema: Schema, 
     entity = desired.entity
     needed = schema.needed(entity.table)
     missing = [place] if place else []
-    columns = [
-        column for column in entity.columns if column.name not in values and (column.required or column.name in needed)
-    ]
-    missing += [column.option for column in columns]
-    missing += [
-        child.option for child in entity.children if child.column in needed and not desired.children.get(child.option)
-    ]
+    later = []
+    for column in entity.columns:
+        if column.name not in values and (column.required or column.name in needed):
+            missing.append(column.option)
+            if column.optional_since:
+                later.append(f"{column.option} is optional since OVN {column.optional_since}")
+    for child in entity.children:
+        if child.column in needed and not desired.children.get(child.option):
+            missing.append(child.option)
     if missing:
-        later = "".join(
-            f"; {column.option} is optional since OVN {column.optional_since}"
-            for column in columns
-            if column.optional_since
-        )
         raise InvalidValue(
-            f"{', '.join(missing)}: needed to create {desired}{later}", table=entity.table, object=str(desired)
+            f"needed to create {desired}",
+            option=", ".join(missing),
+            remedy="; ".join(later) or None,
+            table=entity.table,
+            object=str(desired),
         )

@@ -107,12 +107,9 @@ def test_twenty_runs_change_children_of_one_switch(bench: Bench) -> None:
     results = run_concurrently(
         [_create_change_and_remove(number, {"remotes": bench.db.remotes}) for number in range(RUNS)]
     )
-    removes = {
-        number: task
-        for number, task in enumerate(_create_change_and_remove(0, {}))
-        if task[0] == "logical_switch_port" and "state" in task[1]
-    }
-    assert all(run[number]["changed"] for run in results for number in removes)
+    for position, (module, args) in enumerate(_create_change_and_remove(0, {})):
+        if module == "logical_switch_port" and "state" in args:  # the removals
+            assert all(run[position]["changed"] for run in results)
 
     ports = {row["name"]: row for row in bench.db.rows("Logical_Switch_Port")}
     assert set(ports) == {"common", *(f"p{number}-0" for number in range(RUNS))}

@@ -115,7 +115,10 @@ def test_records_of_other_programs(bench: Bench) -> None:
 
 
 def test_unusable_records_are_rewritten(bench: Bench) -> None:
-    broken = 'WEB-1.example.org=10.1.0.11,web-2.=10.1.0.12,web-3=\\"10.1.0.13,10.1.0.14\\",1.in-addr.arpa=web-3.,other.=10.1.0.9'
+    broken = (
+        'WEB-1.example.org=10.1.0.11,web-2.=10.1.0.12,web-3=\\"10.1.0.13,10.1.0.14\\",'
+        "1.in-addr.arpa=web-3.,other.=10.1.0.9"
+    )
     bench.both(f"create DNS 'external_ids={NAME}=shop' \"records={broken}\"")
     bench.run(
         MODULE,

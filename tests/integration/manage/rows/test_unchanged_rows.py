@@ -47,59 +47,58 @@ def _strange(type_: Type, column: Column | None, text: str) -> Any:
 def _fill(db: Ovsdb, text: str) -> None:
     """Create a row in each table, with the text in all columns that are not unique."""
     db.wipe()
-    tables = {
-        kind.entity.table: kind.entity
-        for root in ROOTS.values()
-        for kind in (root, *(branch.kind for branch in root.branches.values()))
-    }
+    entities = {}
+    for root in ROOTS.values():
+        entities[root.entity.table] = root.entity
+        for branch in root.branches.values():
+            entities[branch.kind.entity.table] = branch.kind.entity
     factory = RowFactory(db)
-    for table, entity in tables.items():
+    for table, entity in entities.items():
         if table not in db.schema["tables"]:
             continue
         uuid = db.row(table)["_uuid"][1] if table == "NB_Global" else factory.create_row(table)
-        row = {}
-        for name, column in db.schema["tables"][table]["columns"].items():
-            type_ = type_of(db, table, name)
-            unique = any(name in index for index in db.schema["tables"][table].get("indexes", []))
-            if not type_.target and not unique and column.get("mutable", True) and not column.get("ephemeral"):
-                row[name] = _strange(
-                    type_, next((c for c in entity.columns if c.name == name and not c.key), None), text
-                )
+        declared = {column.name: column for column in entity.columns if not column.key}
+        row = {name: _strange(type_of(db, table, name), declared.get(name), text) for name in _free_columns(db, table)}
         db.transact({"op": "update", "table": table, "where": [["_uuid", "==", ["uuid", uuid]]], "row": row})
+
+
+def _free_columns(db: Ovsdb, table: str) -> Iterator[str]:
+    """Return the stored columns that can be changed, and are neither references nor unique."""
+    schema = db.schema["tables"][table]
+    for name, column in schema["columns"].items():
+        is_unique = any(name in index for index in schema.get("indexes", []))
+        can_change = column.get("mutable", True) and not column.get("ephemeral")
+        if can_change and not is_unique and not type_of(db, table, name).target:
+            yield name
 
 
 def _double(db: Ovsdb) -> None:
     """Put a copy of each row without unique values beside it."""
+    schema = db.schema["tables"]
     for kind in ROOTS.values():
+        table = kind.entity.table
         for branch in kind.branches.values():
-            table, below = kind.entity.table, branch.kind.entity.table
-            schema = db.schema["tables"]
-            if (
-                branch.column not in schema.get(table, {}).get("columns", {})
-                or schema[below].get("indexes")
-                or type_of(db, table, branch.column).most == 1
-            ):
+            child_table = branch.kind.entity.table
+            if branch.column not in schema.get(table, {}).get("columns", {}):
                 continue
-            for row in db.rows(table):
-                members = [
-                    member
-                    for member in _members(row[branch.column])
-                    if member in {one["_uuid"][1] for one in db.rows(below)}
-                ]
-                for member in members:
-                    copy = {
-                        name: value
-                        for name, value in db.row(below, ["_uuid", "==", ["uuid", member]]).items()
-                        if name not in ("_uuid", "_version")
-                    }
-                    added = {
-                        "op": "mutate",
-                        "where": [["_uuid", "==", row["_uuid"]]],
-                        "mutations": [[branch.column, "insert", ["named-uuid", "copy"]]],
-                    }
-                    db.transact(
-                        {"op": "insert", "table": below, "row": copy, "uuid-name": "copy"}, {**added, "table": table}
-                    )
+            if not schema[child_table].get("indexes") and type_of(db, table, branch.column).most != 1:
+                _double_children(db, table, branch.column, child_table)
+
+
+def _double_children(db: Ovsdb, table: str, column: str, child_table: str) -> None:
+    children = {child["_uuid"][1]: child for child in db.rows(child_table)}
+    for parent in db.rows(table):
+        for uuid in children.keys() & _members(parent[column]):
+            copy = {name: value for name, value in children[uuid].items() if name not in ("_uuid", "_version")}
+            db.transact(
+                {"op": "insert", "table": child_table, "row": copy, "uuid-name": "copy"},
+                {
+                    "op": "mutate",
+                    "table": table,
+                    "where": [["_uuid", "==", parent["_uuid"]]],
+                    "mutations": [[column, "insert", ["named-uuid", "copy"]]],
+                },
+            )
 
 
 def _members(value: Any) -> list[str]:
@@ -109,12 +108,20 @@ def _members(value: Any) -> list[str]:
 def _tasks(document: Document) -> Iterator[tuple[str, Document]]:
     """Return the modules that manage the rows of a document, with their options."""
     for name, kind in ROOTS.items():
-        for row in [document[name]] if kind.entity.singleton and name in document else document.get(name, []):
+        if name not in document:
+            continue
+        rows = [document[name]] if kind.entity.singleton else document[name]
+        for row in rows:
             yield kind.entity.table.lower(), _options(kind, row)
-            for branch in kind.branches.values():
-                for below in row.get(branch.option, []) if branch.parent else ():
-                    parent = {branch.parent.option: row.get("uuid", row.get("name"))} if branch.parent else {}
-                    yield branch.kind.entity.table.lower(), {**_options(branch.kind, below), **parent}
+            yield from _tasks_of_children(kind, row)
+
+
+def _tasks_of_children(kind: Kind, row: Document) -> Iterator[tuple[str, Document]]:
+    for branch in kind.branches.values():
+        if branch.parent:
+            parent = {branch.parent.option: row.get("uuid", row.get("name"))}
+            for child in row.get(branch.option, []):
+                yield branch.kind.entity.table.lower(), {**_options(branch.kind, child), **parent}
 
 
 def _options(kind: Kind, row: Document) -> Document:

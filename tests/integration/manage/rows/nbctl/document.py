@@ -18,19 +18,25 @@ _START = """\
 Find the module and the options for a command of `ovn-nbctl` or `ovn-ic-nbctl`. For example, `lsp-add web web-1` becomes
 `logical_switch_port: {switch: web, name: web-1}`. `ansible-doc northbound.ovn.MODULE` has complete tasks.
 
-- **A task describes the final state,** so it needs no `--may-exist` or `--if-exists`, and it updates an existing row. `state: absent` removes one row, also
+- **A task describes the final state,** so it needs no `--may-exist` or `--if-exists`, and it updates an \
+existing row. `state: absent` removes one row, also
   where the command removes all.
-- **Maps are merged,** while commands such as `lsp-set-options` replace them: `null` removes a key, and `{}` clears the map. A list is always complete.
-- **Rows are identified by name,** by the values that distinguish a rule, or by `uuid`. DHCP options get a name in `external_ids`: to adopt existing ones, give
+- **Maps are merged,** while commands such as `lsp-set-options` replace them: `null` removes a key, and `{}` \
+clears the map. A list is always complete.
+- **Rows are identified by name,** by the values that distinguish a rule, or by `uuid`. DHCP options get a \
+name in `external_ids`: to adopt existing ones, give
   their `uuid` once. The same applies to a rule whose match begins or ends with a space.
-- **Modules reject invalid input** that OVN would ignore. They accept references to ports that do not exist yet, and only [warn](addresses.md) about
+- **Modules reject invalid input** that OVN would ignore. They accept references to ports that do not exist \
+yet, and only [warn](addresses.md) about
   duplicate addresses.
 - **To read,** as with `show`, `find`, `*-list` and `*-get-*`, use `nb_info`, or `row_info` for other databases.
-- **Global options** have the same names, such as `timeout`, `wait` and `private_key`. `--db` is `remotes`, and `--dry-run` is check mode.
+- **Global options** have the same names, such as `timeout`, `wait` and `private_key`. `--db` is `remotes`, \
+and `--dry-run` is check mode.
 
 ## Commands
 
-The first row of a module has its basic options, and later rows have additional ones. A table name stands for `create`, `set` and similar commands on it.
+The first row of a module has its basic options, and later rows have additional ones. A table name stands for \
+`create`, `set` and similar commands on it.
 """
 
 _Key = TypeVar("_Key")
