@@ -148,7 +148,9 @@ def diagram(
             raise AnsibleFilterError(
                 f"northbound.ovn.diagram: {option}: must be the result of the module northbound.ovn.{option}."
             ) from e
-    return (dot if format == "dot" else mermaid)(picture, direction)
+    if format == "dot":
+        return dot(picture, direction)
+    return mermaid(picture, direction)
 
 
 class FilterModule:

@@ -57,11 +57,9 @@ def host_addresses(hosts: Iterable[str], hostvars: Mapping[str, Any], serving: b
     """The management address of each host."""
     if not serving:
         return [_address(host, hostvars) for host in hosts]
-    return list(
-        dict.fromkeys(
-            _virtual(host, hostvars) or _address(host, hostvars) for host in hosts if not _is_absent(host, hostvars)
-        )
-    )
+    present = [host for host in hosts if not _is_absent(host, hostvars)]
+    addresses = [_virtual(host, hostvars) or _address(host, hostvars) for host in present]
+    return list(dict.fromkeys(addresses))
 
 
 def _is_absent(host: str, hostvars: Mapping[str, Any]) -> bool:
@@ -78,9 +76,9 @@ def _virtual(host: str, hostvars: Mapping[str, Any]) -> str:
 def _address(host: str, hostvars: Mapping[str, Any]) -> str:
     if host not in hostvars:
         raise AnsibleFilterError(f"northbound.ovn.host_addresses: {host!r} is not a host in the inventory.")
-    found = hostvars[host].get("ovn_address") or default_address(hostvars[host])
-    if found:
-        return str(found)
+    address = hostvars[host].get("ovn_address") or default_address(hostvars[host])
+    if address:
+        return str(address)
     raise AnsibleFilterError(
         f"ovn_address: not set for {host}, and no facts of this host are available (it is unreachable, excluded"
         f" by --limit, or has no default route). Set ovn_address for {host} in the inventory."

@@ -182,25 +182,25 @@ def kubernetes_objects(
             f"{published!r} must be true or false",
         )
         places = UsableSite(
-            listed(switches),
-            listed(routers),
-            listed(nodes),
-            listed(health_checks),
-            domain,
-            listed(outside),
-            published,
-            Ranges.of(ranges or {}),
+            switches=listed(switches),
+            routers=listed(routers),
+            nodes=listed(nodes),
+            probes=listed(health_checks),
+            domain=domain,
+            outside=listed(outside),
+            cluster_ips_on_routers=published,
+            ranges=Ranges.of(ranges or {}),
         )
-        found = translate(
+        translation = translate(
             manifests, workloads, namespaces or {}, prefix, places, gateway or {}, listed(probes_from), strict=True
         )
     except InvalidPolicy as error:
         raise AnsibleFilterError(f"northbound.ovn.kubernetes_objects: {error}.") from error
     except RecursionError:
         raise AnsibleFilterError("northbound.ovn.kubernetes_objects: manifests: are nested too deeply.") from None
-    for notice in found.notices:
+    for notice in translation.notices:
         Display().warning(f"northbound.ovn.kubernetes_objects: {notice}.")
-    return found.document
+    return translation.document
 
 
 class FilterModule:

@@ -65,7 +65,10 @@ def remotes(addresses: Iterable[str], port: int | list[int], tls: bool = True, p
     if isinstance(addresses, (str, bytes)):
         raise AnsibleFilterError(f"northbound.ovn.remotes: {addresses!r} must be a list of addresses, not a string.")
     ports = port if isinstance(port, list) else [port]
-    return [_remote(str(address), int(one), tls, passive) for one in ports for address in addresses]
+    methods = []
+    for number in ports:
+        methods += [_remote(str(address), int(number), tls, passive) for address in addresses]
+    return methods
 
 
 def _remote(address: str, port: int, tls: bool, passive: bool) -> str:

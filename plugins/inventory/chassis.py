@@ -96,9 +96,12 @@ class InventoryModule(RowInventory):
         from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.chassis import chassis_info
         from ansible_collections.northbound.ovn.plugins.module_utils._task.module import southbound_queries
 
-        kinds = {"is_vtep": "vtep", "is_remote": "remote"}
         with closing(southbound_queries({**self.get_options(), "leader_only": False})) as client:
-            found = chassis_info(client)["chassis"]
-        return [
-            row for row in found if all(kind in self.get_option("include") for flag, kind in kinds.items() if row[flag])
-        ]
+            chassis = chassis_info(client)["chassis"]
+        return [row for row in chassis if self._is_included(row)]
+
+    def _is_included(self, row: dict[str, Any]) -> bool:
+        include = self.get_option("include")
+        if row["is_vtep"] and "vtep" not in include:
+            return False
+        return not row["is_remote"] or "remote" in include

@@ -144,16 +144,21 @@ class InventoryModule(RowInventory):
     def select(self, rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
         from ansible_collections.northbound.ovn.plugins.plugin_utils._task.logins import logins
 
-        network, self._proxy = self.get_option("network"), self._proxy_arguments()
+        network = self.get_option("network")
+        self._proxy = self._proxy_arguments()
         self._logins = logins(rows, network, self.get_option("jump")) if network else {}
-        for group in sorted({group for login in self._logins.values() for group in login.groups}):
+        groups = set()
+        for login in self._logins.values():
+            groups.update(login.groups)
+        for group in sorted(groups):
             self._warn_if_shared(group, network)
             self.inventory.add_group(group)
         return [row for row in rows if not network or row["name"] in self._logins]
 
     def _warn_if_shared(self, group: str, network: str) -> None:
-        """Warn if an earlier source has filled a group with workloads of another network: `shop_web` can be a group of
-        `shop`, or the network `shop-web`.
+        """Warn if an earlier source has filled a group with workloads of another network.
+
+        `shop_web` can be a group of the network `shop`, or the network `shop-web`.
         """
         from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 
@@ -170,11 +175,9 @@ class InventoryModule(RowInventory):
     def refusal(self, host: str, row: dict[str, Any]) -> str:
         if not self._logins:
             return ""
-        return (
-            f"another inventory source has the host {host!r}"
-            if host in self.inventory.hosts
-            else self._logins[row["name"]].problem
-        )
+        if host in self.inventory.hosts:
+            return f"another inventory source has the host {host!r}"
+        return self._logins[row["name"]].problem
 
     def add_defaults(self, host: str, row: dict[str, Any]) -> None:
         if not self._logins:
@@ -195,7 +198,8 @@ class InventoryModule(RowInventory):
         """Return the arguments of ssh that the option `jump` needs."""
         from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ssh import proxy_arguments
 
-        jump, option = self.get_option("jump"), "jump_host" if self.get_option("jump_host") else "ssh"
+        jump = self.get_option("jump")
+        option = "jump_host" if self.get_option("jump_host") else "ssh"
         if not jump:
             if option == "jump_host":
                 raise AnsibleParserError("jump_host: needs jump, the port from which Ansible connects")

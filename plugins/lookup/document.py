@@ -72,14 +72,11 @@ class LookupModule(LookupBase):
             options = {} if hasattr(self._templar, "evaluate_expression") else {"convert_data": False}
             return str(template.run([str(path)], variables, **options)[0] or "")
 
+        documents = []
         try:
-            return [
-                untrusted(
-                    joined(
-                        Path(self.find_file_in_search_path(variables, "files", term, ignore_missing=True) or term), text
-                    )
-                )
-                for term in terms
-            ]
+            for term in terms:
+                path = self.find_file_in_search_path(variables, "files", term, ignore_missing=True) or term
+                documents.append(untrusted(joined(Path(path), text)))
         except InvalidValue as e:
             raise AnsibleLookupError(e.message) from None
+        return documents

@@ -70,16 +70,16 @@ SPEC: dict[str, Any] = {
 
 def work(module: AnsibleModule) -> dict[str, Any]:
     """Read the files. The action plugin takes them out of the result."""
-    params, run = module.params, module.run_command
+    params = module.params
+    run = module.run_command
     size = limited("size", params["size"], ARCHIVE * MIB)
     if params["database"]:
         return {"changed": False, "databases": {}, **snapshot(run, params["database"]).packed(size, can_cut=False)}
-    files = host_state(module.run_command, params["roles"], size).packed(size)
-    return {
-        "changed": False,
-        "databases": {name: standing(run, name) for name in DATABASES if CENTRAL in params["roles"]},
-        **files,
-    }
+    files = host_state(run, params["roles"], size).packed(size)
+    databases = {}
+    if CENTRAL in params["roles"]:
+        databases = {name: standing(run, name) for name in DATABASES}
+    return {"changed": False, "databases": databases, **files}
 
 
 def main() -> None:

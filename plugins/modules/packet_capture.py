@@ -143,17 +143,18 @@ SPEC: dict[str, Any] = {
 
 def work(module: AnsibleModule) -> dict[str, Any]:
     """Capture. The action plugin writes `content` into the file."""
-    params, run = module.params, partial(module.run_command, expand_user_and_vars=False)
-    seconds, size, packets = (limited(name, params[name], most) for name, most in CAPTURE.items())
+    params = module.params
+    run = partial(module.run_command, expand_user_and_vars=False)
+    limits = {name: limited(name, params[name], most) for name, most in CAPTURE.items()}
     with open_vswitch(params) as client:
-        found = devices(everything(client), params["place"])
-    result: dict[str, Any] = {"changed": True, "interfaces": [device.name for device in found]}
+        chosen = devices(everything(client), params["place"])
+    result: dict[str, Any] = {"changed": True, "interfaces": [device.name for device in chosen]}
     try:
         programs = {
-            device: program(run, module.get_bin_path("tcpdump"), device, params["filter"].strip()) for device in found
+            device: program(run, module.get_bin_path("tcpdump"), device, params["filter"].strip()) for device in chosen
         }
         if not module.check_mode:
-            result.update(capture(programs, seconds, size * MIB, packets))
+            result.update(capture(programs, limits["seconds"], limits["size"] * MIB, limits["packets"]))
             result["content"] = base64.b64encode(result["content"]).decode()
     except OSError as e:
         raise CaptureFailed(

@@ -92,10 +92,10 @@ def main() -> None:
     module = start({**TLS_SPEC, **LOCAL_SPEC, "log": {"type": "path", "default": "/var/log/ovn/ovn-controller.log"}})
 
     def work() -> dict[str, Any]:
-        found = usage(module.run_command, module.params, tls(module.params))
+        counts = usage(module.run_command, module.params, tls(module.params))
         return {
             "changed": False,
-            "rules": {rule: count._asdict() for rule, count in found.items()},
+            "rules": {rule: count._asdict() for rule, count in counts.items()},
             "senders": senders(module.params["log"]),
         }
 

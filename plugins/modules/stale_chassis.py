@@ -84,12 +84,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 
 def main() -> None:
     """Run the module."""
-    own = {
+    options = {
         "name": {"type": "str", "required": True},
         "min_age": {"type": "int", "default": 600},
         "release_ports": {"type": "bool", "default": False},
     }
-    module = start({**NB_SPEC, **SB_REMOTES_SPEC, **own})
+    module = start({**NB_SPEC, **SB_REMOTES_SPEC, **options})
     params = module.params
 
     def work() -> dict[str, Any]:

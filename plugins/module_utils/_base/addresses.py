@@ -14,7 +14,8 @@ from typing import NamedTuple, Optional
 
 _MAC = re.compile(r"[0-9A-Fa-f]{1,2}(?::[0-9A-Fa-f]{1,2}){5}")
 # looked up once, not for each of 100,000 ports
-_from_bytes, _pack_ipv4 = (int.from_bytes, partial(socket.inet_pton, int(socket.AF_INET)))
+_from_bytes = int.from_bytes
+_pack_ipv4 = partial(socket.inet_pton, int(socket.AF_INET))
 IPV6 = 1 << 128  # added to an IPv6 address as a number, so that it differs from all IPv4 addresses
 
 
@@ -52,7 +53,8 @@ def parse_entry(text: str) -> Entry:
     """Return the addresses in one element of a port's column. Other words are ignored."""
     words = text.split()
     mac = _mac(words[0]) if words else None
-    return Entry(mac, tuple(filter(None, map(_ip, words[1:] if mac else words))), "dynamic" in words)
+    ips = filter(None, map(_ip, words[1:] if mac else words))
+    return Entry(mac, tuple(ips), "dynamic" in words)
 
 
 def ips_of(entries: Iterable[Optional[str]]) -> list[str]:
@@ -60,7 +62,12 @@ def ips_of(entries: Iterable[Optional[str]]) -> list[str]:
 
     An element can be `None`, as an empty column is.
     """
-    return [ip.address for text in entries if text for ip in parse_entry(text).ips]
+    addresses = []
+    for text in entries:
+        if text:
+            for ip in parse_entry(text).ips:
+                addresses.append(ip.address)
+    return addresses
 
 
 def macs_of(entries: Iterable[Optional[str]]) -> list[str]:
@@ -71,7 +78,9 @@ def macs_of(entries: Iterable[Optional[str]]) -> list[str]:
 def _mac(word: str) -> Optional[str]:
     if not _MAC.fullmatch(word):
         return None
-    return word.lower() if len(word) == 17 else ":".join(part.zfill(2) for part in word.lower().split(":"))
+    if len(word) == 17:
+        return word.lower()
+    return ":".join(part.zfill(2) for part in word.lower().split(":"))
 
 
 def _ip(word: str) -> Optional[Ip]:
@@ -137,9 +146,11 @@ def _parse_numbers(text: str) -> tuple[Optional[str], list[int]]:
 @lru_cache(maxsize=4096)
 def subnet_of(word: str) -> Optional[SubnetRange]:
     """Return the subnet of an address with a prefix length or mask; `None` for other words."""
-    address, bits, length = number_of(word), 128 if ":" in word else 32, word.partition("/")[2]
+    address = number_of(word)
     if address is None:
         return None
+    bits = 128 if ":" in word else 32
+    length = word.partition("/")[2]
     try:  # ipaddress is slow, and only needed for a mask
         prefix = int(length) if length.isdecimal() and int(length) <= bits else ip_interface(word).network.prefixlen
     except ValueError:

@@ -14,6 +14,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from typing import BinaryIO, NamedTuple, Optional
 
 _SMALL = 1024 * 1024  # bytes: more than any pidfile or command line of a daemon has
+_NEW = -1  # in place of the descriptor of a file that does not exist
 _LINKS = 40  # the limit of the kernel
 # systemd uses one hierarchy or both; in another one, all are in the root
 _GROUP = re.compile(r"^(?:\d+:name=systemd|0:):(/.+)$", re.MULTILINE)
@@ -26,58 +27,66 @@ def trusted_users() -> set[int]:
 
 @contextmanager
 def _find(path: str, root: str = "/", may_be_new: bool = False) -> Iterator[tuple[int, str, int]]:
-    """Yield the directory of a regular file, its name there, and the file itself, or -1 for a new one.
+    """Yield the directory of a regular file, its name there, and the file itself, or `_NEW` for a new one.
 
     Only links of `trusted_users` are followed.
     """
-    trusted = trusted_users()
     with ExitStack() as opened:
-
-        def enter(name: str, directory: Optional[int] = None) -> int:
-            entry = os.open(name, os.O_PATH | (0 if directory is None else os.O_NOFOLLOW), dir_fd=directory)
-            opened.callback(os.close, entry)
-            return entry
-
-        way = [enter(root)]
-        steps = (os.path.join(os.getcwd(), path) if root == "/" else path).split("/")[::-1]
-        links, name = 0, ""
-        while steps:
-            step = steps.pop()
-            if step == "..":
-                way = way[:-1] or way
-            elif step not in ("", "."):
-                name = step
-                try:
-                    entry = enter(step, way[-1])
-                except FileNotFoundError:
-                    if steps or not may_be_new:
-                        raise
-                    way.append(-1)
-                    break
-                found = os.fstat(entry)
-                if not stat.S_ISLNK(found.st_mode):
-                    way.append(entry)
-                    continue
-                links += 1
-                if found.st_uid not in trusted:
-                    raise PermissionError(
-                        errno.EACCES, f"{step} is a link of another user, which is not followed", path
-                    )
-                if links > _LINKS:
-                    raise OSError(errno.ELOOP, os.strerror(errno.ELOOP), path)
-                target = os.readlink("", dir_fd=entry)
-                steps += target.split("/")[::-1]
-                way = way[:1] if target.startswith("/") else way
-        if way[-1] != -1 and not stat.S_ISREG(os.fstat(way[-1]).st_mode):
+        descriptors, name = _resolve(opened, path, root, may_be_new)
+        file = descriptors[-1]
+        if file != _NEW and not stat.S_ISREG(os.fstat(file).st_mode):
             raise OSError(errno.EINVAL, "not a regular file", path)
-        yield way[-2], name, way[-1]
+        yield descriptors[-2], name, file
+
+
+def _resolve(opened: ExitStack, path: str, root: str, may_be_new: bool) -> tuple[list[int], str]:
+    """Open each component of a path. Return the descriptors from the root to the last one, and the name of that."""
+    trusted = trusted_users()
+
+    def enter(name: str, directory: Optional[int] = None) -> int:
+        entry = os.open(name, os.O_PATH | (0 if directory is None else os.O_NOFOLLOW), dir_fd=directory)
+        opened.callback(os.close, entry)
+        return entry
+
+    descriptors = [enter(root)]
+    absolute = os.path.join(os.getcwd(), path) if root == "/" else path
+    remaining = absolute.split("/")[::-1]  # the next component is the last element
+    links = 0
+    name = ""
+    while remaining:
+        component = remaining.pop()
+        if component == ".." and len(descriptors) > 1:
+            descriptors.pop()
+        if component in ("", ".", ".."):
+            continue
+        name = component
+        try:
+            entry = enter(name, descriptors[-1])
+        except FileNotFoundError:
+            if remaining or not may_be_new:
+                raise
+            return [*descriptors, _NEW], name
+        status = os.fstat(entry)
+        if not stat.S_ISLNK(status.st_mode):
+            descriptors.append(entry)
+            continue
+
+        links += 1
+        if status.st_uid not in trusted:
+            raise PermissionError(errno.EACCES, f"{name} is a link of another user, which is not followed", path)
+        if links > _LINKS:
+            raise OSError(errno.ELOOP, os.strerror(errno.ELOOP), path)
+        target = os.readlink("", dir_fd=entry)
+        remaining += target.split("/")[::-1]
+        if target.startswith("/"):
+            del descriptors[1:]
+    return descriptors, name
 
 
 def open_file(path: str, root: str = "/") -> BinaryIO:
     """Open a regular file for reading, and refuse what could block, such as a FIFO.
 
-    Links are followed only if root, the current user, or the user who has
-    become root with sudo owns them.
+    Links are followed only if root, the current user, or the user who has become root with sudo owns them.
 
     :param root: the root directory of another process, such as `/proc/7/root`. No link leads out of it.
     """
@@ -92,10 +101,12 @@ def write_file(path: str, content: bytes) -> None:
     """
     with _find(path, may_be_new=True) as (directory, name, old):
         new = f".ovn-{os.urandom(8).hex()}"
-        descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o666 if old == -1 else 0o600, dir_fd=directory)
+        descriptor = os.open(
+            new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o666 if old == _NEW else 0o600, dir_fd=directory
+        )
         try:
             with os.fdopen(descriptor, "wb") as file:
-                if old != -1:
+                if old != _NEW:
                     before = os.fstat(old)
                     os.fchmod(descriptor, before.st_mode & 0o666)
                     with suppress(OSError):
@@ -132,7 +143,11 @@ class Process(NamedTuple):
     @property
     def environment(self) -> dict[str, str]:
         """The environment at its start."""
-        return dict(word.partition("=")[::2] for word in read_text(f"/proc/{self.pid}/environ").split("\0"))
+        variables = {}
+        for assignment in read_text(f"/proc/{self.pid}/environ").split("\0"):
+            name, _equals, value = assignment.partition("=")
+            variables[name] = value
+        return variables
 
 
 def read_process(pid: int) -> Process:
@@ -150,9 +165,13 @@ def unit_of(groups: str, first: str) -> Optional[str]:
     :param groups: `/proc/PID/cgroup`.
     :param first: the same of systemd itself, whose group is not the root if this host is a container.
     """
-    group, top = (found[1] if (found := _GROUP.search(text)) else "" for text in (groups, first))
-    unit = re.fullmatch(
-        r"(?!/user\.slice/)(?:/[^/]+\.slice)+/([\w:.\\@-]+\.service)",
-        group.removeprefix(top.removesuffix("/init.scope").rstrip("/")),
-    )
+    top = _control_group(first).removesuffix("/init.scope").rstrip("/")
+    group = _control_group(groups).removeprefix(top)
+    unit = re.fullmatch(r"(?!/user\.slice/)(?:/[^/]+\.slice)+/([\w:.\\@-]+\.service)", group)
     return unit[1] if unit else None
+
+
+def _control_group(text: str) -> str:
+    """Return the path in systemd's hierarchy from `/proc/PID/cgroup`; empty for the root."""
+    match = _GROUP.search(text)
+    return match[1] if match else ""

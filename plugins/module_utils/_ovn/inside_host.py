@@ -25,9 +25,12 @@ class Forward(NamedTuple):
 
 def options(uplinks: Iterable[Mapping[str, Any]]) -> Iterator[str]:
     """Yield the items for the planned uplinks."""
-    for uplink in (uplink for uplink in uplinks if "host" in uplink):
+    for uplink in uplinks:
+        if "host" not in uplink:
+            continue
         yield f"{_INSIDE}{uplink['network']}"
-        yield from (_FORWARD + "/".join(map(str, Forward(**entry))) for entry in uplink["host"]["forward"])
+        for entry in uplink["host"]["forward"]:
+            yield _FORWARD + "/".join(map(str, Forward(**entry)))
 
 
 def inside(cms_options: Iterable[str]) -> list[str]:
@@ -37,8 +40,10 @@ def inside(cms_options: Iterable[str]) -> list[str]:
 
 def forwards(cms_options: Iterable[str]) -> list[Forward]:
     """Return the ports that a chassis forwards."""
-    return [
-        Forward(found[1], int(found[2]), found[3], int(found[4]))
-        for found in map(_FIELDS.fullmatch, cms_options)
-        if found
-    ]
+    ports = []
+    for option in cms_options:
+        fields = _FIELDS.fullmatch(option)
+        if fields:
+            protocol, port, address, to_port = fields.groups()
+            ports.append(Forward(protocol, int(port), address, int(to_port)))
+    return ports

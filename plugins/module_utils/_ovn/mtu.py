@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Collection, Sequence
-from typing import Optional
+from typing import Any, Optional
 
 # Bytes that a tunnel type adds to a packet of a workload, over IPv4: inner Ethernet header, IP, transport, tunnel
 # header. STT segments large frames itself, so that any size fits.
@@ -23,7 +23,10 @@ _RECORDED = re.compile("[1-9][0-9]{3,4}")
 
 def overhead(types: Sequence[str], ips: Collection[str]) -> int:
     """Return the overhead of the tunnel type that chassis prefer among these."""
-    return OVERHEAD[min(types, key=PREFERENCE.index)] + IPV6 * any(":" in ip for ip in ips)
+    added = OVERHEAD[min(types, key=PREFERENCE.index)]
+    if any(":" in ip for ip in ips):
+        added += IPV6
+    return added
 
 
 def recorded_underlay(cms_options: Collection[str]) -> int:
@@ -41,19 +44,19 @@ def for_workloads(underlay: int, types: Sequence[str], ips: Collection[str], enc
 
 
 def limits(addresses: str, types: Sequence[str], ips: Collection[str], encrypted: bool) -> Optional[dict[str, int]]:
-    """Return the MTU of the underlay, the bytes of the encapsulation, and the largest MTU for workloads; `None` if no
-    interface has the addresses.
+    """Return the MTU of the underlay, the bytes of the encapsulation, and the largest MTU for workloads.
 
     :param addresses: the output of `ip -json address show`.
+    :returns: `None` if no interface has one of `ips`.
     """
-    links = [
-        link
-        for link in json.loads(addresses or "[]")
-        if link and any(entry.get("local") in ips for entry in link.get("addr_info", []))
-    ]
+    links = [link for link in json.loads(addresses or "[]") if link and _has_address(link, ips)]
     known = [kind for kind in types if kind in PREFERENCE]
     if not links or not known:
         return None
     underlay = min(int(link["mtu"]) for link in links)
     workloads = for_workloads(underlay, known, ips, encrypted)
     return {"underlay": underlay, "encapsulation": underlay - workloads, "workloads": workloads}
+
+
+def _has_address(link: dict[str, Any], ips: Collection[str]) -> bool:
+    return any(entry.get("local") in ips for entry in link.get("addr_info", []))

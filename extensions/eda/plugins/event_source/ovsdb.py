@@ -68,7 +68,14 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
         with closing(southbound_queries(options)) as southbound:
             return read(southbound)
 
-    watch, reachable = Watch(options["patience"]), True
+    def harmless(key: str, text: str) -> str:
+        """Return a value of an event that is neither a template nor a pattern of several hosts."""
+        if key in ("chassis", "from", "to"):
+            return host_name(text)
+        return printable(re.sub("[{}]", "_", text))
+
+    watch = Watch(options["patience"])
+    reachable = True
     while True:
         try:
             events = list(watch.events(await asyncio.to_thread(state), time.monotonic()))
@@ -79,10 +86,5 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
             events = [{"type": "disconnected", "message": e.message}] if reachable else []
             reachable = False
         for event in events:
-            await queue.put(
-                {
-                    key: host_name(text) if key in ("chassis", "from", "to") else printable(re.sub("[{}]", "_", text))
-                    for key, text in event.items()
-                }
-            )
+            await queue.put({key: harmless(key, text) for key, text in event.items()})
         await asyncio.sleep(options["interval"])

@@ -79,14 +79,20 @@ class Select(NamedTuple):
 
     def can_match(self, schema: Schema) -> bool:
         """Whether the schema has the table, and the columns in which the conditions require a value."""
-        return schema.has(self.table) and all(
-            column.startswith("_") or schema.has(self.table, column) or not _requires_value(function, value)
-            for column, function, value in self.where
-        )
+        if not schema.has(self.table):
+            return False
+        for column, function, value in self.where:
+            exists = column.startswith("_") or schema.has(self.table, column)
+            if not exists and _requires_value(function, value):
+                return False
+        return True
 
 
 def _requires_value(function: str, value: Any) -> bool:
-    return function == "!=" if value in (["set", []], ["map", []]) else function in ("==", "includes")
+    """Whether a condition is false for an empty column."""
+    if value in (["set", []], ["map", []]):
+        return function == "!="
+    return function in ("==", "includes")
 
 
 def guard(select: Select, rows: list[dict[str, Any]]) -> dict[str, Any]:
@@ -104,8 +110,8 @@ def guard(select: Select, rows: list[dict[str, Any]]) -> dict[str, Any]:
 
 def guard_existence(table: str, uuid: str) -> dict[str, Any]:
     """Return a `wait` operation that fails the transaction unless the row still exists."""
-    own = ["uuid", uuid]
-    return guard(Select(table, (("_uuid", "==", own),), ("_uuid",)), [{"_uuid": own}])
+    wire = ["uuid", uuid]
+    return guard(Select(table, (("_uuid", "==", wire),), ("_uuid",)), [{"_uuid": wire}])
 
 
 def invoking_user() -> str:
@@ -142,9 +148,8 @@ def map_mutations(
     mutations: list[list[Any]] = []
     old = sorted(key for key in changes if key in actual)
     if old:
-        mutations.append(
-            [column, "delete", ["set", [key for key, dummy in to_wire({key: actual[key] for key in old})[1]]]]
-        )
+        _tag, pairs = to_wire({key: actual[key] for key in old})
+        mutations.append([column, "delete", ["set", [key for key, _value in pairs]]])
     new = {key: value for key, value in changes.items() if value is not None}
     if new:
         mutations.append([column, "insert", to_wire(new)])
@@ -209,28 +214,24 @@ class Client:
             self._connection = None
 
     def select(self, *selects: Select) -> list[list[dict[str, Any]]]:
-        """Run selects in one transaction, which gives a consistent view; return a list of rows (in wire format) for
-        each.
+        """Run selects in one transaction, which gives a consistent view; return the rows of each, in wire format.
 
         A table that the server's release lacks has no rows, and no row has a value in a column that it lacks.
         """
         return self._after([], selects)
 
     def preview(self, operations: list[dict[str, Any]], *selects: Select) -> list[list[dict[str, Any]]]:
-        """Return the results of selects after some operations, in a transaction that is aborted, so nothing is
-        written.
-        """
+        """Return the results of selects after some operations. The transaction is aborted, so nothing is written."""
         return self._after(operations, selects)
 
     def _after(self, operations: list[dict[str, Any]], selects: tuple[Select, ...]) -> list[list[dict[str, Any]]]:
         possible = [select.can_match(self.schema) for select in selects]
         reads = [select.operation() for select in compress(selects, possible)]
         transaction = [*operations, *reads, {"op": "abort"}] if operations else reads
-        results = (
-            self._rows(self.transact(transaction)[len(operations) : len(operations) + len(reads)])[::-1]
-            if transaction
-            else []
-        )
+        if not transaction:
+            return [[] for _select in selects]
+        results = self._rows(self.transact(transaction)[len(operations) : len(operations) + len(reads)])
+        results.reverse()
         return [results.pop() if asked else [] for asked in possible]
 
     def _rows(self, results: list[dict[str, Any]]) -> list[list[dict[str, Any]]]:
@@ -270,7 +271,8 @@ class Client:
 
     def _connect(self) -> Connection:
         """Try all remotes in rounds until one is suitable, or no retry can help."""
-        pause, patience = RETRY_MIN, PATIENCE
+        pause = RETRY_MIN
+        patience = PATIENCE
         while True:
             errors: list[ConnectFailed] = []
             for remote in self._remotes:
@@ -282,7 +284,8 @@ class Client:
             if not retry or time.monotonic() + pause > self.deadline:
                 raise _on_central_hosts(combined(self.database, errors), self.database)
             time.sleep(pause)
-            pause, patience = min(2 * pause, RETRY_MAX), 2 * patience
+            pause = min(2 * pause, RETRY_MAX)
+            patience *= 2
 
     def _try(self, remote: str, patience: float) -> Connection:
         deadline = self.deadline if len(self._remotes) == 1 else min(self.deadline, time.monotonic() + patience)
@@ -300,9 +303,7 @@ class Client:
         return connection
 
     def _inspect(self, connection: Connection, deadline: float) -> None:
-        """Check in the database `_Server` that this server has the database, is connected to its cluster, and is the
-        leader if necessary.
-        """
+        """Check in `_Server` that this server has the database, is connected to its cluster, and leads if necessary."""
         row = connection.monitor_database(self.database, ("model", "leader", "schema"), deadline)
         remote = connection.remote
         if not row:
@@ -356,7 +357,8 @@ def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
 
 
 def _error(result: dict[str, Any], operation: dict[str, Any], remote: str) -> OvsdbError:
-    error, details = result["error"], result.get("details", "")
+    error = result["error"]
+    details = result.get("details", "")
     kind = _ERRORS.get(error, TransactionFailed)
     remedy = "remove the remaining references first" if kind is ReferentialViolation else None
     table = operation.get("table")

@@ -106,7 +106,8 @@ class Framer:
             return []
         self._chunks = []
         del data  # saves memory, since a reply may be large
-        values, start = [], 0
+        values = []
+        start = 0
         while True:
             while start < len(text) and text[start].isspace():
                 start += 1
@@ -129,8 +130,8 @@ class Framer:
 
 # Of the local socket, which only root can open, and only where the server runs.
 _REMEDIES = {
-    errno.EACCES: "; run the task as root (become: true)",
-    errno.ENOENT: "; run the task on a host with a running server",
+    errno.EACCES: "run the task as root (become: true)",
+    errno.ENOENT: "run the task on a host with a running server",
 }
 
 
@@ -165,7 +166,7 @@ class Connection:
             self.close()
             reason = os.strerror(error)
             raise ConnectFailed(
-                f"cannot connect to {remote}: {reason}{_REMEDIES.get(error, '')}", remote=remote, details=reason
+                f"cannot connect to {remote}: {reason}", remedy=_REMEDIES.get(error), remote=remote, details=reason
             )
 
     def _open(self, remote: str) -> tuple[int, Any]:
@@ -222,8 +223,7 @@ class Connection:
             self._stream.close()
 
     def monitor_database(self, database: str, columns: tuple[str, ...], deadline: float) -> dict[str, Any]:
-        """Return the row of a database in `_Server`, without columns that have their defaults; empty if the server does
-        not have it.
+        """Return the row of a database in `_Server`, without columns that have their defaults; empty if there is none.
 
         The server continues to report changes of this row, in particular when it is disconnected from its cluster. It
         would then never reply to a request: a leader whose disk is full does not close the connections of its clients.
@@ -231,7 +231,8 @@ class Connection:
         monitor = {"columns": ["connected", *columns], "where": [["name", "==", database]]}
         reply = self.call("monitor_cond", ["_Server", None, {"Database": [monitor]}], deadline)
         with reading_from(self.remote):
-            return next((dict(row["initial"]) for row in reply.get("Database", {}).values()), {})
+            rows = list(reply.get("Database", {}).values())
+            return dict(rows[0]["initial"]) if rows else {}
 
     def call(self, method: str, params: list[Any], deadline: float) -> Any:
         """Send one request and return its result.
@@ -282,7 +283,8 @@ class Connection:
                 raise self._lost(OSError(-sent, os.strerror(-sent)))
 
     def _receive(self, deadline: float) -> list[Any]:
-        quiet, tried = time.monotonic() + SILENCE, False
+        quiet = time.monotonic() + SILENCE
+        tried = False
         while True:
             try:
                 error, chunk = self._read()
@@ -301,12 +303,13 @@ class Connection:
                         messages = self._framer.flush()
                     if messages:
                         return messages
-            elif error or not chunk:
-                raise self._lost(
-                    OSError(error, os.strerror(error)) if error else EOFError("connection closed by the server")
-                )
+            elif error:
+                raise self._lost(OSError(error, os.strerror(error)))
+            elif not chunk:
+                raise self._lost(EOFError("connection closed by the server"))
             else:
-                quiet, tried = time.monotonic() + SILENCE, False
+                quiet = time.monotonic() + SILENCE
+                tried = False
                 with reading_from(self.remote):
                     messages = self._framer.feed(chunk)
                 if messages:
@@ -335,7 +338,8 @@ class Connection:
         left = deadline - time.monotonic()
         if left <= 0:
             raise Timeout(
-                f"no response from {self.remote} in time; increase the timeout if the server is busy",
+                f"no response from {self.remote} in time",
+                remedy="increase the timeout if the server is busy",
                 remote=self.remote,
             )
         return left

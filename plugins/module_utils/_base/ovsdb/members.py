@@ -38,11 +38,16 @@ class Poll:
     """
 
     def __init__(self, database: str, remotes: Sequence[str], deadline: float) -> None:
-        self._database, self._remotes, self._deadline = database, remotes, deadline
+        self._database = database
+        self._remotes = remotes
+        self._deadline = deadline
         self._patience = min(time.monotonic() + PATIENCE, deadline)
         self._answers: queue.SimpleQueue[Member | ConnectFailed] = queue.SimpleQueue()
         for remote in remotes:
-            threading.Thread(target=lambda one: self._answers.put(self._ask(one)), args=(remote,), daemon=True).start()
+            threading.Thread(target=self._collect, args=(remote,), daemon=True).start()
+
+    def _collect(self, remote: str) -> None:
+        self._answers.put(self._ask(remote))
 
     def _ask(self, remote: str) -> Member | ConnectFailed:
         try:
@@ -69,14 +74,15 @@ class Poll:
         :param leader_only: whether to wait for the leader, if other members have a quorum.
         :raises ConnectFailed: no member answers.
         """
-        members, errors = list[Member](), list[ConnectFailed]()
+        members: list[Member] = []
+        errors: list[ConnectFailed] = []
         for _remote in self._remotes:
+            if members:
+                seconds = max(self._patience - time.monotonic(), 0)
+            else:
+                seconds = self._deadline + 1 - time.monotonic()
             try:
-                answer = self._answers.get(
-                    timeout=max(self._patience - time.monotonic(), 0)
-                    if members
-                    else self._deadline + 1 - time.monotonic()
-                )
+                answer = self._answers.get(timeout=seconds)
             except queue.Empty:
                 break
             if isinstance(answer, ConnectFailed):

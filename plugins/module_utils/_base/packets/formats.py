@@ -42,17 +42,38 @@ def read(packet: Optional[IpPacket]) -> Optional[Message]:
         return None
     try:
         if packet.payload[0] in _ERRORS.get(packet.protocol, ()):
-            rejected = read(IpPacket.parse(packet.payload[8:]))
-            return rejected and rejected._replace(said=rejected.said._replace(step=Phase.REJECTED))
-        ports = struct.unpack("!HH", packet.payload[:4]) if packet.protocol in (TCP, UDP, SCTP) else (0, 0)
-        services = [_SERVICES[port] for port in ports if port in _SERVICES and packet.protocol == UDP]
-        for name in (_NAMES.get(packet.protocol), *services):
-            said = _FORMATS[name].read(packet.payload) if name else None
-            if name and said:
-                said = said._replace(data=bytes([packet.protocol])) if name == "ip" else said
-                return Message(name, packet.source, packet.destination, ports, said)
+            return _read_error(packet)
+        return _read_message(packet)
     except (IndexError, struct.error):  # a part of a packet
-        pass
+        return None
+
+
+def _read_error(packet: IpPacket) -> Optional[Message]:
+    """Return the message that an ICMP error quotes, as rejected."""
+    quoted = read(IpPacket.parse(packet.payload[8:]))
+    if quoted is None:
+        return None
+    return quoted._replace(said=quoted.said._replace(step=Phase.REJECTED))
+
+
+def _read_message(packet: IpPacket) -> Optional[Message]:
+    """Read a packet in the format of its IP protocol, or else in that of a service at one of its UDP ports."""
+    ports = (0, 0)
+    if packet.protocol in (TCP, UDP, SCTP):
+        ports = struct.unpack("!HH", packet.payload[:4])
+    names = []
+    if packet.protocol in _NAMES:
+        names.append(_NAMES[packet.protocol])
+    if packet.protocol == UDP:
+        names += [_SERVICES[port] for port in ports if port in _SERVICES]
+
+    for name in names:
+        said = _FORMATS[name].read(packet.payload)
+        if said is None:
+            continue
+        if name == "ip":
+            said = said._replace(data=bytes([packet.protocol]))
+        return Message(name, packet.source, packet.destination, ports, said)
     return None
 
 
@@ -97,8 +118,11 @@ def _write_echo(request: int, reply: int, ports: Ports, said: Said) -> bytes:
 
 def _read_echo(data: bytes) -> Optional[Said]:
     """Read a request or reply. Others than ours have no number."""
-    step, mark = ECHO.get(data[0]), _read_mark(data[8:])
-    return Said(step, mark.number if mark else 0, data[4:]) if step else None
+    step = ECHO.get(data[0])
+    if step is None:
+        return None
+    marked = _read_mark(data[8:])
+    return Said(step, marked.number if marked else 0, data[4:])
 
 
 def _write_tcp(ports: Ports, said: Said) -> bytes:
@@ -121,16 +145,22 @@ def _read_tcp(data: bytes) -> Optional[Said]:
 
 def _write_sctp(ports: Ports, said: Said) -> bytes:
     kind = next(kind for kind, step in _CHUNKS.items() if step == said.step)
-    setup = struct.pack("!IIHHI", said.number, 65535, 1, 1, said.number) if kind in (_INIT, _INIT_ACK) else b""
-    cookie = {_INIT_ACK: struct.pack("!HHI", 7, 8, said.number), _COOKIE_ECHO: struct.pack("!I", said.number)}.get(
-        kind, b""
-    )
-    return sctp(ports, 0 if kind == _INIT else said.number, kind, setup + cookie)
+    chunk = b""
+    if kind in (_INIT, _INIT_ACK):
+        chunk = struct.pack("!IIHHI", said.number, 65535, 1, 1, said.number)
+    if kind == _INIT_ACK:
+        chunk += struct.pack("!HHI", 7, 8, said.number)  # the cookie, as a parameter
+    elif kind == _COOKIE_ECHO:
+        chunk = struct.pack("!I", said.number)
+    return sctp(ports, 0 if kind == _INIT else said.number, kind, chunk)
 
 
 def _read_sctp(data: bytes) -> Optional[Said]:
     step = _CHUNKS.get(data[12])
-    return Said(step, int.from_bytes(data[16:20] if step == Phase.OPEN else data[4:8], "big")) if step else None
+    if step is None:
+        return None
+    tag = data[16:20] if step == Phase.OPEN else data[4:8]  # the header of an INIT has none yet
+    return Said(step, int.from_bytes(tag, "big"))
 
 
 class _Format(NamedTuple):

@@ -83,12 +83,13 @@ class Frame(NamedTuple):
     @classmethod
     def parse(cls, data: bytes) -> Frame:
         """Read a frame."""
-        start, vlan = 12, None
+        start = 12  # of the type
+        vlan = None
         if data[12:14] == struct.pack("!H", VLAN):
-            start, vlan = 16, int.from_bytes(data[14:16], "big") & 0xFFF
-        return cls(
-            _mac(data[:6]), _mac(data[6:12]), int.from_bytes(data[start : start + 2], "big"), data[start + 2 :], vlan
-        )
+            start = 16
+            vlan = int.from_bytes(data[14:16], "big") & 0xFFF
+        kind = int.from_bytes(data[start : start + 2], "big")
+        return cls(_mac(data[:6]), _mac(data[6:12]), kind, data[start + 2 :], vlan)
 
     def packet(self) -> Optional[IpPacket]:
         """Return the IP packet in the frame, if it has one."""
@@ -106,20 +107,17 @@ class IpPacket(NamedTuple):
 
     def pack(self) -> bytes:
         """Return the packet with its checksums."""
-        source, destination = _packed(self.source), _packed(self.destination)
-        payload, place = self.payload, _CHECKSUMS.get(self.protocol)
+        addresses = _packed(self.source) + _packed(self.destination)
+        payload = self.payload
+        place = _CHECKSUMS.get(self.protocol)
         if place:
-            pseudo = (
-                b"" if self.protocol == ICMP else source + destination + struct.pack("!II", len(payload), self.protocol)
-            )
-            payload = payload[:place] + struct.pack("!H", checksum(pseudo + payload) or 0xFFFF) + payload[place + 2 :]
-        if len(source) == 16:
-            return struct.pack("!IHBB", 6 << 28, len(payload), self.protocol, self.ttl) + source + destination + payload
-        header = (
-            struct.pack("!BBHHHBBH", 0x45, 0, 20 + len(payload), 1, _WHOLE, self.ttl, self.protocol, 0)
-            + source
-            + destination
-        )
+            covered = payload
+            if self.protocol != ICMP:  # the others include a pseudo header
+                covered = addresses + struct.pack("!II", len(payload), self.protocol) + payload
+            payload = payload[:place] + struct.pack("!H", checksum(covered) or 0xFFFF) + payload[place + 2 :]
+        if ":" in self.source:
+            return struct.pack("!IHBB", 6 << 28, len(payload), self.protocol, self.ttl) + addresses + payload
+        header = struct.pack("!BBHHHBBH", 0x45, 0, 20 + len(payload), 1, _WHOLE, self.ttl, self.protocol, 0) + addresses
         return header[:10] + struct.pack("!H", checksum(header)) + header[12:] + payload
 
     def frame(self, destination: str, source: str, vlan: Optional[int] = None) -> Frame:
@@ -132,7 +130,8 @@ class IpPacket(NamedTuple):
         if data[0] >> 4 == 6:
             length, protocol, ttl = struct.unpack("!HBB", data[4:8])
             return cls(_address(data[8:24]), _address(data[24:40]), protocol, data[40 : 40 + length], ttl)
-        (length,), start = struct.unpack("!H", data[2:4]), (data[0] & 15) * 4
+        (length,) = struct.unpack("!H", data[2:4])
+        start = (data[0] & 15) * 4
         return cls(_address(data[12:16]), _address(data[16:20]), data[9], data[start:length], data[8])
 
 
@@ -154,29 +153,18 @@ class Resolution(NamedTuple):
 
     def frame(self, vlan: Optional[int] = None) -> Frame:
         """Return the frame. A request goes to all hosts."""
-        ip, to = _packed(self.ip), _packed(self.to)
+        ip = _packed(self.ip)
+        to = _packed(self.to)
         if len(ip) == 4:
             operation = struct.pack("!HHBBH", 1, IPV4, 6, 4, 1 if self.is_request else 2)
             payload = operation + mac_bytes(self.mac) + ip + mac_bytes(self.to_mac) + to
             return Frame(BROADCAST if self.is_request else self.to_mac, self.mac, ARP, payload, vlan)
         if self.is_request:
             group = _address(bytes.fromhex("ff0200000000000000000001ff") + to[13:])
-            packet = IpPacket(
-                self.ip,
-                group,
-                ICMPV6,
-                struct.pack("!BxxxI", _SOLICITATION, 0) + to + b"\x01\x01" + mac_bytes(self.mac),
-                255,
-            )
-            return packet.frame(group_mac(group) or "", self.mac, vlan)
-        packet = IpPacket(
-            self.ip,
-            self.to,
-            ICMPV6,
-            struct.pack("!BxxxI", _ADVERTISEMENT, 3 << 29) + ip + b"\x02\x01" + mac_bytes(self.mac),
-            255,
-        )
-        return packet.frame(self.to_mac, self.mac, vlan)
+            payload = struct.pack("!BxxxI", _SOLICITATION, 0) + to + b"\x01\x01" + mac_bytes(self.mac)
+            return IpPacket(self.ip, group, ICMPV6, payload, ttl=255).frame(group_mac(group) or "", self.mac, vlan)
+        payload = struct.pack("!BxxxI", _ADVERTISEMENT, 3 << 29) + ip + b"\x02\x01" + mac_bytes(self.mac)
+        return IpPacket(self.ip, self.to, ICMPV6, payload, ttl=255).frame(self.to_mac, self.mac, vlan)
 
     @classmethod
     def parse(cls, frame: Frame) -> Optional[Resolution]:
@@ -186,7 +174,8 @@ class Resolution(NamedTuple):
             return cls(data[7] == 1, _mac(data[8:14]), _address(data[14:18]), _mac(data[18:24]), _address(data[24:28]))
         if frame.kind != IPV6 or data[6] != ICMPV6 or data[40] not in (_SOLICITATION, _ADVERTISEMENT):
             return None
-        packet, target = IpPacket.parse(data), _address(data[48:64])
+        packet = IpPacket.parse(data)
+        target = _address(data[48:64])
         mac = _mac(data[66:72]) if len(data) >= 72 else frame.source
         if data[40] == _SOLICITATION:
             return cls(True, mac, packet.source, UNKNOWN_MAC, target)

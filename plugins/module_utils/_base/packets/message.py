@@ -1,7 +1,10 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What hosts say to each other. Every protocol has the same conversation, whose number is where no NAT changes it."""
+"""The messages of test connections, independent of their protocol.
+
+Each protocol has the same phases, and carries the number of the connection in a field that NAT does not change.
+"""
 
 from __future__ import annotations
 

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The messages of OpenFlow 1.3, with extensions of Open vSwitch, by which a bridge sends and reports packets, and
-changes flows.
-"""
+"""The messages of OpenFlow 1.3, with extensions of Open vSwitch, that send and report packets and change flows."""
 
 from __future__ import annotations
 
@@ -17,9 +15,13 @@ ERROR, ECHO, EXTENSION, LIST, BARRIER = 1, 2, 4, 19, 21  # types of messages fro
 BARRIER_REQUEST = 20
 _NICIRA, _ONF, _ANY = 0x2320, 0x4F4E4600, 0xFFFFFFFF
 _READER = 0x4E42  # the number of a controller; reports for it do not reach ovn-controller, which has 0
-_GROUP, _CONJUNCTION = b"\x00\x16", struct.pack("!HHIH", 0xFFFF, 16, _NICIRA, 34)  # how these actions begin
+# how these actions begin
+_GROUP = b"\x00\x16"
+_CONJUNCTION = struct.pack("!HHIH", 0xFFFF, 16, _NICIRA, 34)
 _FLOW = struct.Struct("!HB9xH10xQ16x")
-_METADATA, _REGISTER = 0x8000 << 7 | 2, 1 << 7
+_METADATA = 0x8000 << 7 | 2  # the class and number of this field
+_REGISTER = 1 << 7  # those of reg0
+_PACKET, _COOKIE, _FIELDS, _USER_DATA = 0, 4, 6, 7  # properties of a report
 
 
 def message(kind: int, body: bytes = b"", version: int = VERSION) -> bytes:
@@ -32,8 +34,8 @@ def _padded(length: int) -> int:
 
 
 HELLO = message(0)
-# ports: the first flow table, and the origin of a packet that no interface has received
-TABLE, CONTROLLER = (0xFFFFFFF9, 0xFFFFFFFD)
+TABLE = 0xFFFFFFF9  # the port that leads to the first flow table
+CONTROLLER = 0xFFFFFFFD  # the origin of a packet that no interface has received
 
 
 def _port(number: int) -> int:
@@ -69,7 +71,7 @@ def bundle(messages: Sequence[bytes]) -> bytes:
 
     Open vSwitch would check its cached flows after each single one.
     """
-    added = (message(EXTENSION, struct.pack("!III2xH", _ONF, 2301, 1, 1) + one) for one in messages)
+    added = (message(EXTENSION, struct.pack("!III2xH", _ONF, 2301, 1, 1) + change) for change in messages)
     return b"".join([*added, message(EXTENSION, struct.pack("!IIIHH", _ONF, 2300, 1, 4, 1))])
 
 
@@ -101,15 +103,14 @@ class Flow(NamedTuple):
         """The group to which the flow sends packets."""
         if _GROUP not in self.actions:
             return None
-        return next(
-            (int.from_bytes(action[4:], "big") for action in parts(self.actions, 2) if action.startswith(_GROUP)), None
-        )
+        for action in parts(self.actions, 2):
+            if action.startswith(_GROUP):
+                return int.from_bytes(action[4:], "big")
+        return None
 
     @property
     def can_report(self) -> bool:
-        """Whether the flow does not report packets yet, and is not a part of a conjunction, which allows no other
-        action.
-        """
+        """Whether the flow neither reports packets yet, nor is in a conjunction, which allows no other action."""
         return not self.actions.startswith((_REPORT, _CONJUNCTION))
 
     def reporting(self, group: int) -> bytes:
@@ -122,7 +123,7 @@ class Flow(NamedTuple):
 def flows(body: bytes) -> Iterator[Flow]:
     """Read a reply to `LIST_FLOWS`. OVN uses only the instruction that applies actions."""
     for entry in parts(body[8:], 0):
-        dummy, table, priority, cookie = _FLOW.unpack_from(entry)
+        _length, table, priority, cookie = _FLOW.unpack_from(entry)
         end = _FLOW.size + _padded(int.from_bytes(entry[_FLOW.size + 2 : _FLOW.size + 4], "big"))
         yield Flow(table, priority, cookie, entry[_FLOW.size : end], entry[end + 8 :])
 
@@ -143,18 +144,23 @@ class PacketIn(NamedTuple):
     @classmethod
     def parse(cls, body: bytes) -> PacketIn:
         """Read a message for which `is_report` is true."""
-        found = {int.from_bytes(part[:2], "big"): part[4:] for part in parts(body[8:], 2)}
-        fields, data = {}, found.get(6, b"")
-        while data:
-            fields[int.from_bytes(data[:3], "big") >> 1], data = (
-                int.from_bytes(data[4 : 4 + data[3]], "big"),
-                data[4 + data[3] :],
-            )
-        registers = tuple(fields.get(_REGISTER + number, 0) for number in range(16))
+        properties = {int.from_bytes(part[:2], "big"): part[4:] for part in parts(body[8:], 2)}
+        fields = _fields(properties.get(_FIELDS, b""))
         return cls(
-            found[0],
-            int.from_bytes(found.get(4, b""), "big"),
-            fields.get(_METADATA, 0),
-            registers,
-            int.from_bytes(found[7], "big"),
+            frame=properties[_PACKET],
+            cookie=int.from_bytes(properties.get(_COOKIE, b""), "big"),
+            metadata=fields.get(_METADATA, 0),
+            registers=tuple(fields.get(_REGISTER + number, 0) for number in range(16)),
+            group=int.from_bytes(properties[_USER_DATA], "big"),
         )
+
+
+def _fields(data: bytes) -> dict[int, int]:
+    """Read OXM entries. Return the value of each field by its class and number."""
+    fields = {}
+    while data:
+        field = int.from_bytes(data[:3], "big") >> 1  # the last bit tells whether it has a mask
+        end = 4 + data[3]
+        fields[field] = int.from_bytes(data[4:end], "big")
+        data = data[end:]
+    return fields

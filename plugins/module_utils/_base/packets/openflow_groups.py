@@ -48,13 +48,13 @@ class Group(NamedTuple):
     def pinned(self, index: int) -> Group:
         """Return the group with only one of its buckets. It then needs no hash, and must have no weight."""
         bucket = self.buckets[index]
-        dummy, length, number = _BUCKET.unpack_from(bucket)
+        _size, length, number = _BUCKET.unpack_from(bucket)
         actions = bucket[_BUCKET.size : _BUCKET.size + length]
         return Group(self.number, _ALL, [_BUCKET.pack(_BUCKET.size + length, length, number) + actions], b"")
 
 
 def _is_watching(bucket: bytes) -> bool:
-    dummy, length, dummy = _BUCKET.unpack_from(bucket)
+    _size, length, _number = _BUCKET.unpack_from(bucket)
     properties = parts(bucket[_BUCKET.size + length :], 2)
     return any(int.from_bytes(part[:2], "big") in _WATCHES for part in properties)
 

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import struct
-from collections.abc import Iterator
 from typing import Optional
 
 from .message import Phase, Said
@@ -18,6 +17,7 @@ _CLIENT, _SERVER, _LEASE = 1, 2, 3  # options of DHCPv6
 _REQUESTED, _TYPE, _SERVER_ID, _PARAMETERS, _END = 50, 53, 54, 55, 255  # options of DHCP
 _ANY, _INTERNET = 255, 1  # type and class of a DNS record
 _POLL, _FINAL = 0x20, 0x10  # flags of BFD
+_BFD = struct.Struct("!BBBBIIIII")  # a control packet
 
 
 def _kind(kinds: dict[int, Phase], step: Phase) -> int:
@@ -27,18 +27,15 @@ def _kind(kinds: dict[int, Phase], step: Phase) -> int:
 def write_dhcp(said: Said) -> bytes:
     """Return a message of a client. Its data is the MAC address, and the options that accept an offer."""
     head = struct.pack("!BBBxIII12x16s192x", 1, 1, 6, said.number, 0, 0, said.data[:6])
-    return (
-        head
-        + _COOKIE
-        + bytes([_TYPE, 1, _kind(_DHCP, said.step)])
-        + said.data[6:]
-        + bytes([_PARAMETERS, 3, 1, 3, 6, _END])
-    )
+    kind = bytes([_TYPE, 1, _kind(_DHCP, said.step)])
+    wanted = bytes([_PARAMETERS, 3, 1, 3, 6])  # netmask, router and DNS server
+    return head + _COOKIE + kind + said.data[6:] + wanted + bytes([_END])
 
 
 def read_dhcp(data: bytes) -> Optional[Said]:
     """Read a message of a server or client."""
-    options, place = {}, 240
+    options = {}
+    place = 240
     while place + 1 < len(data) and data[place] != _END:
         options[data[place]] = data[place + 2 : place + 2 + data[place + 1]]
         place += 2 + data[place + 1]
@@ -51,31 +48,28 @@ def write_dhcp6(said: Said) -> bytes:
     """Return a message of a client. Its data is the MAC address, and the options that accept an offer."""
     lease = said.data[6:] or struct.pack("!HHIII", _LEASE, 12, 1, 0, 0)
     client = struct.pack("!HHHH", _CLIENT, 10, 3, 1) + said.data[:6]
-    return (
-        struct.pack("!I", _kind(_DHCPV6, said.step) << 24 | said.number) + client + lease + struct.pack("!HHH", 8, 2, 0)
-    )
+    head = struct.pack("!I", _kind(_DHCPV6, said.step) << 24 | said.number)
+    elapsed_time = struct.pack("!HHH", 8, 2, 0)
+    return head + client + lease + elapsed_time
 
 
 def read_dhcp6(data: bytes) -> Optional[Said]:
     """Read a message of a server or client."""
-
-    def options() -> Iterator[tuple[int, bytes]]:
-        place = 4
-        while place + 4 <= len(data):
-            kind, length = struct.unpack("!HH", data[place : place + 4])
-            yield kind, data[place : place + 4 + length]
-            place += 4 + length
-
-    found, step = dict(options()), _DHCPV6.get(data[0])
-    accepted = found.get(_CLIENT, b"")[-6:] + found.get(_SERVER, b"") + found.get(_LEASE, b"")
+    options = {}
+    place = 4
+    while place + 4 <= len(data):
+        kind, length = struct.unpack("!HH", data[place : place + 4])
+        options[kind] = data[place : place + 4 + length]
+        place += 4 + length
+    step = _DHCPV6.get(data[0])
+    accepted = options.get(_CLIENT, b"")[-6:] + options.get(_SERVER, b"") + options.get(_LEASE, b"")
     return Said(step, int.from_bytes(data[1:4], "big"), accepted) if step else None
 
 
 def dns_question(name: str) -> bytes:
     """Return the question for all records of a name."""
-    return b"".join(
-        bytes([len(label)]) + label.encode() for label in name.strip(".").split(".") if label
-    ) + struct.pack("!BHH", 0, _ANY, _INTERNET)
+    labels = [bytes([len(label)]) + label.encode() for label in name.split(".") if label]
+    return b"".join(labels) + struct.pack("!BHH", 0, _ANY, _INTERNET)
 
 
 def write_dns(said: Said) -> bytes:
@@ -86,19 +80,22 @@ def write_dns(said: Said) -> bytes:
 def read_dns(data: bytes) -> Optional[Said]:
     """Read a query or response. Its data is the question."""
     number, flags = struct.unpack("!HH", data[:4])
-    step = Phase.REQUEST if not flags & 0x8000 else Phase.REJECTED if flags & 15 else Phase.REPLY
+    is_response = flags & 0x8000
+    error_code = flags & 15
+    if not is_response:
+        step = Phase.REQUEST
+    elif error_code:
+        step = Phase.REJECTED
+    else:
+        step = Phase.REPLY
     return Said(step, number, data[12:])
 
 
 def write_bfd(said: Said) -> bytes:
     """Return the reply to a control packet, so that the session comes up and stays up."""
-    diagnosis, state, multiplier, length, sender, dummy, transmit, receive, echo = struct.unpack(
-        "!BBBBIIIII", said.data[:24]
-    )
+    diagnosis, state, multiplier, length, sender, _receiver, transmit, receive, echo = _BFD.unpack(said.data[:24])
     flags = min((state >> 6) + 1, 3) << 6 | (_FINAL if state & _POLL else 0)
-    return struct.pack(
-        "!BBBBIIIII", diagnosis & 0xE0, flags, multiplier, length, sender, sender, transmit, receive, echo
-    )
+    return _BFD.pack(diagnosis & 0xE0, flags, multiplier, length, sender, sender, transmit, receive, echo)
 
 
 def read_bfd(data: bytes) -> Optional[Said]:

@@ -21,8 +21,6 @@ def run_checked(run: Run, command: list[str], error: type[OvsdbError]) -> str:
     """
     code, output, message = run(command)
     if code != 0:
-        raise error(
-            f"'{' '.join(command)}' failed: "
-            f"{message.strip() or output.strip() or f'exit code {code} without a message'}"
-        )
+        reason = message.strip() or output.strip() or f"exit code {code} without a message"
+        raise error(f"'{' '.join(command)}' failed: {reason}")
     return output

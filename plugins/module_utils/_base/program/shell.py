@@ -53,15 +53,19 @@ class Shell:
 
     def __init__(self, run: Callable[..., Any], name: str, wrapper: Sequence[str] = ()) -> None:
         self._parent = os.environ.get("TMPDIR") or "/tmp"
-        (commands, own), (answers, its) = os.pipe(), os.pipe()
-        run(["sh", "-c", _START, "sh", str(commands), str(its), *wrapper], pass_fds=[commands, its])
-        os.close(commands)
-        os.close(its)
-        self._commands, self._answers = os.fdopen(own, "w"), os.fdopen(answers)
+        shell_input, commands = os.pipe()
+        answers, shell_output = os.pipe()
+        run(
+            ["sh", "-c", _START, "sh", str(shell_input), str(shell_output), *wrapper],
+            pass_fds=[shell_input, shell_output],
+        )
+        os.close(shell_input)
+        os.close(shell_output)
+        self._commands = os.fdopen(commands, "w")
+        self._answers = os.fdopen(answers)
+        template = shlex.quote(f"{self._parent}/{name}-XXXXXX")
         try:
-            self.folder = self.ask(
-                _BEGIN.format(template=shlex.quote(f"{self._parent}/{name}-XXXXXX"), pidfile=PIDFILE)
-            )
+            self.folder = self.ask(_BEGIN.format(template=template, pidfile=PIDFILE))
         except DaemonFailed:
             self.close()
             raise DaemonFailed(
@@ -85,12 +89,7 @@ class Shell:
 
         :raises DaemonFailed: the directory is full.
         """
-        is_full = any(words in text for text in texts for words in _FULL)
-        with suppress(OSError):
-            disk = os.statvfs(self.folder)
-            free = (disk.f_bavail if os.geteuid() else disk.f_bfree) * disk.f_frsize
-            is_full = is_full or (disk.f_blocks > 0 and free < _RESERVE) or (disk.f_files > 0 and not disk.f_ffree)
-        if is_full:
+        if any(map(_reports_no_space, texts)) or _is_full(self.folder):
             remedy = "free some, or set the environment variable TMPDIR to another directory"
             raise DaemonFailed(
                 f"the temporary directory {self._parent} has too little space", remedy=remedy, object=self._parent
@@ -103,3 +102,19 @@ class Shell:
                 self._commands.close()
             self._answers.read()  # until the shell has ended
             self._answers.close()
+
+
+def _reports_no_space(text: str) -> bool:
+    return any(words in text for words in _FULL)
+
+
+def _is_full(directory: str) -> bool:
+    """Whether a file system lacks free blocks or inodes. Some have no limit for one of them, and report 0 in all."""
+    try:
+        disk = os.statvfs(directory)
+    except OSError:
+        return False
+    free_blocks = disk.f_bavail if os.geteuid() else disk.f_bfree
+    if disk.f_blocks > 0 and free_blocks * disk.f_frsize < _RESERVE:
+        return True
+    return disk.f_files > 0 and not disk.f_ffree

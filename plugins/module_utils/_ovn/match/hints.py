@@ -54,12 +54,15 @@ _MEANT = {
     "not": "!",
     "true": "1",
     "false": "0",
-    **{
-        f"{protocol}.{word}": f"{protocol}.{meant}"
-        for protocol in ("tcp", "udp", "sctp")
-        for word, meant in (("dport", "dst"), ("sport", "src"))
-    },
-    **{f"{protocol}.port": f"{protocol}.src or {protocol}.dst" for protocol in ("tcp", "udp", "sctp")},
+    "tcp.dport": "tcp.dst",
+    "tcp.sport": "tcp.src",
+    "tcp.port": "tcp.src or tcp.dst",
+    "udp.dport": "udp.dst",
+    "udp.sport": "udp.src",
+    "udp.port": "udp.src or udp.dst",
+    "sctp.dport": "sctp.dst",
+    "sctp.sport": "sctp.src",
+    "sctp.port": "sctp.src or sctp.dst",
 }
 _RELATIONS = {
     "in": "==, with several values in braces",
@@ -85,10 +88,12 @@ def _but(text: str, token: Token) -> str:
 
 
 def _suggestion(name: str) -> str:
-    meant = _MEANT.get(name.lower())
-    if meant is None:
-        meant = next(iter(difflib.get_close_matches(name.lower(), FIELDS, 1, 0.75)), None)
-    return f"; did you mean {meant}?" if meant else "; for all fields, see Logical_Flow in ovn-sb(5)"
+    if name.lower() in _MEANT:
+        return f"; did you mean {_MEANT[name.lower()]}?"
+    similar = difflib.get_close_matches(name.lower(), FIELDS, 1, 0.75)
+    if similar:
+        return f"; did you mean {similar[0]}?"
+    return "; for all fields, see Logical_Flow in ovn-sb(5)"
 
 
 def expected_field(text: str, token: Token) -> str:
@@ -120,26 +125,26 @@ def unknown_operator(word: str, name: str, bits: int) -> str:
         return f'"{word}" is not an operator; write {_MEANT[word.lower()]}'
     if word.lower() in _RELATIONS:
         return f'"{word}" is not an operator; write {_RELATIONS[word.lower()]}'
-    return (
-        f'expected && or ||, but found "{word}"'
-        if bits == 1
-        else f'expected an operator after {name}, such as ==, but found "{word}"'
-    )
+    if bits == 1:
+        return f'expected && or ||, but found "{word}"'
+    return f'expected an operator after {name}, such as ==, but found "{word}"'
 
 
 def expected_constant(text: str, token: Token, field: Optional[Field], before: Sequence[Token]) -> str:
     """Something else in place of a constant, or of a whole comparison."""
-    beginning = not before or before[-1].kind in ("&&", "||", "(", "!")
-    if beginning and token.kind in (END, ")", "&&", "||"):
-        return (
-            "the match is empty"
-            if not before and token.kind == END
-            else f"expected a comparison, such as ip4.src == 10.0.0.1, {_but(text, token)}"
-        )
-    if token.kind == "!" and before and before[-1].kind == "!":
+    if not before and token.kind == END:
+        return "the match is empty"
+    previous = before[-1].kind if before else None
+    if previous in (None, "&&", "||", "(", "!") and token.kind in (END, ")", "&&", "||"):
+        return f"expected a comparison, such as ip4.src == 10.0.0.1, {_but(text, token)}"
+    if (previous, token.kind) == ("!", "!"):
         return '"!!" has no effect, and OVN rejects it; remove both'
-    if before and token.kind == "=" and before[-1].kind == "==":
+    if (previous, token.kind) == ("==", "="):
         return '"===" is not an operator; write =='
+    return _not_a_constant(text, token, field)
+
+
+def _not_a_constant(text: str, token: Token, field: Optional[Field]) -> str:
     word = _word(text, token.start)
     if token.kind == ID and token.value in FIELDS:
         return (

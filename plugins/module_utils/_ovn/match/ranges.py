@@ -22,43 +22,55 @@ def compared(relation: str, given: Iterable[tuple[int, int]], whole: int) -> Ran
     if relation == "!=":
         return _others(ranges, whole)
     ((number, _same),) = ranges
-    below, above = ((0, number),), ((number, whole),)
+    below = ((0, number),)
+    above = ((number, whole),)
     return {"<=": below, ">=": above, "<": _others(above, whole), ">": _others(below, whole)}[relation]
 
 
 def common(one: Ranges, other: Ranges) -> Ranges:
     """Return the numbers that are in both sets."""
-    found = []
-    first, second = 0, 0
+    shared = []
+    first = 0
+    second = 0
     while first < len(one) and second < len(other):
-        lowest, highest = max(one[first][0], other[second][0]), min(one[first][1], other[second][1])
+        lowest = max(one[first][0], other[second][0])
+        highest = min(one[first][1], other[second][1])
         if lowest <= highest:
-            found.append((lowest, highest))
+            shared.append((lowest, highest))
         if one[first][1] < other[second][1]:
             first += 1
         else:
             second += 1
-    return tuple(found)
+    return tuple(shared)
 
 
 def fixed(ranges: Ranges, whole: int) -> int:
     """Return a mask of the bits that all numbers in the ranges have in common."""
-    first, mask = ranges[0][0], whole
+    first = ranges[0][0]
+    mask = whole
     for lowest, highest in ranges:
         mask &= ~(first ^ lowest) & (-1 << (lowest ^ highest).bit_length())
     return mask
 
 
 def _merged(given: Iterable[tuple[int, int]]) -> Ranges:
-    found: list[tuple[int, int]] = []
+    merged: list[tuple[int, int]] = []
     for lowest, highest in sorted(given):
-        if found and lowest <= found[-1][1] + 1:
-            found[-1] = found[-1][0], max(found[-1][1], highest)
+        if merged and lowest <= merged[-1][1] + 1:
+            merged[-1] = merged[-1][0], max(merged[-1][1], highest)
         else:
-            found.append((lowest, highest))
-    return tuple(found)
+            merged.append((lowest, highest))
+    return tuple(merged)
 
 
 def _others(ranges: Ranges, whole: int) -> Ranges:
-    edges = [-1, *(edge for pair in ranges for edge in pair), whole + 1]
-    return tuple([(low + 1, high - 1) for low, high in zip(edges[::2], edges[1::2]) if low + 1 < high])
+    """Return the numbers from 0 to `whole` that are not in the ranges."""
+    gaps = []
+    start = 0
+    for lowest, highest in ranges:
+        if start < lowest:
+            gaps.append((start, lowest - 1))
+        start = highest + 1
+    if start <= whole:
+        gaps.append((start, whole))
+    return tuple(gaps)

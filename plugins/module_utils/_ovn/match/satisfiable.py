@@ -180,10 +180,7 @@ def _among(cmp: Cmp, among: bool, contents: Contents) -> list[Way]:
     way: Way = {}
     if names and not (among and groups):
         way[cmp.field.name, NAMES] = names, among
-    known = [contents.groups[group] for group in groups if group in contents.groups]
-    for name in names:
-        if name in contents.ports:
-            known.append(frozenset([contents.ports[name]]))
+    known = _known_ports(names, groups, contents)
     all_known = len(known) == len(groups) + len(names)
     # If the port must be one of them, an unknown one can be any port. If it must be another, each known one counts.
     if known and (all_known or not among):
@@ -192,6 +189,15 @@ def _among(cmp: Cmp, among: bool, contents: Contents) -> list[Way]:
             return NOTHING
         way[cmp.field.name, PORTS] = ports, among
     return [way] if way else ANY
+
+
+def _known_ports(names: Iterable[str], groups: Iterable[str], contents: Contents) -> list[frozenset[str]]:
+    """Return the uuids of the ports for each known port group and port."""
+    known = [contents.groups[group] for group in groups if group in contents.groups]
+    for name in names:
+        if name in contents.ports:
+            known.append(frozenset([contents.ports[name]]))
+    return known
 
 
 def _numbers(constant: Constant, contents: Contents) -> Iterable[Optional[NumberToken]]:

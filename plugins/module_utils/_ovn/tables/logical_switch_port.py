@@ -75,29 +75,34 @@ def _set_vlan(desired: dict[str, Any], current: dict[str, Any]) -> None:
 def _check_health_checks(
     desired: dict[str, Any], current: dict[str, Any], checks: Optional[list[dict[str, Any]]]
 ) -> None:
-    if not checks and not current.get("health_checks"):
+    """Check the health checks of a task, or if it has none (`None`), that the existing ones still work."""
+    if checks is None:
+        _keep_health_checks(desired, current)
+    elif checks:
+        type_ = desired.get("type", current.get("type", ""))
+        if type_:
+            raise InvalidRow(f'only for ports of workloads, whose type is empty, not "{type_}"', option="health_checks")
+        known = _fixed_addresses(desired.get("addresses", current.get("addresses", [])))
+        for check in checks:
+            _check_health_check(check, known)
+
+
+def _keep_health_checks(desired: dict[str, Any], current: dict[str, Any]) -> None:
+    """Refuse to disable existing health checks by removing their address, or by setting a type."""
+    if not current.get("health_checks") or current.get("type"):
         return
-    type_ = desired.get("type", current.get("type", ""))
-    existing = []
-    if checks is None and not current.get("type"):
-        existing = [check for check in current.get("health_checks", []) if isinstance(check, dict)]
-    if not checks and not existing:
+    checked = {_canonical(check["address"]) for check in current["health_checks"] if isinstance(check, dict)}
+    if not checked:
         return
-    known = _fixed_addresses(desired.get("addresses", current.get("addresses", [])))
-    if checks is None:  # do not disable existing health checks by removing their address
-        probed = {_canonical(check["address"]) for check in existing} & _fixed_addresses(current.get("addresses", []))
-        lost = sorted(probed if type_ else probed - known)
-        if lost:
-            raise InvalidRow(
-                f"OVN would no longer check {', '.join(lost)}",
-                option="health_checks",
-                remedy="set the health checks to keep, or [] for none",
-            )
-        return
-    if type_:
-        raise InvalidRow(f'only for ports of workloads, whose type is empty, not "{type_}"', option="health_checks")
-    for check in checks:
-        _check_health_check(check, known)
+    lost = checked & _fixed_addresses(current.get("addresses", []))
+    if not desired.get("type"):
+        lost -= _fixed_addresses(desired.get("addresses", current.get("addresses", [])))
+    if lost:
+        raise InvalidRow(
+            f"OVN would no longer check {', '.join(sorted(lost))}",
+            option="health_checks",
+            remedy="set the health checks to keep, or [] for none",
+        )
 
 
 def _fixed_addresses(elements: Iterable[str]) -> set[str]:

@@ -15,23 +15,28 @@ from .keys import TEMPLATES
 _RANGES = {"dscp": range(64), "mark": range(1, 1 << 32)}  # newer schemas allow the range of mark for dscp too
 
 
+def _merged(column: str, desired: dict[str, Any], current: dict[str, Any] | None) -> dict[str, Any]:
+    """Return the content of a map after the task."""
+    given = desired.get(column)
+    if given == {}:
+        return {}
+    merged = {**(current or {}).get(column, {}), **(given or {})}
+    return {key: value for key, value in merged.items() if value is not None}
+
+
 def _check_qos(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
-    def merged(column: str) -> dict[str, Any]:
-        given = desired.get(column)
-        kept = {} if given == {} else (current or {}).get(column, {})
-        return {key: value for key, value in {**kept, **(given or {})}.items() if value is not None}
 
     for key, value in desired.get("action", {}).items():
         values = _RANGES[key]
         if value is not None and value not in values:
             raise InvalidRow(f"{key}: {value} must be between {values[0]} and {values[-1]}", option="action")
-    bandwidth = merged("bandwidth")
+    bandwidth = _merged("bandwidth", desired, current)
     if "burst" in bandwidth and "rate" not in bandwidth:
         raise InvalidRow(
             "burst: has no effect without rate", option="bandwidth", remedy="set both, or remove burst with null"
         )
     given = "action" in desired or "bandwidth" in desired
-    if (given or current is None) and not merged("action") and not bandwidth:
+    if (given or current is None) and not _merged("action", desired, current) and not bandwidth:
         raise InvalidRow(
             "action, bandwidth: a rule needs at least one of them", remedy="to remove the rule, use state: absent"
         )
