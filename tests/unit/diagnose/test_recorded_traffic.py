@@ -29,7 +29,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 ZONES = {"8": "web-1"}
-TCP = "tcp,orig=(src=10.1.0.11,dst=10.2.0.11,sport=47912,dport=5432),reply=(src=10.2.0.11,dst=10.1.0.11,sport=5432,dport=47912)"
+TCP = (
+    "tcp,orig=(src=10.1.0.11,dst=10.2.0.11,sport=47912,dport=5432),"
+    "reply=(src=10.2.0.11,dst=10.1.0.11,sport=5432,dport=47912)"
+)
 
 
 @pytest.mark.parametrize(
@@ -272,7 +275,9 @@ def _allowed(groups: dict[str, Any], one: dict[str, Any], own: str, other: str) 
     """Whether a rule for the port at one end allows a connection."""
     port, peer = one[own]["port"], one[other]
     for group in groups.values():
-        for rule in group["rules"] if port in group["ports"] else ():
+        if port not in group["ports"]:
+            continue
+        for rule in group["rules"]:
             peers = rule.get(other)
             known = peers is None or any(
                 peer == {"address": some}

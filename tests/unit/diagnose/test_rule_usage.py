@@ -15,8 +15,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.rule_usag
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.rule_usage import rules_used
 
 FLOWS = """NXST_FLOW reply (xid=0x4): flags=[more]
- cookie=0x99ee40bb, duration=32.565s, table=16, n_packets=3, n_bytes=300, idle_age=32, priority=180,conj_id=100,in_port=2 actions=resubmit(,17)
- cookie=0x99ee40bb, duration=40.5s, table=16, n_packets=2, n_bytes=200, idle_age=5, hard_age=9, priority=180,ip actions=resubmit(,17)
+ cookie=0x99ee40bb, duration=32.565s, table=16, n_packets=3, n_bytes=300, idle_age=32, \
+priority=180,conj_id=100,in_port=2 actions=resubmit(,17)
+ cookie=0x99ee40bb, duration=40.5s, table=16, n_packets=2, n_bytes=200, idle_age=5, hard_age=9, \
+priority=180,ip actions=resubmit(,17)
  cookie=0x1, duration=9s, table=16, n_packets=7, n_bytes=700, idle_timeout=4, idle_age=1, priority=1 actions=drop
  cookie=0x0, duration=9s, table=16, n_packets=9, n_bytes=900, idle_age=1, priority=1 actions=drop
 """

@@ -182,7 +182,7 @@ class SchemaColumn:
         if not self.type.n_min <= len(value) <= self.type.n_max:
             return False
         if self.is_map:
-            return all(_is_text(text) for item in value.items() for text in item)
+            return all(_is_text(key) and _is_text(text) for key, text in value.items())
         return all(_is_text(text) for text in value) and len(set(value)) == len(value)
 
     def _check(self, value: Any, wire: Any) -> None:
@@ -317,8 +317,13 @@ class Schema:
         return {(column.table, column.name) for column in self._keeping(table)}
 
     def _keeping(self, table: str) -> list[SchemaColumn]:
-        columns = [self.column(other, name) for other in self.tables() for name in self.columns(other)]
-        return [column for column in columns if column.is_strong and column.ref_table == table]
+        keeping = []
+        for other in self.tables():
+            for name in self.columns(other):
+                column = self.column(other, name)
+                if column.is_strong and column.ref_table == table:
+                    keeping.append(column)
+        return keeping
 
     def _table(self, name: str) -> Any:
         if name not in self._tables:

@@ -11,7 +11,7 @@ from .lexer import TEMPLATE
 from .parser import KnownSets, MatchError, Parser
 from .tree import Expression
 
-__all__ = ["Expression", "MatchError", "KnownSets", "check"]
+__all__ = ["Expression", "KnownSets", "MatchError", "check"]
 
 
 def check(text: str, names: Optional[KnownSets] = None, release: str = "") -> Optional[Expression]:

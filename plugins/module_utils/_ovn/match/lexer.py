@@ -153,17 +153,15 @@ def _unescaped(text: str) -> str:
 
 
 def _escape(match: re.Match[str]) -> str:
-    code, other = match.group(1), match.group(2)
+    code, other = match.group(1, 2)
     if code:
         if code == "0000":
             raise Malformed("strings cannot contain a null character")
         return chr(int(code, 16))
+    if other == "u":
+        raise Malformed("\\u must be followed by four hexadecimal digits")
     if other is not None:
-        raise Malformed(
-            "\\u must be followed by four hexadecimal digits"
-            if other == "u"
-            else f'"\\{other}" is not a valid escape; write \\\\ for a backslash'
-        )
+        raise Malformed(f'"\\{other}" is not a valid escape; write \\\\ for a backslash')
     character = match.group(0)[1]
     return _PLAIN_ESCAPES.get(character, character)
 

@@ -132,7 +132,9 @@ def _ways(node: Node, positive: bool, opposite: bool, contents: Contents) -> lis
 def _one(parts: list[list[Way]]) -> list[Way]:
     if len(parts) == 1:
         return parts[0]
-    alternatives = [way for part in parts for way in part]
+    alternatives = []
+    for part in parts:
+        alternatives += part
     return ANY if len(alternatives) > MANY else alternatives
 
 
@@ -159,7 +161,9 @@ def _compared(cmp: Cmp, straight: bool, opposite: bool, contents: Contents) -> l
         return ANY if truth is None else _expanded(field, truth)
     if not field.width:
         return _among(cmp, relation == "==", contents)
-    numbers = [number for constant in cmp.constants for number in _numbers(constant, contents)]
+    numbers: list[Optional[NumberToken]] = []
+    for constant in cmp.constants:
+        numbers += _numbers(constant, contents)
     if relation == "!=" and not any(numbers):
         return ANY  # comparing with an empty set is true for every packet
     if field.name in OMITTED:

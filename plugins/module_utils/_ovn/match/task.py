@@ -110,9 +110,9 @@ class Matches:
             )
             return
         label = f'{where}"{excerpt(text)}"'
-        found = [f"{label}: {warning}" for warning in warnings(expression, direction, in_router)]
-        self._warnings += found
-        if not found:
+        doubts = [f"{label}: {warning}" for warning in warnings(expression, direction, in_router)]
+        self._warnings += doubts
+        if not doubts:
             self._good.add(form)
         self._set_types.add(expression, label)
         for name in mentioned(expression):

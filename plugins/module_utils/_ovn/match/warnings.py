@@ -81,9 +81,7 @@ def needing_ports(expression: Expression) -> Iterator[str]:
 
 
 def only_exempt(text: str) -> bool:
-    """Return whether a match selects only IPv6 neighbor discovery and MLD, which OVN allows before it evaluates
-    ACLs.
-    """
+    """Return whether a match selects only IPv6 neighbor discovery and MLD, which OVN allows before all ACLs."""
     if not _EXEMPT_NAMES.search(text):
         return False
     try:

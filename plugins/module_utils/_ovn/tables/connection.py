@@ -18,9 +18,7 @@ _TARGET = re.compile(
 
 
 def target(text: str) -> str:
-    """Return a connection method of ovsdb-server, for example `ptcp:6641`, `pssl:6641:[::]`, `ssl:192.0.2.1:6640` or
-    `punix:/PATH`.
-    """
+    """Return a connection method of ovsdb-server, such as `ptcp:6641`, `ssl:192.0.2.1:6640` or `punix:/PATH`."""
     match = _TARGET.fullmatch(text)
     if not match:
         raise ValueError(

@@ -1,9 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The keys of `options` of the whole network, load balancers, health checks, ACLs, DNS and address sets, as ovn-nb(5)
-describes them.
-"""
+"""The keys of `options` of NB_Global, load balancers, health checks, ACLs, DNS and address sets; see ovn-nb(5)."""
 
 from __future__ import annotations
 

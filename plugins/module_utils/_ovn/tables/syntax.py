@@ -198,7 +198,8 @@ def _set_address(text: str) -> str:
         return mac(text)
     address, _slash, mask = text.partition("/")
     if "." in mask or ":" in mask:
-        bits, value = _address(mask), _address(address)
+        bits = _address(mask)
+        value = _address(address)
         if bits.version == value.version and not bits.is_netmask():  # OVN compares the bits of such a mask
             return f"{value & bits}/{bits}"
     return prefix(text)

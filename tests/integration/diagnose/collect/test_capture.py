@@ -31,11 +31,14 @@ NETWORK = """
 ls-add public -- lsp-add public public-net -- lsp-set-type public-net localnet -- lsp-set-addresses public-net unknown
 lsp-set-options public-net network_name=public -- set Logical_Switch_Port public-net tag_request=7
 lrp-add edge edge-public 02:00:00:00:03:01 192.0.2.10/24 -- lrp-set-gateway-chassis edge-public h1
-lsp-add public public-edge -- lsp-set-type public-edge router -- lsp-set-addresses public-edge router -- lsp-set-options public-edge router-port=edge-public
+lsp-add public public-edge -- lsp-set-type public-edge router -- lsp-set-addresses public-edge router
+lsp-set-options public-edge router-port=edge-public
 lr-nat-add edge snat 192.0.2.10 10.1.0.0/24 -- lr-nat-add edge dnat_and_snat 192.0.2.20 10.1.0.12
 ls-add flat -- lsp-add flat flat-net -- lsp-set-type flat-net localnet -- lsp-set-options flat-net network_name=public
-lr-add pinned -- set Logical_Router pinned options:chassis=h1 -- lrp-add pinned pinned-flat 02:00:00:00:03:02 203.0.113.10/24
-lsp-add flat flat-up -- lsp-set-type flat-up router -- lsp-set-addresses flat-up router -- lsp-set-options flat-up router-port=pinned-flat
+lr-add pinned -- set Logical_Router pinned options:chassis=h1
+lrp-add pinned pinned-flat 02:00:00:00:03:02 203.0.113.10/24
+lsp-add flat flat-up -- lsp-set-type flat-up router -- lsp-set-addresses flat-up router
+lsp-set-options flat-up router-port=pinned-flat
 lr-add inner -- lrp-add inner inner-1 02:00:00:00:04:01 10.4.0.1/24
 lsp-add web nested web-3 42 -- set Logical_Switch_Port web-1 external_ids:"neutron:port_name"=shop
 """
@@ -48,7 +51,8 @@ ip tuntap add tap3 mode tap; ip link set tap3 up
 ovs-vsctl add-port br-int veth1 -- set Interface veth1 external_ids:iface-id=web-1
 ovs-vsctl add-port br-int own2 -- set Interface own2 type=internal external_ids:iface-id=web-2 'mac="{mac_of(2)}"'
 ovs-vsctl add-port br-int tap3 -- set Interface tap3 external_ids:iface-id=web-3
-ovs-vsctl add-br br-ex -- set Bridge br-ex datapath_type=netdev -- add-port br-ex ext0 -- set Open_vSwitch . external_ids:ovn-bridge-mappings=public:br-ex
+ovs-vsctl add-br br-ex -- set Bridge br-ex datapath_type=netdev -- add-port br-ex ext0
+ovs-vsctl set Open_vSwitch . external_ids:ovn-bridge-mappings=public:br-ex
 ip link set own2 netns web-2
 ip -n web-1 address add 10.1.0.11/24 dev eth0; ip -n web-1 link set eth0 up; ip -n web-1 route add default via 10.1.0.1
 ip -n web-2 address add 10.1.0.12/24 dev own2; ip -n web-2 link set own2 up
@@ -76,10 +80,11 @@ OUTSIDE = """
 import socket, time
 wire = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)
 wire.bind(("ext1", 0))
+packet = "0800 4500001c 00000000 4011 0000 c00002fd c00002fc 0035 0035 0008 0000"
 for _ in range(30000):
     for to in ("020000000301", "020000000302", "060000000301", "ffffffffffff"):
         for tag in ("", "81000007", "81000008"):
-            wire.send(bytes.fromhex(to + "020000000999" + tag + "0800 4500001c 00000000 4011 0000 c00002fd c00002fc 0035 0035 0008 0000"))
+            wire.send(bytes.fromhex(to + "020000000999" + tag + packet))
     time.sleep(0.02)
 """
 

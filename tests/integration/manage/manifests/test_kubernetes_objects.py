@@ -193,7 +193,8 @@ def test_workload_reaches_itself_through_its_service(fabric: Fabric) -> None:
 
 def test_egress_firewall(fabric: Fabric) -> None:
     """Its first matching rule decides about addresses outside, and policies must allow the connection too."""
-    rules = """[{type: Allow, to: {cidrSelector: 198.51.100.0/24}, ports: [{protocol: TCP, port: 443}, {protocol: TCP, port: 22}]},
+    rules = """[{type: Allow, to: {cidrSelector: 198.51.100.0/24},
+        ports: [{protocol: TCP, port: 443}, {protocol: TCP, port: 22}]},
         {type: Allow, to: {dnsName: example.org}}, {type: Deny, to: {cidrSelector: 0.0.0.0/0}}]"""
     firewall = {"kind": "EgressFirewall", "metadata": {"name": "default"}, "spec": {"egress": yaml.safe_load(rules)}}
     ports = [{"port": port} for port in (443, 80, 5432)]

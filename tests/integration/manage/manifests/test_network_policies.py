@@ -127,8 +127,9 @@ CASES: dict[str, tuple[list[dict[str, Any]], Allowed, list[int]]] = {
     "expressions": (
         [
             policy(
-                """{podSelector: {matchExpressions: [{key: tier, operator: In, values: [front]}]}, ingress: [{from: [{namespaceSelector:
-                {matchExpressions: [{key: guest, operator: DoesNotExist}, {key: ns, operator: NotIn, values: [x]}]}}]}]}"""
+                """{podSelector: {matchExpressions: [{key: tier, operator: In, values: [front]}]},
+                ingress: [{from: [{namespaceSelector: {matchExpressions:
+                [{key: guest, operator: DoesNotExist}, {key: ns, operator: NotIn, values: [x]}]}}]}]}"""
             )
         ],
         lambda a, b, port: b not in ("x/a", "x/b") or a[0] == "y",
@@ -249,7 +250,8 @@ CASES: dict[str, tuple[list[dict[str, Any]], Allowed, list[int]]] = {
     "the first rule decides": (
         [
             admin(
-                """{ingress: [{action: Allow, from: [{namespaces: {matchLabels: {ns: y}}}], ports: [{portNumber: {port: 80}}]},
+                """{ingress: [{action: Allow, from: [{namespaces: {matchLabels: {ns: y}}}],
+                ports: [{portNumber: {port: 80}}]},
                 {action: Deny, from: [{namespaces: {}}], ports: [{portRange: {start: 80, end: 81}}]}]}"""
             )
         ],

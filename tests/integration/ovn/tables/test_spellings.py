@@ -327,7 +327,9 @@ def test_equal_spellings_have_the_same_flows(site: Site) -> None:
         _write(site, changes, 2)
         same = _compiled(site) == expected
         _write(site, changes, 3)
-        for change in [] if same else changes:  # find those that are different
+        if same:
+            continue
+        for change in changes:  # find those that are different
             _write(site, [change], 2)
             if _compiled(site) != expected:
                 wrong.append(f"{name}: {change[0]} {change[2]}")

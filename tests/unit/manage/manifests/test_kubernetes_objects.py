@@ -152,7 +152,10 @@ def test_endpoint_slices() -> None:
           - metadata: {name: web-1, namespace: shop, labels: {kubernetes.io/service-name: web}}
             addressType: IPv4
             ports: [{name: http, port: 8080, protocol: TCP}, {name: other, port: 9}]
-            endpoints: [{addresses: [10.1.0.11], conditions: {ready: true}}, {addresses: [10.7.0.1]}, {addresses: [10.7.0.2], conditions: {ready: false}}]
+            endpoints:
+              - {addresses: [10.1.0.11], conditions: {ready: true}}
+              - {addresses: [10.7.0.1]}
+              - {addresses: [10.7.0.2], conditions: {ready: false}}
           - metadata: {name: web-2, namespace: shop, labels: {kubernetes.io/service-name: web}}
             addressType: IPv6
             ports: [{name: http, port: 8081}]
@@ -314,7 +317,8 @@ def test_tiers() -> None:
 
     Without the other kinds, a NetworkPolicy needs none.
     """
-    rules = """{ingress: [{action: Deny, from: [{namespaces: {}}], ports: [{portNumber: {port: 23}}, {namedPort: http}, {portRange: {start: 1, end: 9}}]}],
+    rules = """{ingress: [{action: Deny, from: [{namespaces: {}}],
+        ports: [{portNumber: {port: 23}}, {namedPort: http}, {portRange: {start: 1, end: 9}}]}],
         egress: [{action: Allow, to: [{networks: ['10.0.0.0/8', '::/0']}, {pods: {podSelector: {}}}]}]}"""
     policy = {"kind": "NetworkPolicy", "metadata": {"name": "all", "namespace": "shop"}, "spec": {"podSelector": {}}}
     given = [admin(f"{{priority: 5, {rules[1:]}"), admin(rules, "BaselineAdminNetworkPolicy"), policy]
@@ -358,8 +362,9 @@ def test_output_of_kubectl() -> None:
         "managedFields": [{"manager": "kubectl"}],
         "annotations": {"a": "b"},
     }
-    defaults = """{clusterIP: 10.96.0.1, clusterIPs: [10.96.0.1], internalTrafficPolicy: Cluster, externalTrafficPolicy: Local, ipFamilies: [IPv4],
-        ipFamilyPolicy: SingleStack, allocateLoadBalancerNodePorts: true, healthCheckNodePort: 31000, sessionAffinity: None, type: LoadBalancer,
+    defaults = """{clusterIP: 10.96.0.1, clusterIPs: [10.96.0.1], internalTrafficPolicy: Cluster,
+        externalTrafficPolicy: Local, ipFamilies: [IPv4], ipFamilyPolicy: SingleStack,
+        allocateLoadBalancerNodePorts: true, healthCheckNodePort: 31000, sessionAffinity: None, type: LoadBalancer,
         ports: [{name: http, port: 80, protocol: TCP, targetPort: http, nodePort: 30080, appProtocol: http}]}"""
     printed = {"apiVersion": "v1", **service(defaults, status={"loadBalancer": {}}), "metadata": metadata}
     plain = service("{clusterIP: 10.96.0.1, ports: [{port: 80, targetPort: http}]}")
