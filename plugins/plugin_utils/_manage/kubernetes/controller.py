@@ -54,7 +54,7 @@ class Activity(Enum):
     FAILING = "failing"
 
 
-class ControllerState(NamedTuple):
+class ClusterControllerState(NamedTuple):
     """The activity of a controller, with details for people."""
 
     activity: Activity
@@ -65,7 +65,7 @@ class ControllerState(NamedTuple):
             return self.activity.value
         return f"{self.activity.value}: {self.details}"
 
-    def is_news(self, before: Optional[ControllerState]) -> bool:
+    def is_news(self, before: Optional[ClusterControllerState]) -> bool:
         """Whether the journal gets a line: for each new activity, and for each new error."""
         if before is None or self.activity is not before.activity:
             return True
@@ -96,7 +96,7 @@ class Controller:
         self._refused: Refusals = []
         self._told: dict[tuple[str, str], float] = {}
 
-    def step(self) -> ControllerState:
+    def step(self) -> ClusterControllerState:
         """Apply what has changed, and return the state of the controller."""
         self._northbound.deadline = time.monotonic() + 5
         leases = self._leases
@@ -105,7 +105,7 @@ class Controller:
         is_starting = any(store.problem is None for store in self.stores.values())
         if is_starting or not self._northbound.is_active():
             self.changed.clear()
-            return ControllerState(Activity.STARTING if is_starting else Activity.STANDBY)
+            return ClusterControllerState(Activity.STARTING if is_starting else Activity.STANDBY)
 
         self._leases = leases = self._work(leases)
         self._tell()
@@ -113,7 +113,7 @@ class Controller:
         details = f"{len(leases.used)} pods, {len(refused)} refused objects"
         if self._site.missing:
             details += f"; missing in the Northbound: {', '.join(self._site.missing)}"
-        return ControllerState(Activity.ACTIVE, details)
+        return ClusterControllerState(Activity.ACTIVE, details)
 
     def _check_stores(self) -> None:
         """Give up the lock if objects may be out of date: a controller on another host may reach the API server."""
@@ -224,7 +224,7 @@ class Controller:
             try:
                 state = self.step()
             except (OvsdbError, Unusable) as error:
-                state = ControllerState(Activity.FAILING, str(error))
+                state = ClusterControllerState(Activity.FAILING, str(error))
                 is_lost = isinstance(error, ConnectFailed)
             if not is_lost:
                 reached = time.monotonic()
@@ -235,7 +235,7 @@ class Controller:
             before = state
         return 1
 
-    def _pause(self, state: ControllerState, before: Optional[ControllerState]) -> None:
+    def _pause(self, state: ClusterControllerState, before: Optional[ClusterControllerState]) -> None:
         """Wait for the next step. No event tells when an error has ended."""
         if state.activity is not Activity.FAILING:
             self.changed.wait(TICK)
@@ -260,7 +260,7 @@ def say(text: str) -> None:
     print(printable(text)[:2000], flush=True)
 
 
-def notify(state: ControllerState) -> None:
+def notify(state: ClusterControllerState) -> None:
     """Tell systemd that the controller is alive, and its state for `systemctl status`."""
     path = os.environ.get("NOTIFY_SOCKET")
     if not path:
@@ -285,7 +285,7 @@ def main(directory: str) -> int:
             LockedNorthbound(given["remotes"], tls, given.get("local", "")),
         )
     except (OvsdbError, Unusable) as error:
-        notify(ControllerState(Activity.FAILING, str(error)))
+        notify(ClusterControllerState(Activity.FAILING, str(error)))
         print(error, file=sys.stderr)
         return 1
     return controller.run()
