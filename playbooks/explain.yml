@@ -80,7 +80,7 @@
          and __ovn_explain_controller.findings | map(attribute='code') | intersect(['vswitchd_off', 'ovsdb_off']) | length == 0 }}
   module_defaults:
     northbound.ovn.controller_info: "{{ __ovn_names_identity | combine(__ovn_part.needs) }}"
-    northbound.ovn.packet_test: "{{ __ovn_part.test | combine({'number': __ovn_number}) }}"
+    northbound.ovn.packet_test: "{{ __ovn_part.test | combine({'number': __ovn_checked.number}) }}"
   tasks:
     - name: Check the chassis
       northbound.ovn.controller_info:

@@ -20,7 +20,7 @@ __ovn_central: "{{ groups['ovn_central'] | default([]) | map('extract', hostvars
 __ovn_ways: >-
   {{ __ovn_central | map(attribute='__ovn_explain_first', default={}) | list + __ovn_central | map(attribute='__ovn_explain_other', default={}) | list }}
 __ovn_way: "{{ __ovn_ways | selectattr('question', 'defined') | first | default({}) }}"
-__ovn_number: "{{ __ovn_central | selectattr('__ovn_explain_checked', 'defined') | map(attribute='__ovn_explain_checked.number') | first }}"
+__ovn_checked: "{{ __ovn_central | selectattr('__ovn_explain_checked', 'defined') | map(attribute='__ovn_explain_checked') | first }}"
 
-__ovn_part: "{{ __ovn_way | northbound.ovn.packet_on_path(inventory_hostname, hostvars) }}"
+__ovn_part: "{{ __ovn_way | northbound.ovn.packet_on_path(inventory_hostname, hostvars, __ovn_checked.sender) }}"
 __ovn_explanation: "{{ __ovn_way | northbound.ovn.explanation(groups['ovn_chassis'] | default([]), hostvars, __ovn_without_packets) }}"

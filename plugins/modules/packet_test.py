@@ -203,6 +203,7 @@ places:
           here.
         - C(untracked) is the connection tracking zone that lacks the connection of an answer, if the flows drop it for
           this reason.
+        - C(underlay_drops) is V(true) if C(remark) names a flow of the underlay that drops the encapsulated packet.
       type: dict
       sample:
         request:
@@ -301,11 +302,13 @@ LIMITS = {"count": MOST, "seconds": 600, "watch": 600}
 
 def work(module: AnsibleModule) -> dict[str, Any]:
     """Do the step of the test."""
-    params, step = module.params, module.params["step"]
+    params = module.params
+    step = params["step"]
     for name, most in LIMITS.items():
         if not 0 <= params[name] <= most:
-            raise InvalidValue(f"{name}: must be between 0 and {most}, not {params[name]}")
-    probe = of_options(secrets.randbits(31) if params["number"] is None else params["number"], params["packet"])
+            raise InvalidValue(f"must be between 0 and {most}, not {params[name]}", option=name)
+    number = secrets.randbits(31) if params["number"] is None else params["number"]
+    probe = of_options(number, params["packet"])
     with open_vswitch(params) as client:
         test = ChassisTest(module.run_command, params, probe, everything(client))
     result = {"changed": False, "number": probe.number}
@@ -317,10 +320,12 @@ def work(module: AnsibleModule) -> dict[str, Any]:
         test.pause()
         return result
     with Bridges() as bridges:
-        if step == "all" and (module.check_mode or not test.send(bridges)):
-            test.observe()
+        if step == "all":
+            has_sent = not module.check_mode and test.send(bridges)
+            if not has_sent:
+                test.observe()
         if not module.check_mode:
-            test.ask(bridges)
+            test.query_receivers(bridges)
     return {**result, **test.report()}
 
 

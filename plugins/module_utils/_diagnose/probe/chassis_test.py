@@ -1,30 +1,27 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The part of one chassis in a test: listen, send if the sender is here, ask the hosts, and report."""
+"""The part of one chassis in a test: listen, send if the sender is here, query the hosts, and report."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, suppress
 from typing import Any, Optional
 
 from ..._base.program.run import Run
 from ..._deploy.ovs.conntrack import fill
-from . import packet_sockets, socket_holder, switch
-from .neighbor_queries import QueriedHost, Questions, host_of
-from .places import PHYSICAL, TUNNEL, WORKLOAD, ListenPoint, Row, listen, open_places
-from .probe import ATTEMPT, SMALL, Probe
+from . import flow_trace, packet_sockets, socket_holder, switch
+from .neighbor_queries import NeighborQueries, QueriedHost, hosts_by_interface
+from .places import ListenPoint, listen, numbers_of, open_places
+from .probe import Probe
+from .records import ANY_SMALL, OWN_ANSWERED, PacketKind, PacketRole, PlaceKind, SeenPacket, WorkloadSettings
 from .send import PacketInjector
 from .workload import WorkloadConnections, workload_of
 
+Row = Mapping[str, Any]
 _REPEAT = 1.5  # seconds after which a server has repeated its answer, if the handshake does not end
-
-
-def _has_answered_attempt(place: ListenPoint) -> bool:
-    requests, answers = (place.passed((ATTEMPT,), (kind,), kind == "request") for kind in ("request", "answered"))
-    return bool({one["number"] for one in requests} & {one["number"] for one in answers})
 
 
 class ChassisTest:
@@ -33,48 +30,52 @@ class ChassisTest:
     :param interfaces: all of Open vSwitch.
     """
 
-    def __init__(self, run: Run, params: Mapping[str, Any], probe: Probe, interfaces: Sequence[Row]) -> None:
-        self._run, self._params, self._probe, self._interfaces = run, params, probe, interfaces
-        self._hosts = {
-            given.get("parent") or name: host_of(given)
-            for name, given in params["hosts"].items()
-            if given.get("address") and given.get("mac")
-        }
-        self._result: Row = {
-            "answered": None,
-            "size": 0,
-            "watched": params["watch"],
-            "own": [],
-            "workloads": {},
-            "began": time.time(),
-        }
+    def __init__(self, run: Run, params: Row, probe: Probe, interfaces: Sequence[Row]) -> None:
+        self._run = run
+        self._params = params
+        self._probe = probe
+        self._interfaces = interfaces
+        self._hosts = hosts_by_interface(params["hosts"])
         self._places: list[ListenPoint] = []
-        self._limited = 0
+        self._limited_before = 0
+        # These become the results with the same names.
+        self._began = time.time()
+        self._answered: Optional[bool] = None
+        self._size = 0
+        self._own: list[str] = []
+        self._workloads: dict[str, WorkloadSettings] = {}
 
     def begin(self) -> None:
         """Begin to listen."""
-        params = self._params
-        self._places = open_places(
-            self._run, self._interfaces, {params["from"], *params["ports"]}, params["networks"], self._probe
-        )
-        self._limited = switch.limited(self._run, self._interfaces)
+        ports = {self._params["from"], *self._params["ports"]}
+        self._places = open_places(self._run, self._interfaces, ports, self._params["networks"], self._probe)
+        self._limited_before = switch.limited(self._run, self._interfaces)
 
     def pause(self) -> None:
         """Let the sockets listen until a later task calls `resume`."""
-        places = [[place.kind, place.interface, bool(place.ear), sorted(place.wanted)] for place in self._places]
-        socket_holder.keep(
-            self._probe.number,
-            [place.ear for place in self._places if place.ear],
-            [places, self._limited, self._result["began"]],
-        )
+        places = [
+            {
+                "kind": place.kind.value,
+                "interface": place.interface,
+                "has_capture": bool(place.capture),
+                "wanted": sorted(place.wanted),
+            }
+            for place in self._places
+        ]
+        captures = [place.capture for place in self._places if place.capture]
+        state = {"places": places, "limited": self._limited_before, "began": self._began}
+        socket_holder.keep(self._probe.number, captures, state)
 
     def resume(self) -> None:
         """Read what has passed since `pause`."""
-        ears, (places, self._limited, self._result["began"]) = socket_holder.take(self._probe.number)
-        self._places = [
-            ListenPoint(kind, interface, ears.pop(0) if listens else None, set(wanted))
-            for kind, interface, listens, wanted in places
-        ]
+        captures, state = socket_holder.take(self._probe.number)
+        self._limited_before = state["limited"]
+        self._began = state["began"]
+        for place in state["places"]:
+            capture = captures.pop(0) if place["has_capture"] else None
+            self._places.append(
+                ListenPoint(PlaceKind(place["kind"]), place["interface"], capture, set(place["wanted"]))
+            )
         listen(self._places, self._probe, 0)
 
     def observe(self) -> None:
@@ -83,144 +84,183 @@ class ChassisTest:
 
     def send(self, bridges: switch.Bridges) -> bool:
         """Send the packets, and return whether this chassis can."""
-        params, probe, questions = self._params, self._probe, self._questions(bridges)
-        own = [
-            place for place in self._places if place.ear and (place.port == params["from"] or self._is_entrance(place))
-        ]
-        entry = self._entry(own)
+        at_sender = [place for place in self._places if place.capture and self._is_at_sender(place)]
+        entry = self._entry(at_sender)
         if not entry:
             return False
-        with ExitStack() as stack:
-            connections = self._connect(stack, own[0])
-            sender = PacketInjector(bridges, probe, self._places, own, entry)
-            size = sender.send(
-                params["count"], params["seconds"], own[0].mtu, lambda: not connections or connections.is_done()
-            )
-            self._result.update(size=size, own=sorted(connections.results().values()) if connections else [])
-        if own[0].kind == WORKLOAD:
-            own[0].wanted.add(probe.source)
-        questions.addresses(own, probe.vlan)
-        if "answered" not in self._result["own"]:
-            self._call_back(questions, own)
-        replies = {
-            one["role"] for place in own for one in place.passed((*SMALL, "large"), ("answered", "too_big"), False)
-        }
-        self._result["answered"] = "large" in replies
-        if params["watch"] and listen(
-            self._places, probe, params["watch"], lambda: any(map(_has_answered_attempt, own))
-        ):
-            listen(self._places, probe, _REPEAT, lambda: False)
+        self._inject(PacketInjector(bridges, self._probe, self._places, at_sender, entry), at_sender[0])
+        self._query_sender(self._queries(bridges), at_sender)
+        self._answered = any(
+            place.leaving([PacketRole.LARGE], PacketKind.ANSWERED, PacketKind.TOO_BIG) for place in at_sender
+        )
+        if self._params["watch"]:
+            self._watch(at_sender)
         return True
 
-    def _is_entrance(self, place: ListenPoint) -> bool:
-        return place.kind == PHYSICAL and place.interface["bridge"] == self._params["entrance"]
+    def _is_at_sender(self, place: ListenPoint) -> bool:
+        if place.port == self._params["from"]:
+            return True
+        return place.kind is PlaceKind.PHYSICAL and place.interface["bridge"] == self._params["entrance"]
 
-    def _entry(self, own: Sequence[ListenPoint]) -> Optional[Mapping[str, Any]]:
+    def _entry(self, at_sender: Sequence[ListenPoint]) -> Optional[Row]:
         """Return the interface from which the packets seem to come.
 
-        If the bridge has several, as a bond does, they begin behind it.
+        If the bridge of a physical network has several, as a bond does, they begin behind it.
         """
-        devices = [place for place in own if place.kind == WORKLOAD or place.interface["type"] != "internal"] or own
-        if len(devices) < 2 or own[0].kind == WORKLOAD:
-            return devices[0].interface if devices else None
-        patches = (one for one in self._interfaces if one["port"].get("ovn-localnet-port") == self._params["from"])
-        return next((one for one in patches if one["bridge"] != self._params["entrance"]), None)
+        if not at_sender:
+            return None
+        if at_sender[0].kind is PlaceKind.WORKLOAD:
+            return at_sender[0].interface
+        external = [place for place in at_sender if place.interface["type"] != "internal"]
+        devices = external or at_sender
+        if len(devices) == 1:
+            return devices[0].interface
+        for interface in self._interfaces:
+            is_patch = interface["port"].get("ovn-localnet-port") == self._params["from"]
+            if is_patch and interface["bridge"] != self._params["entrance"]:
+                return interface
+        return None
+
+    def _inject(self, injector: PacketInjector, sender: ListenPoint) -> None:
+        """Send the test packets, while the sender opens connections itself if it can."""
+        with ExitStack() as stack:
+            connections = self._connect(stack, sender)
+            is_done = connections.is_done if connections else lambda: True
+            self._size = injector.send(self._params["count"], self._params["seconds"], sender.mtu, is_done)
+            if connections:
+                self._own = sorted(connections.results().values())
 
     def _connect(self, stack: ExitStack, place: ListenPoint) -> Optional[WorkloadConnections]:
         """Let the sender open connections, if it is a namespace that sends them through its port."""
         probe = self._probe
-        workload = (
-            workload_of(self._run, place.interface)
-            if self._params["look_inside"] and place.kind == WORKLOAD and probe.vlan is None
-            else None
-        )
+        if not self._params["look_inside"] or place.kind is not PlaceKind.WORKLOAD or probe.vlan is not None:
+            return None
+        workload = workload_of(self._run, place.interface)
+        if not workload:
+            return None
         with suppress(OSError):  # the workload has just ended
-            if workload:
-                found = self._result["workloads"][place.port] = workload.describe(
-                    self._run, probe, probe.destination, 0
-                )
-                route = found["route"]
-                can_bind = self._params["bind"] and any(
-                    address.partition("/")[0] == probe.source for address in found["addresses"]
-                )
-                source = probe.source if can_bind else route["source"]
-                if route["device"] == found["device"] and source and probe.protocol != "sctp":
-                    return stack.enter_context(WorkloadConnections(workload, probe, source))
+            settings = workload.describe(self._run, probe, probe.destination, 0)
+            self._workloads[place.port] = settings
+            can_bind = self._params["bind"] and settings.has_address(probe.source)
+            source = probe.source if can_bind else settings.route.source
+            if settings.route.device == settings.device and source and probe.protocol != "sctp":
+                return stack.enter_context(WorkloadConnections(workload, probe, source))
         return None
 
-    def _call_back(self, questions: Questions, own: Sequence[ListenPoint]) -> None:
-        """Ping the sender with the address of the receiver."""
-        probe, asked = self._probe, []
-        for place in own:
-            host = self._hosts.get(place.port)
-            macs = [place.mac_of(address) for address in sorted(place.wanted - {probe.destination})]
-            if not host and self._params["call_back"] and macs and macs[0]:
-                host = QueriedHost(probe.source, macs[0], vlan=probe.vlan)
+    def _query_sender(self, queries: NeighborQueries, at_sender: Sequence[ListenPoint]) -> None:
+        """Resolve the address of the sender. Unless it has connected itself, ping it as the receiver."""
+        probe = self._probe
+        if at_sender[0].kind is PlaceKind.WORKLOAD:
+            at_sender[0].wanted.add(probe.source)
+        queries.resolve(at_sender, probe.vlan)
+        if OWN_ANSWERED in self._own:
+            return
+        pinged = []
+        for place in at_sender:
+            host = self._hosts.get(place.port) or self._sender_outside(place)
             if host:
-                questions.ping(place, host, probe.destination, probe.destination_mac)
-                asked.append(place)
-        questions.wait_for_replies(asked)
+                queries.ping(place, host, probe.destination, probe.destination_mac)
+                pinged.append(place)
+        queries.wait_for_replies(pinged)
 
-    def ask(self, bridges: switch.Bridges) -> None:
-        """Ask the hosts that have received packets but not accepted them all."""
-        questions, silent = self._questions(bridges), []
-        for place in self._places:
-            requests = place.passed(SMALL, ("request",), False)
-            accepted = {one["number"] for one in place.passed(SMALL, ("answered",), True)}
-            if place.kind in (WORKLOAD, PHYSICAL) and any(one["number"] not in accepted for one in requests):
-                silent.append((place, requests[0]))
-        for place, request in silent:
+    def _sender_outside(self, place: ListenPoint) -> Optional[QueriedHost]:
+        """Return a sender outside OVN, with the MAC address of the next hop to it, if it is to be called back."""
+        next_hops = place.wanted - {self._probe.destination}
+        if not self._params["call_back"] or not next_hops:
+            return None
+        mac = place.mac_of(min(next_hops))
+        return QueriedHost(self._probe.source, mac, vlan=self._probe.vlan) if mac else None
+
+    def _watch(self, at_sender: Sequence[ListenPoint]) -> None:
+        """Wait until an attempt of the sender itself has an answer, and then whether the server repeats it."""
+
+        def has_answer() -> bool:
+            return any(_has_answered_attempt(place) for place in at_sender)
+
+        if listen(self._places, self._probe, self._params["watch"], has_answer):
+            listen(self._places, self._probe, _REPEAT)
+
+    def query_receivers(self, bridges: switch.Bridges) -> None:
+        """Query the hosts that have received packets but not accepted them all."""
+        queries = self._queries(bridges)
+        silent = [place for place in self._places if _has_unaccepted_request(place)]
+        for place in silent:
+            request = place.leaving(ANY_SMALL, PacketKind.REQUEST)[0]
             host = self._hosts.get(place.port)
-            place.wanted |= {host.address if host else request["destination"]} if place.kind == WORKLOAD else set()
-            questions.addresses([place], request["vlan"])
-            self._look_at_receiver(questions, place, request)
+            if place.kind is PlaceKind.WORKLOAD:
+                place.wanted.add(host.address if host else request.destination)
+            queries.resolve([place], request.vlan)
+            if host:
+                self._look_into_receiver(place, request)
+            if host and not place.entering(ANY_SMALL, PacketKind.ANSWERED, PacketKind.REFUSED):
+                queries.ping(place, host, request.source, request.source_mac)
+                queries.wait_for_replies([place])
         # Packets do not leave before OVN has the MAC address of the next hop.
-        questions.addresses([place for place in self._places if place.kind == PHYSICAL and not place.packets])
+        queries.resolve([place for place in self._places if place.kind is PlaceKind.PHYSICAL and not place.packets])
 
-    def _look_at_receiver(self, questions: Questions, place: ListenPoint, request: Row) -> None:
-        host = self._hosts.get(place.port)
-        workload = (
-            workload_of(self._run, place.interface)
-            if self._params["look_inside"] and host and request["vlan"] is None
-            else None
-        )
-        with suppress(OSError):  # the workload has just ended
-            if workload:
-                found = workload.describe(self._run, self._probe, request["source"], (request["ports"] or (0, 0))[1])
-                self._result["workloads"].setdefault(place.port, found)
-        if host and not place.passed(SMALL, ("answered", "refused"), True):
-            questions.ping(place, host, request["source"], request["source_mac"])
-            questions.wait_for_replies([place])
+    def _look_into_receiver(self, place: ListenPoint, request: SeenPacket) -> None:
+        if not self._params["look_inside"] or request.vlan is not None:
+            return
+        workload = workload_of(self._run, place.interface)
+        if workload:
+            with suppress(OSError):  # the workload has just ended
+                settings = workload.describe(self._run, self._probe, request.source, request.destination_port)
+                self._workloads.setdefault(place.port, settings)
 
-    def _questions(self, bridges: switch.Bridges) -> Questions:
-        return Questions(bridges, self._probe, self._places, self._params["vlans"])
+    def _queries(self, bridges: switch.Bridges) -> NeighborQueries:
+        return NeighborQueries(bridges, self._probe, self._places, self._params["vlans"])
 
-    def report(self) -> Row:
+    def report(self) -> dict[str, Any]:
         """Return the result of the module."""
         listen(self._places, self._probe, 0)
         for place in self._places:
-            place.is_complete = not place.ear or not packet_sockets.overflowed(place.ear)
-        shown = [{**place.to_result(), "traces": dict(self._traces(place))} for place in self._places]
+            place.is_complete = not place.capture or not packet_sockets.overflowed(place.capture)
+        places = [self._place_result(place) for place in self._places if not place.kind.is_tunnel]
+        tunnels = [self._place_result(place) for place in self._places if place.kind.is_tunnel]
         has_userspace = switch.is_userspace(self._run)
-        is_userspace = has_userspace and any(place.ear for place in self._places)
+        is_userspace = has_userspace and any(place.capture for place in self._places)
         return {
-            **self._result,
-            "places": [place for place in shown if place["kind"] in (WORKLOAD, PHYSICAL)],
-            "tunnels": [place for place in shown if place["kind"] not in (WORKLOAD, PHYSICAL)],
+            "answered": self._answered,
+            "size": self._size,
+            "watched": self._params["watch"],
+            "own": self._own,
+            "workloads": {port: settings.to_result() for port, settings in self._workloads.items()},
+            "began": self._began,
+            "places": places,
+            "tunnels": tunnels,
             "ended": time.time(),
             "connections": fill(self._run, has_userspace),
-            "limited": max(switch.limited(self._run, self._interfaces) - self._limited, 0),
+            "limited": max(switch.limited(self._run, self._interfaces) - self._limited_before, 0),
             "userspace": is_userspace,
             "wrong_checksums": is_userspace and switch.rejects_checksums(self._run),
         }
 
-    def _traces(self, place: ListenPoint) -> Iterator[tuple[str, Optional[Row]]]:
-        """Yield what Open vSwitch does with the last request and the last answer that entered it at a place."""
-        for kind in ("request", "answered") if place.kind != TUNNEL else ():
-            for packet in place.passed(SMALL, (kind,), True)[-1:]:
-                has_left = any(
-                    one["number"] == packet["number"]
-                    for other in self._places
-                    for one in other.passed(SMALL, (kind,), False)
-                )
-                yield kind, switch.trace(self._run, self._interfaces, place.interface, packet, not has_left)
+    def _place_result(self, place: ListenPoint) -> dict[str, Any]:
+        """Return a place, and what Open vSwitch does with the last request and the last answer that entered there."""
+        traces = {}
+        for kind in (PacketKind.REQUEST, PacketKind.ANSWERED):
+            packets = place.entering(ANY_SMALL, kind)
+            if packets and place.kind is not PlaceKind.TUNNEL:
+                packet = packets[-1]
+                trace = flow_trace.trace(self._run, self._interfaces, place.interface, packet, self._is_lost(packet))
+                traces[kind.value] = trace.to_result() if trace else None
+        return {**place.to_result(), "traces": traces}
+
+    def _is_lost(self, packet: SeenPacket) -> bool:
+        """Return whether a packet that has entered Open vSwitch has not left it again."""
+        return not any(packet.number in numbers_of(place.leaving(ANY_SMALL, packet.kind)) for place in self._places)
+
+
+def _has_answered_attempt(place: ListenPoint) -> bool:
+    requests = place.entering([PacketRole.ATTEMPT], PacketKind.REQUEST)
+    answers = place.leaving([PacketRole.ATTEMPT], PacketKind.ANSWERED)
+    return bool(numbers_of(requests) & numbers_of(answers))
+
+
+def _has_unaccepted_request(place: ListenPoint) -> bool:
+    """Return whether a host behind an interface has received a small packet, and has not answered it."""
+    if place.kind.is_tunnel:
+        return False
+    requests = place.leaving(ANY_SMALL, PacketKind.REQUEST)
+    answers = place.entering(ANY_SMALL, PacketKind.ANSWERED)
+    return bool(numbers_of(requests) - numbers_of(answers))

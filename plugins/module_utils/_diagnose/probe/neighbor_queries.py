@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ask the hosts behind interfaces for their addresses, and ping them.
+"""Resolve the addresses of the hosts behind interfaces, and ping them.
 
 This shows how they are configured without a look into them.
 """
@@ -13,12 +13,14 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import link_local
 from ..._base.packets.frames import request
-from .places import PHYSICAL, WORKLOAD, ListenPoint, listen
-from .probe import ROLES, SMALL, Probe
+from .places import ListenPoint, listen
+from .probe import INDEXES, Probe
+from .records import ANY_SMALL, PacketKind, PacketRole, PlaceKind
 from .switch import Bridges
 
 _ASKING = "02:00:5e:00:53:02"  # asks workloads for their addresses; no port has it
-_ROUNDS, _PAUSE = 3, 0.3  # seconds
+_ROUNDS = 3
+_PAUSE = 0.3  # seconds
 
 
 class QueriedHost(NamedTuple):
@@ -31,8 +33,19 @@ class QueriedHost(NamedTuple):
     vlan: Optional[int] = None
 
 
-class Questions:
-    """The questions of one test.
+def hosts_by_interface(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, QueriedHost]:
+    """Return the option `hosts`, by the logical port of each host's interface."""
+    by_port = {}
+    for port, host in hosts.items():
+        if host.get("address") and host.get("mac"):
+            by_port[host.get("parent") or port] = QueriedHost(
+                host["address"], host["mac"], host.get("gateway"), host.get("gateway_mac"), host.get("vlan")
+            )
+    return by_port
+
+
+class NeighborQueries:
+    """The ARP requests, neighbor solicitations and pings of one test.
 
     :param vlans: the tags of the physical networks, by bridge.
     """
@@ -40,45 +53,38 @@ class Questions:
     def __init__(
         self, bridges: Bridges, probe: Probe, places: Sequence[ListenPoint], vlans: Mapping[str, Optional[int]]
     ) -> None:
-        self._bridges, self._probe, self._places, self._vlans = bridges, probe, places, vlans
+        self._bridges = bridges
+        self._probe = probe
+        self._places = places
+        self._vlans = vlans
 
-    def addresses(self, places: Sequence[ListenPoint], vlan: Optional[int] = None) -> None:
+    def resolve(self, places: Sequence[ListenPoint], vlan: Optional[int] = None) -> None:
         """Ask for the wanted addresses that no host has answered for.
 
-        In a VLAN, the last round has no tag, which shows a wrong one.
+        :param vlan: the tag for workloads. In a physical network, the last round has no tag, which shows a wrong one.
         """
-
-        def missing() -> list[tuple[ListenPoint, str]]:
-            return [
-                (place, address)
-                for place in places
-                if place.ear
-                for address in place.wanted
-                if not place.mac_of(address)
-            ]
-
-        for number in range(_ROUNDS):
-            for place, address in missing():
-                # A physical switch can refuse unknown MAC addresses. And OVN must not learn from the answer, which
-                # would hide an old one.
-                mac = _ASKING if place.kind == WORKLOAD else place.interface["mac_in_use"] or _ASKING
-                tag = vlan if place.kind == WORKLOAD else None if number == _ROUNDS - 1 else self._vlan(place)
-                self._bridges.transmit(
-                    place.interface,
-                    request(mac, link_local(mac) if ":" in address else "0.0.0.0", address).frame(tag).pack(),
-                )
-            if listen(self._places, self._probe, _PAUSE, lambda: not missing()):
+        for number in range(1, _ROUNDS + 1):
+            for place in places:
+                if place.kind is PlaceKind.WORKLOAD:
+                    self._ask(place, _ASKING, vlan)
+                elif _unresolved(place):
+                    # A physical switch can refuse unknown MAC addresses. And OVN must not learn from the answer, which
+                    # would hide an old one.
+                    mac = place.interface["mac_in_use"] or _ASKING
+                    self._ask(place, mac, self._vlan(place) if number < _ROUNDS else None)
+            if listen(self._places, self._probe, _PAUSE, lambda: not any(_unresolved(place) for place in places)):
                 return
 
+    def _ask(self, place: ListenPoint, source_mac: str, vlan: Optional[int]) -> None:
+        for address in _unresolved(place):
+            source = link_local(source_mac) if ":" in address else "0.0.0.0"
+            self._bridges.transmit(place.interface, request(source_mac, source, address).frame(vlan).pack())
+
     def _vlan(self, place: ListenPoint) -> Optional[int]:
-        """Return the tag of OVN's packets there. A port of the bridge can change it."""
-        sent = (
-            [one["vlan"] for one in (*place.packets.values(), *place.resolutions) if not one["inbound"]]
-            if place.kind == PHYSICAL
-            else []
-        )
-        tag: Optional[int] = sent[0] if sent else self._vlans.get(place.interface["bridge"])
-        return tag
+        """Return the tag of OVN's packets in a physical network. A port of the bridge can change it."""
+        tags = [packet.vlan for packet in place.packets.values() if not packet.inbound]
+        tags += [resolution.vlan for resolution in place.resolutions if not resolution.inbound]
+        return tags[0] if tags else self._vlans.get(place.interface["bridge"])
 
     def ping(self, place: ListenPoint, host: QueriedHost, far: str, far_mac: str) -> None:
         """Ping a host with the address of the other end, and with that of its gateway.
@@ -87,25 +93,33 @@ class Questions:
 
         :param far_mac: the MAC address from which packets of the other end reach it.
         """
-        mac = place.mac_of(host.address) or host.mac
-        sources = {"far": (far, far_mac), "near": (host.gateway, host.gateway_mac)}
-        for role, (source, source_mac) in sources.items():
-            if source and source_mac and (":" in source) is (":" in host.address):
-                probe = self._probe.ping._replace(
-                    source=source, destination=host.address, source_mac=source_mac, destination_mac=mac, vlan=host.vlan
-                )
-                self._bridges.transmit(place.interface, probe.frame(ROLES[role][0]))
+        self._ping_from(place, host, PacketRole.FAR, far, far_mac)
+        if host.gateway and host.gateway_mac:
+            self._ping_from(place, host, PacketRole.NEAR, host.gateway, host.gateway_mac)
+
+    def _ping_from(self, place: ListenPoint, host: QueriedHost, role: PacketRole, source: str, source_mac: str) -> None:
+        if (":" in source) != (":" in host.address):
+            return
+        probe = self._probe.ping._replace(
+            source=source,
+            destination=host.address,
+            source_mac=source_mac,
+            destination_mac=place.mac_of(host.address) or host.mac,
+            vlan=host.vlan,
+        )
+        self._bridges.transmit(place.interface, probe.frame(INDEXES[role][0]))
 
     def wait_for_replies(self, places: Sequence[ListenPoint]) -> None:
         """Wait until the hosts have shown that they can send to the other end."""
-        listen(
-            self._places,
-            self._probe,
-            2 * _PAUSE,
-            lambda: all(place.passed(("far", *SMALL), ("answered", "reset"), True) for place in places),
-        )
+        listen(self._places, self._probe, 2 * _PAUSE, lambda: all(_has_reacted(place) for place in places))
 
 
-def host_of(given: Mapping[str, Any]) -> QueriedHost:
-    """Return a host in the option `hosts`."""
-    return QueriedHost._make(given.get(name) for name in QueriedHost._fields)
+def _unresolved(place: ListenPoint) -> list[str]:
+    """Return the wanted addresses that no host has answered for; none if its answer could not be observed."""
+    if not place.capture:
+        return []
+    return [address for address in place.wanted if not place.mac_of(address)]
+
+
+def _has_reacted(place: ListenPoint) -> bool:
+    return bool(place.entering((PacketRole.FAR, *ANY_SMALL), PacketKind.ANSWERED, PacketKind.RESET))

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sockets that receive what network devices send and receive.
+"""Capture packets on network devices, with AF_PACKET sockets.
 
 The kernel keeps the frames until they are read, also by another process.
 """
@@ -16,17 +16,23 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import NamedTuple, Optional
 
-from .filter import Program, attach
+from .filter import BpfProgram, attach
 
-_ALL = 3  # protocols of Ethernet
-_GET_MTU = 0x8921
-_PACKET, _STATISTICS, _DETAILS = 263, 6, 8  # the level of packet sockets, and two of its options
-_TIMES, _FORCE_BUFFER = 35, 33  # options of all sockets
+# The constants of Linux that Python lacks.
+_ETH_P_ALL = 3
+_SIOCGIFMTU = 0x8921
+_SOL_PACKET = 263
+_PACKET_STATISTICS = 6
+_PACKET_AUXDATA = 8
+_SO_RCVBUFFORCE = 33
+_SO_TIMESTAMPNS = 35
+_TP_STATUS_CSUMNOTREADY = 8
+_TP_STATUS_VLAN_VALID = 16
+
 _BUFFER = 1 << 23
-_NO_CHECKSUM, _HAS_VLAN = 8, 16  # flags of a frame
 
 
-class Heard(NamedTuple):
+class CapturedFrame(NamedTuple):
     """A frame of a device.
 
     :param is_sent: whether the device sent it.
@@ -36,60 +42,68 @@ class Heard(NamedTuple):
 
     data: bytes
     time: float
-    is_sent: bool
-    vlan: Optional[int]
-    lacks_checksum: bool
+    is_sent: bool = False
+    vlan: Optional[int] = None
+    lacks_checksum: bool = False
 
 
-def open_ear(device: str, program: Program) -> socket.socket:
+def open_capture(device: str, program: BpfProgram) -> socket.socket:
     """Return a socket that receives the frames of a device, or without one the IP packets of all devices."""
-    opened = socket.socket(
-        socket.AF_PACKET, socket.SOCK_RAW if device else socket.SOCK_DGRAM, 0 if device else socket.htons(_ALL)
-    )
+    if device:
+        capture = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, 0)
+    else:
+        capture = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(_ETH_P_ALL))
     try:
-        attach(opened, program)
+        attach(capture, program)
         if device:
-            opened.bind((device, _ALL))
-        for dummy in frames(opened):  # those from before the filter
+            capture.bind((device, _ETH_P_ALL))
+        for dummy in frames(capture):  # those from before the filter
             pass
-        overflowed(opened)
+        overflowed(capture)
         with suppress(PermissionError):  # in a container; the default size is enough for a quiet device
-            opened.setsockopt(socket.SOL_SOCKET, _FORCE_BUFFER, _BUFFER)
-        opened.setsockopt(socket.SOL_SOCKET, _TIMES, 1)
-        opened.setsockopt(_PACKET, _DETAILS, 1)
+            capture.setsockopt(socket.SOL_SOCKET, _SO_RCVBUFFORCE, _BUFFER)
+        capture.setsockopt(socket.SOL_SOCKET, _SO_TIMESTAMPNS, 1)
+        capture.setsockopt(_SOL_PACKET, _PACKET_AUXDATA, 1)
     except OSError:
-        opened.close()
+        capture.close()
         raise
-    return opened
+    return capture
 
 
-def frames(ear: socket.socket, most: int = 20000) -> Iterator[Heard]:
+def frames(capture: socket.socket, most: int = 20000) -> Iterator[CapturedFrame]:
     """Yield the frames that wait."""
     for dummy in range(most):
         try:
-            data, details, _flags, address = ear.recvmsg(65535, 256, socket.MSG_DONTWAIT)
+            data, ancillary, _flags, address = capture.recvmsg(65535, 256, socket.MSG_DONTWAIT)
         except OSError:  # none waits, or the device is down
             return
-        found = {(level, kind): value for level, kind, value in details}
-        status, tag = struct.unpack("I12xH2x", found.get((_PACKET, _DETAILS), bytes(20)))
-        seconds, nanoseconds = (
-            struct.unpack("ll", found[socket.SOL_SOCKET, _TIMES])
-            if (socket.SOL_SOCKET, _TIMES) in found
-            else (time.time(), 0)
-        )
-        vlan = tag & 0xFFF if status & _HAS_VLAN else None
-        yield Heard(
-            data, seconds + nanoseconds / 1e9, address[2] == socket.PACKET_OUTGOING, vlan, bool(status & _NO_CHECKSUM)
+        details = {(level, kind): value for level, kind, value in ancillary}
+        status, tag = struct.unpack("I12xH2x", details.get((_SOL_PACKET, _PACKET_AUXDATA), bytes(20)))
+        yield CapturedFrame(
+            data,
+            time=_unix_time(details.get((socket.SOL_SOCKET, _SO_TIMESTAMPNS))),
+            is_sent=address[2] == socket.PACKET_OUTGOING,
+            vlan=tag & 0xFFF if status & _TP_STATUS_VLAN_VALID else None,
+            lacks_checksum=bool(status & _TP_STATUS_CSUMNOTREADY),
         )
 
 
-def overflowed(ear: socket.socket) -> bool:
+def _unix_time(timestamp: Optional[bytes]) -> float:
+    if timestamp is None:
+        return time.time()
+    seconds, nanoseconds = struct.unpack("ll", timestamp)
+    return float(seconds + nanoseconds / 1e9)
+
+
+def overflowed(capture: socket.socket) -> bool:
     """Return whether frames were lost since the last call, because too many waited."""
-    return bool(struct.unpack("II", ear.getsockopt(_PACKET, _STATISTICS, 8))[1])
+    _received, dropped = struct.unpack("II", capture.getsockopt(_SOL_PACKET, _PACKET_STATISTICS, 8))
+    return bool(dropped)
 
 
-def mtu(ear: socket.socket) -> int:
+def mtu(capture: socket.socket) -> int:
     """Return the MTU of the device to which a socket listens."""
-    return int(
-        struct.unpack("i", fcntl.ioctl(ear, _GET_MTU, struct.pack("40s", ear.getsockname()[0].encode()))[16:20])[0]
-    )
+    device = capture.getsockname()[0]
+    reply = fcntl.ioctl(capture, _SIOCGIFMTU, struct.pack("40s", device.encode()))
+    (size,) = struct.unpack("i", reply[16:20])  # it follows the name
+    return int(size)

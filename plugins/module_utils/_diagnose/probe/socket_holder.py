@@ -22,20 +22,20 @@ _PATIENCE = 900  # seconds; longer than any test
 _MOST = 250  # sockets that one message can have
 
 
-def keep(number: int, sockets: Sequence[socket.socket], notes: Any) -> None:
-    """Start a process that gives the sockets and the notes to `take`, and ends then. It leaves no file."""
-    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as door:
-        door.bind(_address(number))
-        door.listen()
+def keep(number: int, sockets: Sequence[socket.socket], state: Any) -> None:
+    """Start a process that gives the sockets and a state to `take`, and ends then. It leaves no file."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as server:
+        server.bind(_address(number))
+        server.listen()
         if os.fork():
             return
         try:
             os.setsid()
             os.closerange(0, 3)  # Ansible waits until the output is closed
-            door.settimeout(_PATIENCE)
-            caller = door.accept()[0]
+            server.settimeout(_PATIENCE)
+            caller, _caller_address = server.accept()
             if _is_own(caller):
-                socket.send_fds(caller, [json.dumps(notes).encode()], [one.fileno() for one in sockets])
+                socket.send_fds(caller, [json.dumps(state).encode()], [held.fileno() for held in sockets])
         finally:
             os._exit(0)
 
@@ -45,12 +45,12 @@ def take(number: int) -> tuple[list[socket.socket], Any]:
 
     :raises NotFound: no process keeps it.
     """
-    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as keeper, suppress(OSError, ValueError):
-        keeper.settimeout(30)
-        keeper.connect(_address(number))
-        if _is_own(keeper):
-            notes, descriptors, _flags, _address_of_keeper = socket.recv_fds(keeper, 1 << 18, _MOST)
-            return [socket.socket(fileno=one) for one in descriptors], json.loads(notes)
+    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as holder, suppress(OSError, ValueError):
+        holder.settimeout(30)
+        holder.connect(_address(number))
+        if _is_own(holder):
+            state, descriptors, _flags, _holder_address = socket.recv_fds(holder, 1 << 18, _MOST)
+            return [socket.socket(fileno=descriptor) for descriptor in descriptors], json.loads(state)
     raise NotFound(
         f"this host does not observe the test {number}", option="number", remedy="run the module with step=listen first"
     )
@@ -62,6 +62,5 @@ def _address(number: int) -> str:
 
 def _is_own(connection: socket.socket) -> bool:
     """Return whether the other end belongs to this user. Any user can use such an address."""
-    return bool(
-        struct.unpack("iII", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[1] == os.geteuid()
-    )
+    _process, user, _group = struct.unpack("iII", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))
+    return bool(user == os.geteuid())

@@ -3,334 +3,167 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Combine what the databases, the chassis and the test packets show into one answer.
 
-What packets did counts more than what should happen to them.
+What packets did counts more than what should happen to them. Each decision is an ordered list of steps, and the first
+step that finds a fault decides. The steps lead from here to losses.py, and from there to the file of the place where a
+packet ends. To add a cause, write a step that returns its fault, and put it into the list of that place.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
-from itertools import chain
+from collections.abc import Mapping
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cause import Cause, labeled, parts_of
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cluster_names import with_names
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.probe import SMALL
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import ANY_SMALL, PacketKind
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops, Trait
 
-from . import physical, quality, workloads
-from .findings import HARMLESS, PathFindings
-from .losses import cause_at, checksums
-from .options import sending_chassis
-from .sightings import TUNNELS, Observed
+from . import quality, workloads
+from .clues import Clues
+from .conclusion import Conclusion, Hint
+from .findings import ChassisCheck, PathFindings
+from .losses import cause_of
+from .own_packets import cause_of_own_packets
+from .packet_tests import PacketTest, complete_tests, first_error
+from .path import PathInfo
+from .report import PathReport
+from .sender import blocked_sender
+from .sightings import Observed
+from .steps import first, first_fault
+from .working import judge_working_connection
 
 Row = Mapping[str, Any]
-_UNCERTAIN = (*HARMLESS, "port_moves", "conntrack_full")  # findings with which packets can pass
-_LIKE_CLIENTS = ("own", "usual")  # roles of packets
-# causes in the databases with which test packets get answers
-_UNREFUTED = ("wrong_receiver", "data_dropped", "no_forward", "forward_elsewhere")
-_FOLLOW = ("port_down", "chassis_late")  # the databases only show the effect of a fault on a chassis
 
 
-@dataclass
-class Answer:
-    """The verdict.
-
-    :param connects: whether the right receiver has answered.
-    :param is_partial: whether the sender's own packets or the receiver could not be observed.
-    :param faults: what is wrong, but does not stop all packets.
-    """
-
-    connects: bool = False
-    is_partial: bool = False
-    cause: Optional[Cause] = None
-    faults: list[Cause] = field(default_factory=list)
-    measured: str = ""
-    untested: list[str] = field(default_factory=list)
-    notes: list[str] = field(default_factory=list)
-
-
-def explained(path: Row, answers: Mapping[str, Row], tests: Mapping[str, Row], without_packets: str) -> dict[str, Any]:
+def explained(
+    path_info: Row, checks: Mapping[str, Row], tests: Mapping[str, Row], without_packets: str
+) -> dict[str, Any]:
     """Return the result of path_info with what the chassis add to it.
 
-    :param answers: the results of controller_info, and `tests` those of packet_test, by chassis.
+    :param checks: the results of controller_info, and `tests` those of packet_test, by chassis.
     :param without_packets: why no packets were to be sent; empty if they were.
     """
-    findings, predicted = PathFindings(path, answers), [Cause(**path["cause"])] if path["cause"] else []
-    if predicted and predicted[0].code in _FOLLOW:
-        predicted = [*findings.of(predicted[0].chassis, "packets", "some", "changes"), *predicted][:1]
-    complete = {name: test for name, test in tests.items() if "places" in test}
-    sent = complete.get(sending_chassis(path) or "")
-    seen = Observed(path, complete) if sent and sent["answered"] is not None else None
-    if seen and seen.own:
-        answer = _with_packets(seen, findings, predicted)
+    path = PathInfo(path_info)
+    findings = PathFindings(path, {chassis: ChassisCheck(result) for chassis, result in checks.items()})
+    predicted = _predicted_cause(path, findings)
+    observed = _observed(path, complete_tests(tests))
+    if observed:
+        conclusion = _conclude(Clues(observed, findings, predicted))
     else:
-        answer = Answer(cause=next(chain(findings.of(None, "packets"), predicted, _certain(findings)), None))
-        failure = next(
-            (test["msg"] for test in tests.values() if "msg" in test), "no interface of the sender could be observed"
+        conclusion = Conclusion(cause=_cause_without_packets(findings, predicted))
+    conclusion.faults = _all_faults(path, findings, conclusion)
+    return PathReport(path, findings, observed, conclusion, without_packets or first_error(tests)).to_result()
+
+
+def _predicted_cause(path: PathInfo, findings: PathFindings) -> Optional[Fault]:
+    """Return the cause that the databases show, or the fault of a chassis that is its reason."""
+    if path.cause and path.cause.code.has(Trait.EFFECT_OF_A_CHASSIS):
+        return first(findings.stopping(*Stops, on=path.cause.chassis)) or path.cause
+    return path.cause
+
+
+def _observed(path: PathInfo, tests: Mapping[str, PacketTest]) -> Optional[Observed]:
+    """Return what the chassis have observed; `None` if no packets were sent, or the sender could not be observed."""
+    chassis = path.sending_chassis
+    if chassis is None or chassis not in tests or not tests[chassis].has_sent:
+        return None
+    observed = Observed(path, tests, chassis)
+    return observed if observed.at_sender else None
+
+
+def _cause_without_packets(findings: PathFindings, predicted: Optional[Fault]) -> Optional[Fault]:
+    certain = [finding for finding in findings.stopping(Stops.SOME) if not finding.code.has(Trait.PACKETS_CAN_PASS)]
+    return first(findings.stopping(Stops.PACKETS)) or predicted or first(certain)
+
+
+def _conclude(clues: Clues) -> Conclusion:
+    """Return what follows from the test packets."""
+    if clues.observed.sender_has_connected() or clues.observed.answers(*ANY_SMALL):
+        cause = first_fault(STEPS_AFTER_AN_ANSWER, clues)
+        return Conclusion(cause=cause) if cause else judge_working_connection(clues)
+    cause = first_fault(STEPS_WITHOUT_AN_ANSWER, clues)
+    return Conclusion(cause=cause) if cause else Conclusion(hints=[Hint.DATAGRAMS_ARRIVE])
+
+
+def _chassis_forwards_nothing(clues: Clues) -> Optional[Fault]:
+    return first(clues.findings.stopping(Stops.PACKETS))
+
+
+def _sender_is_misconfigured(clues: Clues) -> Optional[Fault]:
+    if clues.observed.path.entrance or clues.observed.sender_has_connected():
+        return None
+    return workloads.wrong_configuration(workloads.sender(clues.observed))
+
+
+def _databases_show_a_cause(clues: Clues) -> Optional[Fault]:
+    """Accept the predicted cause, unless it is about one of several backends, and packets have reached another."""
+    if not clues.predicted or clues.predicted.code is Code.WRONG_RECEIVER:
+        return clues.predicted
+    has_reached_workload = any(request.place.port for request in clues.observed.leaving(ANY_SMALL, PacketKind.REQUEST))
+    if len(clues.observed.path.receivers) > 1 and has_reached_workload:
+        return None
+    return clues.predicted
+
+
+def _packets_end_somewhere(clues: Clues) -> Optional[Fault]:
+    for end in clues.observed.dead_ends(*ANY_SMALL):
+        cause = cause_of(clues.loss_at(end.sighting, is_total=True))
+        if cause:
+            return cause
+    return None
+
+
+def _sender_blocks_datagrams(clues: Clues) -> Optional[Fault]:
+    if clues.observed.packet.protocol != "udp" or clues.observed.path.entrance:
+        return None
+    return blocked_sender(clues.observed)
+
+
+STEPS_WITHOUT_AN_ANSWER = (
+    _chassis_forwards_nothing,
+    _sender_is_misconfigured,
+    _databases_show_a_cause,
+    _packets_end_somewhere,
+    _sender_blocks_datagrams,
+)
+
+
+def _another_host_answers(clues: Clues) -> Optional[Fault]:
+    fault = quality.wrong_receiver(clues.observed)
+    if not fault:
+        return None
+    return clues.predicted or fault  # the databases know why
+
+
+def _test_packets_cannot_show_the_cause(clues: Clues) -> Optional[Fault]:
+    if not clues.predicted or not clues.predicted.code.has(Trait.HIDDEN_FROM_TEST_PACKETS):
+        return None
+    if clues.findings.stopping(Stops.CHANGES):  # the flows need not be those of the databases
+        return None
+    return clues.predicted
+
+
+# An answer does not rule these out.
+STEPS_AFTER_AN_ANSWER = (
+    _another_host_answers,
+    _sender_is_misconfigured,
+    _test_packets_cannot_show_the_cause,
+    cause_of_own_packets,
+)
+
+
+def _all_faults(path: PathInfo, findings: PathFindings, conclusion: Conclusion) -> list[Fault]:
+    """Return the faults of the chassis, the test and the databases, without those that follow from another."""
+    of_chassis = findings.stopping(*Stops)
+    if any(fault.code is Code.NO_QUORUM for fault in path.faults):
+        of_chassis = [finding for finding in of_chassis if not findings.only_lacks_southbound(finding)]
+    faults = of_chassis + conclusion.faults
+    for chassis in path.chassis:
+        failure = findings.failed_host(chassis.name)
+        if failure:
+            faults.append(failure)
+    for fault in path.faults:
+        is_effect = fault.code is Code.CHASSIS_LATE and findings.stopping(
+            Stops.PACKETS, Stops.CHANGES, on=fault.chassis
         )
-        answer.untested += (
-            [] if answer.cause else [f"whether packets arrive, since none was sent: {without_packets or failure}"]
-        )
-        answer.notes += (
-            ["packets get a reply in a copy of the network"] if path["connects"] and not answer.cause else []
-        )
-    return _shown(path, findings, answer)
-
-
-def _certain(findings: PathFindings) -> Iterator[Cause]:
-    """Yield the findings that stop this packet, whatever else happens."""
-    return (one for one in findings.of(None, "some") if one.code not in _UNCERTAIN)
-
-
-def _with_packets(seen: Observed, findings: PathFindings, predicted: Sequence[Cause]) -> Answer:
-    answer = Answer(measured=quality.measured(seen))
-    has_connected = "answered" in seen.sent["own"] or bool(physical.attempts(seen)[0])
-    at_sender = [] if seen.entrance or has_connected else list(workloads.sender(seen).faults())
-    if not has_connected and not seen.answers(SMALL):
-        located = (cause_at(seen, findings, end, True) for end, _count in seen.ends(SMALL))
-        blocked = workloads.blocked_sender(seen) if seen.packet["protocol"] == "udp" and not seen.entrance else ()
-        answer.cause = next(
-            filter(
-                None, chain(findings.of(None, "packets"), at_sender, _not_refuted(seen, predicted), located, blocked)
-            ),
-            None,
-        )
-        answer.notes += [] if answer.cause else _datagrams(seen)
-        return answer
-    answer.cause = next((next(iter(predicted), one) for one in quality.wrong_receiver(seen)), None) or next(
-        iter(at_sender), None
-    )
-    answer.cause = answer.cause or next(
-        (one for one in predicted if one.code in _UNREFUTED and not findings.of(None, "changes")), None
-    )
-    if not answer.cause and not has_connected:
-        answer.cause = next(_own_packets(seen, findings, predicted), None)
-    answer.connects = not answer.cause
-    if answer.connects:
-        answer.faults += [*predicted, *quality.losses(seen, findings), *quality.slowness(seen)]
-        _large_packets(seen, findings, answer)
-        _untested_receivers(seen, answer)
-    if answer.connects and has_connected and seen.packet["protocol"] == "tcp":
-        answer.untested.append("the data of the application, since the connections had none")
-    if answer.connects and not has_connected:
-        (_untested_outside if seen.entrance else _untested_sender)(seen, answer)
-    if answer.connects and quality.is_refused_at_times(seen):
-        answer.connects = False
-        answer.untested.append(
-            "whether single connections pass: a firewall rule that rejects with a rate limit lets a burst of test "
-            "packets through"
-        )
-    return answer
-
-
-def _datagrams(seen: Observed) -> Iterator[str]:
-    """Yield where datagrams without an answer have arrived."""
-    for one in {
-        one.spot: one for one in seen.find(SMALL, ("request",), False) if one.place["kind"] not in TUNNELS
-    }.values():
-        listens = (seen.inside(one) or {}).get("listens")
-        service = (
-            "a UDP service need not answer them"
-            if listens is None
-            else "a service listens there, but need not answer"
-            if listens
-            else "nothing listens"
-        )
-        yield f"the datagrams have passed {one.where} on {one.chassis}; {service}"
-
-
-def _not_refuted(seen: Observed, predicted: Sequence[Cause]) -> Sequence[Cause]:
-    """Return the cause that the databases show, unless it is about one of several backends, and packets have reached
-    another.
-    """
-    is_reached = len(seen.path["receivers"]) > 1 and any(
-        one.place["port"] for one in seen.find(SMALL, ("request",), False)
-    )
-    return [] if is_reached and not any(one.code == "wrong_receiver" for one in predicted) else predicted
-
-
-def _own_packets(seen: Observed, findings: PathFindings, predicted: Sequence[Cause]) -> Iterator[Cause]:
-    """Yield why the packets of the sender itself fail, although those of the test have got answers."""
-    failed = physical.attempts(seen)[1]
-    is_lossless = len(seen.answers(("small",))) == len(seen.numbers(("small",)))
-    if seen.entrance:
-        yield from physical.link_faults(seen, seen.entrance)
-        yield from (
-            cause
-            for one in (*failed, *physical.call_backs(seen))[:1]
-            for cause in physical.misaddressed(seen.entrance, one)
-        )
-    else:
-        yield from (
-            workloads.blocked_sender(seen)
-            if is_lossless or not seen.find(("own",), ("request",), True, seen.own)
-            else ()
-        )
-        yield from (
-            cause
-            for one in failed[:1]
-            for cause in workloads.sender(seen).misdirected(one.packet, (seen.packet["destination_mac"],))
-        )
-    yield from checksums(seen, [*failed, *seen.find(("own",), ("request",), True, seen.own)])
-    if is_lossless:  # otherwise a few packets can fail by chance
-        for end, _count in (
-            found for role in _LIKE_CLIENTS if not seen.answers((role,)) for found in seen.ends((role,))
-        ):
-            located = cause_at(seen, findings, end, False)
-            yield from predicted
-            if located:
-                which = (
-                    "the sender's own packets"
-                    if seen.answers(("usual",))
-                    else "packets with the source ports of clients"
-                )
-                yield located._replace(seen=f"{located.seen} This only happens to {which}.")
-        if any(one.packet["number"] in seen.answers(("attempt",)) for one in failed):
-            yield workloads.stalls(
-                "The server repeats its answer to the sender's own attempt, "
-                "so the end of the handshake does not reach it."
-            )
-        for one in failed[:1]:
-            evidence = (
-                f"One from {one.packet['source']} has passed {one.where} on {one.chassis}. "
-                f"Test packets from {seen.packet['source']} get answers."
-            )
-            remedy = "Ask again with its address as the sender, and check the rules that depend on the source port."
-            yield Cause("lost", "The sender's own packets reach OVN, and get no answer.", evidence, remedy, one.chassis)
-
-
-def _large_packets(seen: Observed, findings: PathFindings, answer: Answer) -> None:
-    end = quality.lost_large(seen)
-    told = [one.packet for one in seen.find(("large", "large_ping"), ("too_big",), False, seen.own)]
-    answer.notes += (
-        [f"{told[0]['source']} tells the sender to use packets of at most {told[0]['mtu']} bytes"] if told else []
-    )
-    if end and quality.uses_size(seen, end):
-        answer.cause, answer.connects = quality.large_packets(seen, findings, end), False
-    elif end and (seen.entrance or seen.sent["workloads"].get(seen.own[0]["port"])):
-        answer.faults.append(quality.large_packets(seen, findings, end))
-    elif end:
-        answer.untested.append(
-            f"the MTU inside {seen.sender}, which must be below {seen.sent['size']}, "
-            "since packets of this size get lost"
-        )
-    elif not told and not seen.answers(("large", "large_ping")):
-        answer.untested.append("large packets")
-    elif not told and seen.packet["protocol"] != "icmp" and not seen.answers(("large_ping",)):
-        answer.untested.append("whether large replies pass, since pings get no reply")
-
-
-def _untested_receivers(seen: Observed, answer: Answer) -> None:
-    counts = quality.answering(seen)
-    for one in seen.path["receivers"]:
-        name = one["port"] or one["address"]
-        if name not in counts:
-            answer.is_partial = True
-            answer.untested.append(f"whether {name} has answered, since it could not be observed")
-        elif one["online"] is not False and not seen.find(
-            SMALL, ("request",), False, seen.at_port(name, one["chassis"])
-        ):
-            answer.untested.append(f"the backend {name}, which no test packet has reached")
-
-
-def _untested_sender(seen: Observed, answer: Answer) -> None:
-    host = workloads.sender(seen)
-    if host.inside and seen.sent["own"]:  # its few connections were lost like some of the test
-        return
-    answer.is_partial = True
-    # it can have another gateway that works
-    for reaction in seen.find((*SMALL, "far"), ("reset", "answered"), True, seen.own)[:1]:
-        misdirected = list(host.misdirected(reaction.packet, (seen.packet["destination_mac"],)))
-        answer.faults, answer.connects = [*misdirected, *answer.faults], not misdirected
-    if host.answers_only_nearby:
-        answer.connects = False
-        answer.notes.append(
-            f"{host.name} answers pings from its gateway, but nothing from {host.far}: check its route to {host.far}"
-        )
-    parts = "the firewall" if host.has_sent(*SMALL, "far") else "the firewall and the routes"
-    answer.untested.append(f"{parts} inside {host.name}{_later(seen)}; {_watch(seen, host.name)}")
-
-
-def _untested_outside(seen: Observed, answer: Answer) -> None:
-    answer.is_partial, is_back = True, physical.is_called_back(seen)
-    answer.connects = is_back and not seen.sent["watched"] and not seen.sent["wrong_checksums"]
-    answer.notes += (
-        []
-        if answer.connects
-        else [f"OVN and the receiver answer packets that arrive at Open vSwitch on {seen.chassis}"]
-    )
-    way = (
-        f"the {'firewalls' if is_back else 'way'} between the sender and {seen.chassis}, "
-        "the host's own rules before Open vSwitch"
-    )
-    answer.untested.append(f"{way}{_later(seen)}; {_watch(seen, 'the sender')}")
-    if seen.sent["userspace"] and seen.packet["protocol"] != "icmp":
-        found = ", and has dropped such packets in the last minute" if seen.sent["wrong_checksums"] else ""
-        note = (
-            f"{seen.chassis} has the userspace datapath, "
-            f"which fails if a sender leaves checksums to a virtual network card{found}"
-        )
-        answer.notes.append(f"{note} (turn this off there: ethtool -K INTERFACE tx off)")
-
-
-def _later(seen: Observed) -> str:
-    return ", and the data and large packets after the handshake" if seen.packet["protocol"] == "tcp" else ""
-
-
-def _watch(seen: Observed, name: str) -> str:
-    if seen.sent["watched"]:
-        return f"no packet of {name} for this service has reached Open vSwitch in {seen.sent['watched']} seconds"
-    return f"to test this, add {physical.WATCH}, and connect from {name} meanwhile"
-
-
-def _faults(path: Row, findings: PathFindings, answer: Answer) -> list[Cause]:
-    """Return the faults, each once, and without those that only follow from another."""
-    known = [Cause(**one) for one in path["faults"]]
-    of_chassis = findings.of(None, "packets", "some", "changes")
-    if any(one.code == "no_quorum" for one in known):
-        explained_by_it = findings.without_southbound()
-        of_chassis = [one for one in of_chassis if one not in explained_by_it]
-    known = [one for one in known if one.code != "chassis_late" or not findings.of(one.chassis, "packets", "changes")]
-    unreachable = (one for chassis in path["chassis"] for one in findings.unreachable(chassis["name"]))
-    faults: list[Cause] = []
-    for one in (*of_chassis, *answer.faults, *unreachable, *known):
-        faults += [] if any(one.text in other.text for other in (answer.cause, *faults) if other) else [one]
+        if not is_effect:
+            faults.append(fault)
     return faults
-
-
-def _sentences(fault: Cause) -> str:
-    return " ".join(filter(None, (fault.text, fault.seen and f"{fault.seen.rstrip('.')}.", fault.remedy)))
-
-
-def _shown(path: Row, findings: PathFindings, answer: Answer) -> dict[str, Any]:
-    """Return the result, with the report as lines."""
-    cause = answer.cause
-    faults = _faults(path, findings, answer)
-    notes = [*answer.notes, *(f"the path has {rule['text']}" for rule in path["qos"])]
-    others = [f"{subject} on {name}" for name, subject in findings.others.items() if not findings.of(name, "packets")]
-    notes += [f"northbound.ovn.health shows faults outside this path: {few(others)}"] if others else []
-    untested, fine = [*answer.untested, *findings.unknown()], [*path["fine"], *findings.healthy_steps()]
-    verdict = (
-        "does not connect"
-        if cause
-        else "no cause found"
-        if not answer.connects
-        else "connects as far as tested"
-        if answer.is_partial
-        else "connects"
-    )
-    verdict += f", but with {'a fault' if len(faults) == 1 else 'faults'}" if faults and not cause else ""
-    measured = f"inside OVN, {answer.measured}" if answer.measured and (cause or answer.is_partial) else answer.measured
-    parts = [*parts_of(cause and cause._asdict()), *(("Fault", _sentences(one)) for one in faults), ("Test", measured)]
-    parts += [("Fine", "; ".join(fine)), ("Unknown", "; ".join(untested)), ("Note", "; ".join(notes))]
-    return {
-        **path,
-        "connects": False if cause else answer.connects or None,
-        "cause": cause and cause._asdict(),
-        "faults": [one._asdict() for one in faults],
-        "fine": fine,
-        "untested": untested,
-        "notes": notes,
-        "summary": with_names(labeled(f"{path['question']}: {verdict}.", parts), path["ports"]),
-    }

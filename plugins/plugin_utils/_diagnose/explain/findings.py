@@ -5,138 +5,140 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.tunnel_findings import wrong_address
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding, to_finding
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import missing
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cause import Cause
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops, Trait
 
-from .options import needs
+from .options import ChassisNeeds, needs
+from .path import PathCrossing, PathInfo, PhysicalLink
 
-Row = Mapping[str, Any]
-HARMLESS = ("spare_down", "uplink_unknown")  # findings that show no reason for a loss
-_SUBJECTS = {"port": "ports", "network": "networks", "peer": "peers"}
-# of findings, as causes
-_CODES = {
-    "no_uplink": "no_link",
-    "uplink_down": "no_link",
-    "no_bridge": "no_bridge_mapping",
-    "bridge_empty": "no_flows",
+# For these findings, explain reports a more general code.
+_GENERAL_CODES = {
+    Code.NO_UPLINK: Code.NO_LINK,
+    Code.UPLINK_DOWN: Code.NO_LINK,
+    Code.NO_BRIDGE: Code.NO_BRIDGE_MAPPING,
+    Code.BRIDGE_EMPTY: Code.NO_FLOWS,
 }
 
 
-class PathFindings:
-    """The findings that concern a path.
+class ChassisCheck:
+    """The result of controller_info, also if the module has failed."""
 
-    :param answers: the results of controller_info, by chassis.
+    def __init__(self, result: Mapping[str, Any]) -> None:
+        self.has_failed = "findings" not in result
+        self.is_unreachable = bool(result.get("unreachable"))
+        self.error: str = result.get("msg", "")
+        self.findings = [from_finding(finding) for finding in result.get("findings", ())]
+        self.checked: list[str] = result.get("checked") or []
+        self._state = result.get("chassis") or {}
+        self.connection: Optional[str] = self._state.get("connection")
+        self.tunnel_addresses = [encap["ip"] for encap in self._state.get("encaps") or ()]
+        self.lacks_tunnel_address = bool(self.tunnel_addresses) and self._state["mtu"] is None
+
+    def wrong_vlans(self, link: PhysicalLink | PathCrossing) -> list[Fault]:
+        """Return the reasons why the chassis does not get the VLAN of a physical network."""
+        if not self._state:
+            return []
+        return list(missing(self._state, link.network, link.port, link.vlan))
+
+
+class PathFindings:
+    """The findings that concern a path, each with the name of its chassis.
+
+    :param checks: by chassis.
+    :ivar elsewhere: by chassis, the first finding about another port, network or tunnel.
     """
 
-    def __init__(self, path: Row, answers: Mapping[str, Row]) -> None:
-        self._path, self._answers = path, answers
-        self._found: list[tuple[str, Row]] = []
-        # by chassis, the first of the other ports, networks and tunnels that has a finding
-        self.others: dict[str, str] = {}
-        ports = [port for chassis in path["chassis"] for port in chassis["interfaces"]]
-        for chassis in path["chassis"]:
-            # another chassis can have an interface for a port, too
-            name, needed = (chassis["name"], {**needs(path, chassis), "ports": ports})
-            for finding in (
-                *answers.get(name, {}).get("findings", ()),
-                *_wrong_vlans(path, name, answers.get(name, {})),
-            ):
-                if finding["port"] in ports or all(
-                    finding[subject] in (None, *needed[option]) for subject, option in _SUBJECTS.items()
-                ):
-                    self._found.append((name, finding))
+    def __init__(self, path: PathInfo, checks: Mapping[str, ChassisCheck]) -> None:
+        self.checks = checks
+        self.elsewhere: dict[str, Fault] = {}
+        self._on_path: list[Fault] = []
+        for chassis in path.chassis:
+            needed = needs(path, chassis)
+            for finding in self._all_of(path, chassis.name):
+                if _concerns(path, needed, finding):
+                    self._on_path.append(_of_chassis(chassis.name, finding))
                 else:
-                    self.others.setdefault(
-                        name, finding["port"] or finding["network"] or f"the tunnel to {finding['peer']}"
-                    )
+                    self.elsewhere.setdefault(chassis.name, finding)
 
-    def of(self, chassis: Optional[str], *stops: str) -> list[Cause]:
-        """Return the findings of one chassis, or of all, that stop this much."""
-        return [_cause(name, one) for name, one in self._found if chassis in (None, name) and one["stops"] in stops]
+    def _all_of(self, path: PathInfo, chassis: str) -> list[Fault]:
+        """Return the findings of a chassis, and those that only the VLANs of the path show."""
+        check = self.checks.get(chassis)
+        if check is None:
+            return []
+        findings = list(check.findings)
+        for link in path.links_on(chassis):
+            findings += check.wrong_vlans(link)
+        for crossing in path.crossings_of(chassis):
+            findings += check.wrong_vlans(crossing)
+        return findings
 
-    def without_southbound(self) -> list[Cause]:
-        """Return the findings that a Southbound without a quorum explains."""
-        found = ((name, one, self._answers[name]["chassis"]["connection"]) for name, one in self._found)
-        return [_cause(name, one) for name, one, connection in found if lacks_southbound(from_finding(one), connection)]
+    def stopping(self, *stops: Stops, on: Optional[str] = None) -> list[Fault]:
+        """Return the findings that stop this much, on one chassis or by default on all."""
+        return [finding for finding in self._on_path if on in (None, finding.chassis) and finding.stops in stops]
 
-    def inside(self, chassis: str) -> list[Cause]:
+    def only_lacks_southbound(self, finding: Fault) -> bool:
+        """Return whether a Southbound without a quorum explains a finding."""
+        return lacks_southbound(finding, self.checks[str(finding.chassis)].connection)
+
+    def inside(self, chassis: str) -> list[Fault]:
         """Return the findings that can stop a packet inside a chassis."""
-        found = (
-            one
-            for name, one in self._found
-            if name == chassis and one["stops"] != "changes" and one["code"] not in HARMLESS
-        )
-        return [_cause(chassis, one) for one in found if one["port"] or not one["peer"]]
+        findings = []
+        for finding in self.stopping(Stops.PACKETS, Stops.SOME, on=chassis):
+            is_of_tunnel = finding.peer and not finding.port
+            if not is_of_tunnel and not finding.code.has(Trait.HARMLESS):
+                findings.append(finding)
+        return findings
 
-    def behind(self, link: Row) -> list[Cause]:
+    def behind(self, link: PhysicalLink) -> list[Fault]:
         """Return the findings that can stop a packet after it has left Open vSwitch for a physical network."""
-        found = (
-            one
-            for name, one in self._found
-            if (name, one["network"]) == (link["chassis"], link["network"]) and one["code"] not in HARMLESS
-        )
-        return [_cause(link["chassis"], one) for one in found]
+        findings = []
+        for finding in self._on_path:
+            is_of_link = finding.chassis == link.chassis and finding.network == link.network
+            if is_of_link and not finding.code.has(Trait.HARMLESS):
+                findings.append(finding)
+        return findings
 
-    def between(self, chassis: str, other: str) -> Iterator[Cause]:
-        """Yield the findings that explain why no packet crosses the tunnel between two chassis."""
-        found = [_cause(name, one) for name, one in self._found if {name, one["peer"]} == {chassis, other}]
-        yield from (one for one in found if one.code != "tunnel_down")
-        for name in (chassis, other):
-            state = self._answers.get(name, {}).get("chassis") or {}
-            # by itself, this is no fault: NAT can translate the address
-            if state.get("encaps") and state["mtu"] is None:
-                yield _cause(name, to_finding(wrong_address([one["ip"] for one in state["encaps"]])))
-        yield from found
+    def between(self, chassis: str, peer: Optional[str]) -> list[Fault]:
+        """Return the findings that explain why no packet crosses a tunnel, the most specific first."""
+        of_tunnel = [
+            finding for finding in self._on_path if peer and {finding.chassis, finding.peer} == {chassis, peer}
+        ]
+        findings = [finding for finding in of_tunnel if finding.code is not Code.TUNNEL_DOWN]
+        for name in filter(None, (chassis, peer)):
+            check = self.checks.get(name)
+            if check and check.lacks_tunnel_address:  # by itself, this is no fault: NAT can translate the address
+                findings.append(_of_chassis(name, wrong_address(check.tunnel_addresses)))
+        return findings + [finding for finding in of_tunnel if finding.code is Code.TUNNEL_DOWN]
 
-    def unreachable(self, chassis: str, seen: str = "") -> Iterator[Cause]:
-        """Yield a cause if a chassis of the inventory has not answered."""
-        answer = self._answers.get(chassis)
-        if answer is not None and "findings" not in answer:
-            text = f"{chassis} is unreachable." if answer.get("unreachable") else f"The check of {chassis} failed."
-            yield Cause(
-                "host_failed",
-                text,
-                f"{seen} {answer.get('msg', '')}".strip(),
-                f"Check whether {chassis} is running, and its network.",
-                chassis,
-            )
-
-    def healthy_steps(self) -> Iterator[str]:
-        """Yield what was checked on each chassis, and works."""
-        yield from (
-            f"checked on {name}: {', '.join(answer['checked'])}"
-            for name, answer in self._answers.items()
-            if answer.get("checked")
+    def failed_host(self, chassis: str, evidence: str = "") -> Optional[Fault]:
+        """Return the fault if a chassis of the inventory has not answered."""
+        check = self.checks.get(chassis)
+        if check is None or not check.has_failed:
+            return None
+        return Fault(
+            Code.HOST_FAILED,
+            f"{chassis} is unreachable." if check.is_unreachable else f"The check of {chassis} failed.",
+            f"{evidence} {check.error}".strip(),
+            f"Check whether {chassis} is running, and its network.",
+            chassis,
         )
 
-    def unknown(self) -> Iterator[str]:
-        """Yield the chassis that were not checked."""
-        for name in (chassis["name"] for chassis in self._path["chassis"]):
-            if name not in self._answers:
-                yield f"the state of {name}, which is not in the inventory or in this run"
+
+def _concerns(path: PathInfo, needed: ChassisNeeds, finding: Fault) -> bool:
+    """Return whether a finding is about the whole chassis, or about something that the packet needs."""
+    if finding.port is not None:  # another chassis can have an interface for a port, too
+        return any(finding.port in chassis.interfaces for chassis in path.chassis)
+    return finding.network in (None, *needed.networks) and finding.peer in (None, *needed.peers)
 
 
-def _wrong_vlans(path: Row, chassis: str, answer: Row) -> Iterator[Row]:
-    links = [one for one in (*path["exits"], *path["entrances"]) if one["chassis"] == chassis]
-    for link in (
-        (*links, *(one for one in path["crossings"] if chassis in (one["from"], one["to"])))
-        if "chassis" in answer
-        else ()
-    ):
-        yield from (to_finding(one) for one in missing(answer["chassis"], link["network"], link["port"], link["vlan"]))
-
-
-def _cause(chassis: str, finding: Row) -> Cause:
-    return Cause(
-        _CODES.get(finding["code"]) or finding["code"],
-        f"{chassis}: {finding['text']}",
-        finding["seen"],
-        finding["remedy"],
-        chassis,
-    )
+def _of_chassis(chassis: str, finding: Fault) -> Fault:
+    """Return a finding as explain reports it."""
+    code = _GENERAL_CODES.get(finding.code, finding.code)
+    return replace(finding, code=code, text=f"{chassis}: {finding.text}", chassis=chassis)

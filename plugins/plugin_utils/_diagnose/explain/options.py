@@ -5,76 +5,77 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.internet import OUTSIDE
-
-Row = Mapping[str, Any]
+from .path import ChassisOnPath, PathInfo
 
 
-def sending_chassis(path: Row) -> Optional[str]:
-    """Return the chassis at which the packet enters OVN; `None` if there is none, or no packet."""
-    if not path["trace"] or not path["ports"]:
-        return None
-    if path["entrances"]:
-        return str(path["entrances"][0]["chassis"]) if path["entrances"][0]["bridge"] else None
-    chassis: Optional[str] = path["ports"][0]["chassis"] if path["ports"][0]["type"] in ("", "virtual") else None
-    return chassis
+class ChassisNeeds(NamedTuple):
+    """What the packet needs on a chassis. The fields are options of controller_info.
+
+    :param peers: the chassis to which it needs tunnels.
+    """
+
+    ports: list[str]
+    networks: list[str]
+    peers: list[str]
 
 
-def interface_port(path: Row, port: str) -> str:
-    """Return the logical port whose interface has the packets of a port."""
-    is_virtual = port == path["ports"][0]["logical_port"] and path["ports"][0]["type"] == "virtual"
-    return str(path["trace"]["packet"]["inport"] if is_virtual else path["hosts"].get(port, {}).get("parent") or port)
+def needs(path: PathInfo, chassis: ChassisOnPath) -> ChassisNeeds:
+    """Return what the packet needs on a chassis."""
+    peers = [other.name for other in path.chassis if _needs_tunnel(path, chassis.name, other.name)]
+    return ChassisNeeds(chassis.interfaces, list(chassis.networks), peers)
 
 
-def needs(path: Row, chassis: Row) -> dict[str, list[str]]:
-    """Return the options of controller_info: what the packet needs on a chassis."""
-    # backends need no tunnels to each other
-    ends = {one["chassis"] for one in path["receivers"]} if path["balancer"] else set()
-    others = [one["name"] for one in path["chassis"] if one is not chassis]
-    peers = [
-        name
-        for name in others
-        if sending_chassis(path) in (name, chassis["name"]) or not {name, chassis["name"]} <= ends
-    ]
-    direct = {
-        name
-        for one in path["crossings"]
-        if chassis["name"] in (one["from"], one["to"])
-        for name in (one["from"], one["to"])
-    }
-    return {
-        "ports": chassis["interfaces"],
-        "networks": list(chassis["networks"]),
-        "peers": [name for name in peers if name not in direct],
-    }
+def _needs_tunnel(path: PathInfo, chassis: str, other: str) -> bool:
+    if other == chassis:
+        return False
+    if any(other in (crossing.start, crossing.end) for crossing in path.crossings_of(chassis)):
+        return False
+    if not path.balancer or path.sending_chassis in (chassis, other):
+        return True
+    with_backends = {receiver.chassis for receiver in path.receivers}
+    return not {chassis, other} <= with_backends  # backends need no tunnels to each other
 
 
-def packet_options(path: Row, chassis: Row) -> dict[str, Any]:
-    """Return the options of packet_test on a chassis."""
-    sender, packet = path["ports"][0], path["trace"]["packet"]
-    entrance = next(iter(path["entrances"]), None)
-    links = [
-        link for link in (*path["exits"], *path["entrances"]) if link["bridge"] and link["chassis"] == chassis["name"]
-    ]
-    networks: dict[str, list[str]] = {bridge: [] for bridge in chassis["networks"].values()}
-    for link in links:  # no other host may have an address that OVN uses there
-        own = [link["source"]] if link["source"] != packet["source"] else []
-        networks.setdefault(link["bridge"], []).extend(address for address in (link["next_hop"], *own) if address)
-    vlan = entrance["vlan"] if entrance else sender["tag"] if sender["parent_port"] else packet["vlan"]
-    outside = (
-        {"entrance": entrance["bridge"], "call_back": packet["source"] not in OUTSIDE.values()} if entrance else {}
-    )
-    return {
-        "from": interface_port(path, sender["logical_port"]),
-        "packet": {**packet, "vlan": vlan},
-        "ports": chassis["interfaces"],
-        "hosts": path["hosts"],
-        "networks": networks,
-        "vlans": {link["bridge"]: link["vlan"] for link in links},
+def packet_options(path: PathInfo, chassis: ChassisOnPath, asked_from: str) -> dict[str, Any]:
+    """Return the options of packet_test on a chassis.
+
+    :param asked_from: the sender as the question names it. If that is an address, the sender must use it.
+    """
+    options = {
+        "from": path.interface_port(path.sender.logical_port),
+        "packet": {**path.result["trace"]["packet"], "vlan": _vlan_of_sender(path)},
+        "ports": chassis.interfaces,
+        "hosts": path.result["hosts"],
+        "networks": _addresses_to_resolve(path, chassis),
+        "vlans": {link.bridge: link.vlan for link in path.links_on(chassis.name) if link.bridge},
         "look_inside": True,
-        "bind": path["question"].startswith(f"{packet['source']} "),  # the question names this address
-        **(outside if entrance and entrance["chassis"] == chassis["name"] else {}),
+        "bind": asked_from == path.packet.source,
     }
+    if path.entrance and path.entrance.chassis == chassis.name:
+        options["entrance"] = path.entrance.bridge
+        options["call_back"] = not path.packet.is_from_internet
+    return options
+
+
+def _vlan_of_sender(path: PathInfo) -> Optional[int]:
+    if path.entrance:
+        return path.entrance.vlan
+    if path.sender.parent_port:
+        return path.sender.tag
+    return path.packet.vlan
+
+
+def _addresses_to_resolve(path: PathInfo, chassis: ChassisOnPath) -> dict[str, list[str]]:
+    """Return the addresses that the chassis resolves in its physical networks, by bridge."""
+    by_bridge: dict[str, list[str]] = {bridge: [] for bridge in chassis.networks.values()}
+    for link in path.links_on(chassis.name):
+        if not link.bridge:
+            continue
+        addresses = by_bridge.setdefault(link.bridge, [])
+        if link.next_hop:
+            addresses.append(link.next_hop)
+        if link.source and link.source != path.packet.source:  # no other host may have an address that OVN uses there
+            addresses.append(link.source)
+    return by_bridge

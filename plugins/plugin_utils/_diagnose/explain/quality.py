@@ -5,199 +5,235 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from statistics import median
-from typing import Optional
+from dataclasses import replace
+from typing import NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.cause import Cause
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.probe import SMALL
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
+    ANY_SMALL,
+    PacketKind,
+    PacketRole,
+    PlaceKind,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 
-from .findings import PathFindings
-from .losses import cause_at
-from .options import interface_port
-from .sightings import TUNNELS, Observed, Sighting
+from .clues import Clues
+from .losses import cause_of
+from .packet_tests import ObservedPlace
+from .sightings import Observed, Sighting
 
 _SLOW = 50  # milliseconds that no packet should need inside a site
+_ENOUGH = 5  # answers that show a delay
 
 
-def answering(seen: Observed) -> dict[str, int]:
-    """Return how many packets each of the meant receivers has answered; none for one that could not be observed."""
-    places = {one["port"]: seen.at_port(one["port"], one["chassis"]) for one in seen.path["receivers"] if one["port"]}
-    roles = ("small",) if seen.numbers(("small",)) else SMALL
-    return {
-        port: len({one.packet["number"] for one in seen.find(roles, ("answered",), True, own)})
-        for port, own in places.items()
-        if own
-    }
+def answers_by_receiver(observed: Observed) -> dict[str, int]:
+    """Return how many packets each receiver has answered, without the receivers that could not be observed."""
+    roles = (PacketRole.SMALL,) if observed.numbers(PacketRole.SMALL) else ANY_SMALL
+    counts = {}
+    for receiver in observed.path.receivers:
+        places = observed.at_port(receiver.port, receiver.chassis)
+        if receiver.port and places:
+            answers = observed.entering(roles, PacketKind.ANSWERED, at=places)
+            counts[receiver.port] = len({answer.packet.number for answer in answers})
+    return counts
 
 
-def wrong_receiver(seen: Observed) -> Iterator[Cause]:
-    """Yield a cause if answers come back, although the packets do not reach the receiver that the question means."""
-    meant = seen.path["receivers"]
-    places = [seen.at_port(one["port"], one["chassis"]) if one["port"] else [] for one in meant]
-    if meant and all(places) and not any(seen.find((*SMALL, "own"), ("request",), False, own) for own in places):
-        known = {interface_port(seen.path, one["port"]) for one in (*meant, *seen.path["via"])}
-        other = next(
-            (
-                one
-                for one in seen.find(SMALL, ("answered",), True)
-                if one.place["kind"] not in TUNNELS and one.place["port"] not in known
-            ),
-            None,
-        )
-        name = (
-            "Another host"
-            if not other
-            else other.place["port"] or f"A host behind {other.place['interface']} of {other.chassis}"
-        )
-        names = " or ".join(one["port"] for one in meant)
-        remedy = "Find the port, NAT rule, load balancer or route that has the address with northbound.ovn.trace_info."
-        yield Cause(
-            "wrong_receiver",
-            f"{name} answers instead of {names}.",
-            f"No test packet has passed the interface of {names}.",
-            remedy,
-        )
+def wrong_receiver(observed: Observed) -> Optional[Fault]:
+    """Return the fault if answers come back, although the packets do not reach the receiver of the question."""
+    receivers = observed.path.receivers
+    if not receivers:
+        return None
+    for receiver in receivers:
+        places = observed.at_port(receiver.port, receiver.chassis)
+        if not places or observed.leaving((*ANY_SMALL, PacketRole.OWN), PacketKind.REQUEST, at=places):
+            return None
+    ports = [str(receiver.port) for receiver in receivers]
+    names = " or ".join(ports)
+    return Fault(
+        Code.WRONG_RECEIVER,
+        f"{_other_host(observed, ports)} answers instead of {names}.",
+        f"No test packet has passed the interface of {names}.",
+        "Find the port, NAT rule, load balancer or route that has the address with northbound.ovn.trace_info.",
+    )
 
 
-def is_refused_at_times(seen: Observed) -> bool:
+def _other_host(observed: Observed, receivers: list[str]) -> str:
+    """Return the name of the host that answers, although it is neither a receiver nor a next hop."""
+    path = observed.path
+    next_hops = [detour.port for detour in path.via]
+    expected = {path.interface_port(port) for port in receivers + next_hops}
+    for answer in observed.entering(ANY_SMALL, PacketKind.ANSWERED):
+        if not answer.place.kind.is_tunnel and answer.place.port not in expected:
+            return answer.place.port or f"A host behind {answer.place.interface} of {answer.chassis}"
+    return "Another host"
+
+
+def is_refused_at_times(observed: Observed) -> bool:
     """Return whether one receiver answers a packet after an earlier one was refused.
 
     A firewall that limits its refusals lets only a burst pass.
     """
-    refused = [one.packet["number"] for one in seen.find(("small",), ("refused",), False, seen.own)]
-    return len(seen.path["receivers"]) < 2 and bool(refused) and min(refused) < max(seen.answers(("small",)), default=0)
+    if len(observed.path.receivers) > 1:
+        return False
+    refusals = observed.leaving([PacketRole.SMALL], PacketKind.REFUSED, at=observed.at_sender)
+    last_answered = max(observed.answers(PacketRole.SMALL), default=0)
+    return any(refusal.packet.number < last_answered for refusal in refusals)
 
 
-def losses(seen: Observed, findings: PathFindings) -> Iterator[Cause]:
-    """Yield a fault for each place at which some of the packets end."""
-    total, backends = (
-        len(seen.numbers(("small",))),
-        {one["port"] for one in seen.path["receivers"]} if seen.path["balancer"] else set(),
-    )
-    for end, count in seen.ends(("small",)):
-        cause = cause_at(seen, findings, end, False)
-        # that is the reason
-        if cause and not (cause.code == "lost" and any(one["code"] == "backend_down" for one in seen.path["faults"])):
-            is_backend = end.place["port"] in backends and (
-                end.packet["kind"] == "refused" or not end.packet["inbound"]
-            )
-            code = "backend_fails" if is_backend else "qos" if cause.code == "qos" else "loss"
-            subject = f", those for the backend {end.place['port']} of {seen.path['balancer']}" if is_backend else ""
-            yield cause._replace(code=code, text=f"{count} of {total} packets fail{subject}. {cause.text}")
+class PartialLoss(NamedTuple):
+    """Some packets end at one place. The text of `fault` has their number, and that of its `reason`."""
+
+    fault: Fault
+    reason: Fault
 
 
-def delays(seen: Observed) -> list[float]:
-    """Return the round-trip times in milliseconds."""
-    sent = {one.packet["number"]: one.packet["time"] for one in seen.find(("small",), ("request",), True, seen.own)}
-    return sorted(
-        1000 * (one.packet["time"] - sent[number]) for number, one in seen.answers(("small",)).items() if number in sent
-    )
+def partial_losses(clues: Clues) -> list[PartialLoss]:
+    """Return a loss for each place at which some of the small packets end."""
+    observed = clues.observed
+    total = len(observed.numbers(PacketRole.SMALL))
+    has_dead_backend = any(fault.code is Code.BACKEND_DOWN for fault in observed.path.faults)
+    losses = []
+    for end in observed.dead_ends(PacketRole.SMALL):
+        reason = cause_of(clues.loss_at(end.sighting, is_total=False))
+        if not reason:
+            continue
+        if reason.code is Code.LOST and has_dead_backend:  # the fault of the backend says more
+            continue
+        text = f"{end.packets} of {total} packets fail"
+        if _is_at_backend(observed, end.sighting):
+            code = Code.BACKEND_FAILS
+            text += f", those for the backend {end.sighting.place.port} of {observed.path.balancer}"
+        elif reason.code is Code.QOS:
+            code = Code.QOS
+        else:
+            code = Code.LOSS
+        losses.append(PartialLoss(replace(reason, code=code, text=f"{text}. {reason.text}"), reason))
+    return losses
 
 
-def slowness(seen: Observed) -> Iterator[Cause]:
-    """Yield a fault if even the fastest packet is slow inside the site."""
-    times = delays(seen)
-    if len(times) > 4 and times[0] > _SLOW and not seen.path["exits"]:
-        journey, spans = seen.journey(max(seen.answers(("small",)))), {}
-        for end in (one for one in journey if one.place["port"] and one.packet["inbound"] and not one.is_request):
-            spans[end.place["port"]] = end.packet["time"] - min(
-                one.packet["time"] for one in journey if one.place is end.place
-            )
-        evidence = " ".join(f"{port} itself takes {1000 * span:.0f} ms of it." for port, span in spans.items())
-        yield Cause(
-            "delay",
-            f"Each packet needs {times[0]:.0f} ms or more.",
-            evidence,
-            "Check the queues and the load of the links and hosts on the path.",
-        )
+def _is_at_backend(observed: Observed, end: Sighting) -> bool:
+    """Return whether a backend has refused a packet, or has received it without an answer."""
+    path = observed.path
+    if not path.balancer or all(receiver.port != end.place.port for receiver in path.receivers):
+        return False
+    return end.packet.kind is PacketKind.REFUSED or not end.packet.inbound
 
 
-def measured(seen: Observed) -> str:
-    """Return loss, delay and the receivers as a sentence."""
-    times, total = delays(seen), len(seen.numbers(("small",)))
-    if not times:
-        return ""
-    text = (
-        f"{len(times)} of {total} packets were answered, in {median(times):.1f} ms ({times[0]:.1f} to {times[-1]:.1f})"
-    )
-    counts = answering(seen)
-    text += (
-        f", by {', '.join(f'{port} ({count})' if len(counts) > 1 else port for port, count in counts.items())}"
-        if any(counts.values())
-        else ""
-    )
-    return text + (f"; {seen.sent['size']} bytes pass" if seen.answers(("large",)) and not lost_large(seen) else "")
+def round_trip_times(observed: Observed) -> list[float]:
+    """Return the round-trip times of the small packets in milliseconds, the shortest first."""
+    sent_at = {request.packet.number: request.packet.time for request in observed.requests(PacketRole.SMALL)}
+    times = []
+    for number, answer in observed.answers(PacketRole.SMALL).items():
+        if number in sent_at:
+            times.append(1000 * (answer.packet.time - sent_at[number]))
+    return sorted(times)
 
 
-def lost_large(seen: Observed) -> Optional[Sighting]:
-    """Return where large packets or their large replies end, if all do and no small one does."""
-    if len(seen.answers(("small",))) < len(seen.numbers(("small",))):
+def delay(observed: Observed) -> Optional[Fault]:
+    """Return the fault if even the fastest packet is slow inside the site."""
+    times = round_trip_times(observed)
+    if len(times) < _ENOUGH or times[0] <= _SLOW or observed.path.exits:
         return None
-    sizes = [
-        place["mtu"]
-        for one in seen.path["receivers"]
-        if one["port"]
-        for place in seen.at_port(one["port"], one["chassis"])
+    shares = [
+        f"{port} itself takes {1000 * span:.0f} ms of it." for port, span in _seconds_in_workloads(observed).items()
     ]
-    if any(size < seen.sent["size"] for size in sizes):  # only TCP tells the sender this
-        return None
-    for role in ("large", "large_ping"):
-        numbers = seen.numbers((role,))
-        if numbers and not seen.find((role,), ("answered", "refused", "too_big"), False, seen.own):
-            end = seen.end(max(numbers))
-            # A host need not accept data in the first packet of a connection, but it answers large pings as it does
-            # small ones.
-            if (
-                role == "large_ping"
-                or seen.packet["protocol"] == "icmp"
-                or end.packet["inbound"]
-                or end.place["kind"] in TUNNELS
-            ):
-                return end
-    return None
-
-
-def large_packets(seen: Observed, findings: PathFindings, end: Sighting) -> Cause:
-    """Return the cause if only small packets pass."""
-    size, chassis = seen.sent["size"], end.chassis
-    if seen.tests[chassis]["limited"] and (cause := cause_at(seen, findings, end, False)) and cause.code == "qos":
-        return cause
-    evidence = (
-        f"The large {end.noun} is last seen {'entering' if end.packet['inbound'] else 'leaving'} {chassis} through "
-        f"{end.where}."
+    return Fault(
+        Code.DELAY,
+        f"Each packet needs {times[0]:.0f} ms or more.",
+        " ".join(shares),
+        "Check the queues and the load of the links and hosts on the path.",
     )
-    for name, test in seen.tests.items():
-        narrow = [
-            place
-            for place in test["places"]
-            if place["kind"] == "physical" and not place["standby"] and 0 < (place["mtu"] or 0) < size
-        ]
-        evidence += "".join(f" {place['interface']} of {name} has the MTU {place['mtu']}." for place in narrow)
+
+
+def _seconds_in_workloads(observed: Observed) -> dict[str, float]:
+    """Return how long the workloads have needed to answer the last small packet, by port."""
+    journey = observed.journey(max(observed.answers(PacketRole.SMALL)))
+    seconds = {}
+    for answer in journey:
+        if answer.place.port and answer.packet.inbound and not answer.is_request:
+            arrival = min(sighting.packet.time for sighting in journey if sighting.place is answer.place)
+            seconds[answer.place.port] = answer.packet.time - arrival
+    return seconds
+
+
+def end_of_large_packets(observed: Observed) -> Optional[Sighting]:
+    """Return where large packets or their large replies end, if all do and no small one does."""
+    if len(observed.answers(PacketRole.SMALL)) < len(observed.numbers(PacketRole.SMALL)):
+        return None
+    if _receiver_has_smaller_mtu(observed):  # only TCP tells the sender this
+        return None
+    end = _end_of_all(observed, PacketRole.LARGE)
+    # A host need not accept data in the first packet of a connection, but it answers large pings as it does small ones.
+    if end and (observed.packet.protocol == "icmp" or _is_inside_ovn(end)):
+        return end
+    return _end_of_all(observed, PacketRole.LARGE_PING)
+
+
+def _receiver_has_smaller_mtu(observed: Observed) -> bool:
+    places: list[ObservedPlace] = []
+    for receiver in observed.path.receivers:
+        places += observed.at_port(receiver.port, receiver.chassis)
+    return any(place.mtu < observed.sent.size for place in places)
+
+
+def _end_of_all(observed: Observed, role: PacketRole) -> Optional[Sighting]:
+    """Return where the last packet of a role ends, if none has got any reply."""
+    numbers = observed.numbers(role)
+    replies = observed.leaving(
+        [role], PacketKind.ANSWERED, PacketKind.REFUSED, PacketKind.TOO_BIG, at=observed.at_sender
+    )
+    if not numbers or replies:
+        return None
+    return observed.last_sighting(max(numbers))
+
+
+def _is_inside_ovn(end: Sighting) -> bool:
+    """Return whether a packet ends in a chassis or tunnel, and not in a workload or physical network."""
+    return end.packet.inbound or end.place.kind.is_tunnel
+
+
+def only_small_packets_pass(clues: Clues, end: Sighting) -> Fault:
+    """Return the fault if the large packets end at a place."""
+    observed = clues.observed
+    if observed.tests[end.chassis].limited:
+        cause = cause_of(clues.loss_at(end, is_total=False))
+        if cause and cause.code is Code.QOS:
+            return cause
+    direction = "entering" if end.packet.inbound else "leaving"
+    evidence = [f"The large {end.noun} is last seen {direction} {end.chassis} through {end.where}."]
+    evidence += _narrow_uplinks(observed)
     remedy = (
         "Set the MTU of the workloads to what the links can carry, "
         "which northbound.ovn.health tells for the tunnels, or raise that of the links."
     )
-    remedy += (
-        " A traffic shaper with a small burst has the same effect: tc -s qdisc"
-        if end.place["kind"] == "physical"
-        else ""
-    )
-    return Cause(
-        "large_packets", f"Only small packets pass: those of {size} bytes get lost.", evidence, remedy, chassis
-    )
+    if end.place.kind is PlaceKind.PHYSICAL:
+        remedy += " A traffic shaper with a small burst has the same effect: tc -s qdisc"
+    text = f"Only small packets pass: those of {observed.sent.size} bytes get lost."
+    return Fault(Code.LARGE_PACKETS, text, " ".join(evidence), remedy, end.chassis)
 
 
-def uses_size(seen: Observed, end: Sighting) -> bool:
-    """Return whether real connections have packets of the lost size.
+def _narrow_uplinks(observed: Observed) -> list[str]:
+    """Return a sentence for each interface of a physical network that the large packets do not fit into."""
+    sentences = []
+    for chassis, test in observed.tests.items():
+        for place in test.places:
+            if place.kind is PlaceKind.PHYSICAL and not place.standby and 0 < place.mtu < observed.sent.size:
+                sentences.append(f"{place.interface} of {chassis} has the MTU {place.mtu}.")
+    return sentences
 
-    A virtual machine can have a smaller MTU than its interface on the chassis.
-    """
-    if seen.packet["protocol"] != "tcp" or (not end.packet["inbound"] and end.place["kind"] not in TUNNELS):
+
+def connections_use_size(observed: Observed, end: Sighting) -> bool:
+    """Return whether real connections have packets of the size that gets lost."""
+    if observed.packet.protocol != "tcp" or not _is_inside_ovn(end):
         return False
-    told = min(one.packet["mtu"] for one in seen.answers(SMALL).values())
-    return bool(
-        seen.sent["workloads"].get(seen.own[0]["port"])
-        or seen.entrance
-        or (not seen.path["exits"] and told >= seen.own[0]["mtu"])
-    )
+    if observed.inside_sender or observed.path.entrance:
+        return True
+    if observed.path.exits:
+        return False
+    # A virtual machine can have a smaller MTU than its interface on the chassis.
+    mtu_of_receiver = min(answer.packet.mtu for answer in observed.answers(*ANY_SMALL).values())
+    return mtu_of_receiver >= observed.at_sender[0].mtu
+
+
+def size_warnings(observed: Observed) -> list[Sighting]:
+    """Return the ICMP errors that tell the sender to use smaller packets."""
+    return observed.leaving((PacketRole.LARGE, PacketRole.LARGE_PING), PacketKind.TOO_BIG, at=observed.at_sender)

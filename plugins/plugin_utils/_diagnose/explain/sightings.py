@@ -6,26 +6,38 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
-from typing import Any, NamedTuple, Optional
+from collections.abc import Collection, Hashable, Mapping, Sequence
+from typing import NamedTuple, Optional
 
-from .options import interface_port, sending_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
+    ANY_SMALL,
+    OWN_ANSWERED,
+    Checksum,
+    FlowTrace,
+    PacketKind,
+    PacketRole,
+    PlaceKind,
+    SeenPacket,
+    WorkloadSettings,
+)
 
-Row = Mapping[str, Any]
-TUNNELS = ("underlay", "tunnel")
+from .packet_tests import ObservedPlace, PacketTest
+from .path import PathInfo, PhysicalLink
+
+_LATE = 1  # seconds; the answer to a later attempt can have come after the test
 
 
 class Sighting(NamedTuple):
-    """A packet at a place of a chassis, both as packet_test returns them."""
+    """A packet at a place of a chassis."""
 
     chassis: str
-    place: Row
-    packet: Row
+    place: ObservedPlace
+    packet: SeenPacket
 
     @property
     def is_request(self) -> bool:
         """Whether it is on the path to the receiver."""
-        return bool(self.packet["kind"] == "request")
+        return self.packet.is_request
 
     @property
     def noun(self) -> str:
@@ -35,157 +47,238 @@ class Sighting(NamedTuple):
     @property
     def where(self) -> str:
         """The name of the place in a sentence."""
-        place, tunnel = self.place, self.packet["tunnel"]
-        if place["kind"] in TUNNELS:
-            return f"the tunnel from {tunnel['source']} to {tunnel['destination']}" if tunnel else place["interface"]
-        return f"the interface {place['interface']}" + (
-            f" of {place['port']}" if place["port"] not in (None, place["interface"]) else ""
-        )
+        place = self.place
+        tunnel = self.packet.tunnel
+        if place.kind.is_tunnel and tunnel:
+            return f"the tunnel from {tunnel.source} to {tunnel.destination}"
+        if place.kind.is_tunnel:
+            return place.interface
+        if place.port in (None, place.interface):
+            return f"the interface {place.interface}"
+        return f"the interface {place.interface} of {place.port}"
 
     @property
-    def spot(self) -> tuple[Any, ...]:
+    def spot(self) -> Hashable:
         """What is the same for all packets that end here."""
-        return self.chassis, self.where, self.packet["inbound"], self.packet["kind"]
+        tunnel = self.packet.tunnel
+        place = (tunnel.source, tunnel.destination) if tunnel else self.place.interface
+        return self.chassis, place, self.packet.inbound, self.packet.kind
 
     def leads_to(self, other: Sighting) -> bool:
         """Return whether another chassis has received what this one sent."""
-        kinds, tunnels = {self.place["kind"], other.place["kind"]}, [one.packet["tunnel"] for one in (self, other)]
-        is_same_wire = kinds == {"physical"} or (
-            kinds <= set(TUNNELS) and (None in tunnels or tunnels[0]["destination"] == tunnels[1]["destination"])
-        )
-        is_handed = (
-            other.packet["inbound"] and not self.packet["inbound"] and self.packet["kind"] == other.packet["kind"]
-        )
-        return is_handed and is_same_wire and self.chassis != other.chassis
+        if self.chassis == other.chassis or self.packet.kind is not other.packet.kind:
+            return False
+        if self.packet.inbound or not other.packet.inbound:
+            return False
+        if not self.place.kind.is_tunnel or not other.place.kind.is_tunnel:
+            return self.place.kind is PlaceKind.PHYSICAL and other.place.kind is PlaceKind.PHYSICAL
+        if self.packet.tunnel and other.packet.tunnel:
+            return self.packet.tunnel.destination == other.packet.tunnel.destination
+        return True  # a tunnel device does not show the outer addresses
+
+
+class DeadEnd(NamedTuple):
+    """A place at which packets end: the sighting of the last one, and how many they are."""
+
+    sighting: Sighting
+    packets: int
 
 
 class Observed:
     """What all chassis have observed in a test.
 
-    :param path: the result of path_info.
-    :param tests: the results of packet_test, by chassis.
+    :param tests: by chassis.
+    :param chassis: the one that has sent the packets.
+    :ivar sent: the test of this chassis.
+    :ivar at_sender: the places of the sender: its interface, or those of the entrance.
     """
 
-    def __init__(self, path: Row, tests: Mapping[str, Row]) -> None:
-        self.path, self.tests = path, tests
-        self.packet: Row = path["trace"]["packet"]
-        self.chassis = str(sending_chassis(path))
-        self.sent = tests[self.chassis]
-        self.sender = str(path["ports"][0]["logical_port"])
-        self.entrance: Optional[Row] = next(iter(path["entrances"]), None)
-        self.own = self.at_link(self.entrance) if self.entrance else self.at_port(self.sender, self.chassis)
-        self._all = [one for name in tests for one in self._in_time(name)]
+    def __init__(self, path: PathInfo, tests: Mapping[str, PacketTest], chassis: str) -> None:
+        self.path = path
+        self.tests = tests
+        self.chassis = chassis
+        self.packet = path.packet
+        self.sent = tests[chassis]
+        if path.entrance:
+            self.at_sender = self.at_link(path.entrance)
+        else:
+            self.at_sender = self.at_port(path.sender.logical_port, chassis)
+        self._sightings: list[Sighting] = []
+        for name in tests:
+            self._sightings += self._in_time(name)
 
     def _in_time(self, chassis: str) -> list[Sighting]:
-        """Return the sightings of a chassis in their order, without answers that were repeated when the sender no
-        longer listened.
+        """Return the sightings of a chassis in their order.
+
+        Answers that were repeated when the sender no longer listened are left out.
         """
         test = self.tests[chassis]
-        found = [
-            Sighting(chassis, place, one) for place in (*test["places"], *test["tunnels"]) for one in place["packets"]
-        ]
-        first, start = (_first_time(one) for one in (test, self.sent))
-        end = first + self.sent["ended"] - start
-        return sorted(
-            (one for one in found if one.packet["time"] <= end or one.packet["role"] in ("far", "near")),
-            key=lambda one: float(one.packet["time"]),
-        )
+        deadline = test.first_time() + self.sent.ended - self.sent.first_time()
+        sightings = []
+        for place in (*test.places, *test.tunnels):
+            for packet in place.packets:
+                if packet.time <= deadline or packet.role in (PacketRole.FAR, PacketRole.NEAR):
+                    sightings.append(Sighting(chassis, place, packet))
+        return sorted(sightings, key=lambda sighting: sighting.packet.time)
 
-    def at_port(self, port: str, chassis: Optional[str]) -> list[Row]:
+    # Places
+
+    def _observed_places(self, chassis: Optional[str]) -> list[ObservedPlace]:
+        if chassis is None or chassis not in self.tests:
+            return []
+        return [place for place in self.tests[chassis].places if place.observed]
+
+    def at_port(self, port: Optional[str], chassis: Optional[str]) -> list[ObservedPlace]:
         """Return the observed interfaces of a workload."""
-        places = self.tests[chassis]["places"] if chassis and chassis in self.tests else []
-        return [place for place in places if place["observed"] and place["port"] == interface_port(self.path, port)]
+        if not port:
+            return []
+        return [place for place in self._observed_places(chassis) if place.port == self.path.interface_port(port)]
 
-    def at_link(self, link: Row) -> list[Row]:
+    def at_link(self, link: PhysicalLink) -> list[ObservedPlace]:
         """Return the observed interfaces of an exit or entrance."""
-        places = self.tests[link["chassis"]]["places"] if link["chassis"] in self.tests else []
-        return [
-            place
-            for place in places
-            if place["observed"] and place["kind"] == "physical" and place["bridge"] == link["bridge"]
-        ]
+        places = self._observed_places(link.chassis)
+        return [place for place in places if place.kind is PlaceKind.PHYSICAL and place.bridge == link.bridge]
 
-    def inside(self, sighting: Sighting) -> Optional[Row]:
+    def inside(self, sighting: Sighting) -> Optional[WorkloadSettings]:
         """Return the configuration of the workload at a place, if it is a namespace."""
-        found: Optional[Row] = self.tests[sighting.chassis]["workloads"].get(sighting.place["port"])
-        return found
+        return self.tests[sighting.chassis].inside(sighting.place)
 
-    def find(
-        self, roles: Collection[str], kinds: Collection[str], inbound: bool, places: Optional[Sequence[Row]] = None
+    @property
+    def inside_sender(self) -> Optional[WorkloadSettings]:
+        """The configuration of the sender, if it is a namespace."""
+        return self.sent.inside(self.at_sender[0])
+
+    # Sightings
+
+    def entering(
+        self, roles: Collection[PacketRole], *kinds: PacketKind, at: Optional[Sequence[ObservedPlace]] = None
     ) -> list[Sighting]:
-        """Return some sightings, by default from all places."""
-        found = (
-            one
-            for one in self._all
-            if one.packet["role"] in roles and one.packet["kind"] in kinds and one.packet["inbound"] is inbound
-        )
-        return [one for one in found if places is None or any(one.place is place for place in places)]
+        """Return the sightings of packets that went to Open vSwitch, by default at all places."""
+        return [sighting for sighting in self._find(roles, kinds, at) if sighting.packet.inbound]
 
-    def numbers(self, roles: Collection[str]) -> set[int]:
-        """Return the packets that were sent."""
-        return {one.packet["number"] for one in self.find(roles, ("request",), True, self.own)}
+    def leaving(
+        self, roles: Collection[PacketRole], *kinds: PacketKind, at: Optional[Sequence[ObservedPlace]] = None
+    ) -> list[Sighting]:
+        """Return the sightings of packets that came from Open vSwitch, by default at all places."""
+        return [sighting for sighting in self._find(roles, kinds, at) if not sighting.packet.inbound]
 
-    def answers(self, roles: Collection[str]) -> dict[int, Sighting]:
-        """Return the valid answers that have reached the sender, by their packets."""
-        valid = (one for one in self.find(roles, ("answered",), False, self.own) if one.packet["checksum"] != "wrong")
-        return {one.packet["number"]: one for one in valid if one.packet["source"] == self.packet["destination"]}
+    def _find(
+        self, roles: Collection[PacketRole], kinds: Collection[PacketKind], places: Optional[Sequence[ObservedPlace]]
+    ) -> list[Sighting]:
+        sightings = []
+        for sighting in self._sightings:
+            is_there = places is None or sighting.place in places
+            if is_there and sighting.packet.role in roles and sighting.packet.kind in kinds:
+                sightings.append(sighting)
+        return sightings
+
+    def trace_of(self, sighting: Sighting) -> Optional[FlowTrace]:
+        """Return what Open vSwitch does with a packet; `None` unless the packet has entered it there."""
+        if not sighting.packet.inbound:
+            return None
+        places = self.tests[sighting.chassis].tunnels if sighting.place.kind.is_tunnel else [sighting.place]
+        for place in places:
+            if sighting.packet.kind in place.traces:
+                return place.traces[sighting.packet.kind]
+        return None
+
+    # At the sender
+
+    def requests(self, *roles: PacketRole) -> list[Sighting]:
+        """Return the requests that have entered OVN at the sender."""
+        return self.entering(roles, PacketKind.REQUEST, at=self.at_sender)
+
+    def numbers(self, *roles: PacketRole) -> set[int]:
+        """Return the numbers of the requests."""
+        return {request.packet.number for request in self.requests(*roles)}
+
+    def answers(self, *roles: PacketRole) -> dict[int, Sighting]:
+        """Return the valid answers that have reached the sender, by the numbers of their requests."""
+        answers = {}
+        for answer in self.leaving(roles, PacketKind.ANSWERED, at=self.at_sender):
+            if answer.packet.checksum is not Checksum.WRONG and answer.packet.source == self.packet.destination:
+                answers[answer.packet.number] = answer
+        return answers
+
+    def reactions(self) -> list[Sighting]:
+        """Return what the sender has sent in reaction to the test: resets, and replies to pings."""
+        return self.entering((*ANY_SMALL, PacketRole.FAR), PacketKind.RESET, PacketKind.ANSWERED, at=self.at_sender)
+
+    def call_backs(self) -> list[Sighting]:
+        """Return the reactions of a sender outside OVN. They show that its packets arrive."""
+        return self.reactions() if self.path.entrance else []
+
+    def _attempts(self) -> list[Sighting]:
+        """Return the requests that the sender itself has sent to the service meanwhile."""
+        attempts = self.requests(PacketRole.ATTEMPT)
+        if self.path.entrance and self.packet.is_from_internet:
+            return attempts
+        return [attempt for attempt in attempts if attempt.packet.source == self.packet.source]
+
+    def _has_succeeded(self, attempt: Sighting) -> bool:
+        answer = self.answers(PacketRole.ATTEMPT).get(attempt.packet.number)
+        if answer is None:
+            return False
+        # A TCP server repeats its answer if the handshake does not end.
+        return self.packet.protocol != "tcp" or answer.packet.count == 1
+
+    def failed_attempts(self) -> list[Sighting]:
+        """Return the sender's attempts that had time for an answer, and have not succeeded."""
+        early = [attempt for attempt in self._attempts() if attempt.packet.time < self.sent.ended - _LATE]
+        return [attempt for attempt in early if not self._has_succeeded(attempt)]
+
+    def sender_has_connected(self) -> bool:
+        """Return whether a connection of the sender itself has succeeded, which passes its routes and firewall."""
+        return OWN_ANSWERED in self.sent.own or any(self._has_succeeded(attempt) for attempt in self._attempts())
+
+    # Where packets end
 
     def journey(self, number: int) -> list[Sighting]:
         """Return the sightings of a packet and its reply. Those of each chassis are in order."""
-        return [
-            one
-            for one in self._all
-            if one.packet["number"] == number and one.packet["role"] != "attempt" and one.packet["kind"] != "reset"
-        ]
+        journey = []
+        for sighting in self._sightings:
+            packet = sighting.packet
+            if (
+                packet.number == number
+                and packet.role is not PacketRole.ATTEMPT
+                and packet.kind is not PacketKind.RESET
+            ):
+                journey.append(sighting)
+        return journey
 
-    def end(self, number: int) -> Sighting:
+    def last_sighting(self, number: int) -> Sighting:
         """Return the last sighting of a packet or its reply. It does not compare the clocks of chassis."""
-        journey, order = self.journey(number), [one["name"] for one in self.path["chassis"]]
-        last = {one.chassis: one for one in journey}.values()
-        ends = [one for one in last if not any(one.leads_to(other) for other in journey)] or list(last)
-        return max(
-            ends, key=lambda one: (0, order.index(one.chassis)) if one.is_request else (1, -order.index(one.chassis))
-        )
+        journey = self.journey(number)
+        last_by_chassis = {sighting.chassis: sighting for sighting in journey}
+        ends = []
+        for last in last_by_chassis.values():
+            if not any(last.leads_to(other) for other in journey):
+                ends.append(last)
+        return max(ends or last_by_chassis.values(), key=self._progress)
 
-    def ends(self, roles: Collection[str]) -> list[tuple[Sighting, int]]:
-        """Return where the packets without an answer end, and how many do: where refusals begin, and then the most
-        frequent place.
-        """
-        ends = [
-            self._refusal(number) or self.end(number)
-            for number in sorted(self.numbers(roles) - set(self.answers(roles)))
-        ]
-        last = {one.spot: one for one in ends}
-        counted = [(last[spot], count) for spot, count in Counter(one.spot for one in ends).most_common()]
+    def _progress(self, sighting: Sighting) -> int:
+        """Return how many chassis are before a sighting, on the path to the receiver and back."""
+        names = [chassis.name for chassis in self.path.chassis]
+        position = names.index(sighting.chassis)
+        return position if sighting.is_request else 2 * len(names) - 1 - position
+
+    def dead_ends(self, *roles: PacketRole) -> list[DeadEnd]:
+        """Return where the packets without an answer end: first where refusals begin, then by frequency."""
+        unanswered = sorted(self.numbers(*roles) - set(self.answers(*roles)))
+        ends = [self._refusal(number) or self.last_sighting(number) for number in unanswered]
+        last_by_spot = {end.spot: end for end in ends}
+        counts = Counter(end.spot for end in ends)
+        dead_ends = [DeadEnd(last_by_spot[spot], count) for spot, count in counts.most_common()]
         # hosts limit how many refusals they send
-        return sorted(counted, key=lambda found: found[0].packet["kind"] != "refused")
+        return sorted(dead_ends, key=lambda end: end.sighting.packet.kind is not PacketKind.REFUSED)
 
     def _refusal(self, number: int) -> Optional[Sighting]:
-        refusals = [
-            one
-            for one in self.journey(number)
-            if one.packet["kind"] in ("refused", "expired") and one.place["kind"] not in TUNNELS
-        ]
-        return next((one for one in refusals if one.packet["inbound"]), next(iter(refusals), None))
-
-
-def _first_time(test: Row) -> float:
-    """Return when a chassis saw the first packet of the test, by its own clock."""
-    times = (
-        one["time"]
-        for place in (*test["places"], *test["tunnels"])
-        for one in place["packets"]
-        if one["role"] != "attempt"
-    )
-    return float(min(times, default=test["ended"]))
-
-
-def unanswered(place: Row) -> list[str]:
-    """Return the addresses for whose MAC addresses the host behind an interface has asked in vain."""
-    answered = {one["address"] for one in place["resolutions"] if not one["inbound"] and not one["request"]}
-    asked = (
-        one
-        for one in place["resolutions"]
-        if one["inbound"] and one["request"] and one["sender"] not in (one["address"], "0.0.0.0", "::")
-    )
-    return [address for address in dict.fromkeys(one["address"] for one in asked) if address not in answered]
+        """Return where the refusal of a packet enters OVN, or else where it is first seen."""
+        refusals = []
+        for sighting in self.journey(number):
+            if sighting.packet.kind in (PacketKind.REFUSED, PacketKind.EXPIRED) and not sighting.place.kind.is_tunnel:
+                refusals.append(sighting)
+        for refusal in refusals:
+            if refusal.packet.inbound:
+                return refusal
+        return refusals[0] if refusals else None

@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Mapping, Sequence
+from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.probe import MOST
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.answer import explained
@@ -20,25 +20,30 @@ _PROTOCOLS = ("tcp", "udp", "sctp", "icmp")
 
 
 def explain_question(question: Row) -> dict[str, Any]:
-    """Check the variables, and return the number by which all chassis recognize the test packets."""
-    refusals = (
-        []
-        if question["from"] and question["to"]
-        else ["Name both hosts: -e ovn_explain_from=web-1 -e ovn_explain_to=198.51.100.7"]
-    )
+    """Check the variables, and return what all chassis need: the sender, and the number of the test packets."""
+    refusals = []
+    if not question["from"] or not question["to"]:
+        refusals.append("Name both hosts: -e ovn_explain_from=web-1 -e ovn_explain_to=198.51.100.7")
     for name, (least, most) in _RANGES.items():
         text = str(question[name])
         if text and not (text.isdecimal() and least <= int(text) <= most):
             refusals.append(f"ovn_explain_{name}: must be a number between {least} and {most}, not {text}.")
-    protocol = question["protocol"]
-    if protocol and protocol not in _PROTOCOLS:
-        refusals.append(f"ovn_explain_protocol: must be one of {', '.join(_PROTOCOLS)}, not {protocol}.")
-    elif protocol and (protocol == "icmp") is bool(question["port"]):
-        refusals.append(
-            f"ovn_explain_port: the protocol {protocol} "
-            f"{'has no port; leave it out' if question['port'] else 'needs a port; set one'}."
-        )
-    return {"refusals": refusals, "number": secrets.randbits(31)}
+    refusal = _wrong_protocol(question["protocol"], has_port=bool(question["port"]))
+    if refusal:
+        refusals.append(refusal)
+    return {"refusals": refusals, "sender": question["from"], "number": secrets.randbits(31)}
+
+
+def _wrong_protocol(protocol: str, has_port: bool) -> Optional[str]:
+    if not protocol:
+        return None
+    if protocol not in _PROTOCOLS:
+        return f"ovn_explain_protocol: must be one of {', '.join(_PROTOCOLS)}, not {protocol}."
+    if protocol == "icmp" and has_port:
+        return "ovn_explain_port: the protocol icmp has no port; leave it out."
+    if protocol != "icmp" and not has_port:
+        return f"ovn_explain_port: the protocol {protocol} needs a port; set one."
+    return None
 
 
 def explanation(path: Row, hosts: Sequence[str], hostvars: Row, without_packets: str = "") -> dict[str, Any]:
@@ -46,14 +51,21 @@ def explanation(path: Row, hosts: Sequence[str], hostvars: Row, without_packets:
 
     :param without_packets: why no packets were to be sent.
     """
-    reported: dict[str, dict[str, Row]] = {"controller": {}, "listening": {}, "sent": {}, "observed": {}}
-    for host, chassis in chassis_on_path(path, hosts, hostvars).items():
-        for part, results in reported.items():
-            result = hostvars[host].get(f"__ovn_explain_{part}")
-            results.update({chassis["name"]: result} if result and not result.get("skipped") else {})
-    return explained(
-        path,
-        reported["controller"],
-        {**reported["listening"], **reported["observed"], **reported["sent"]},
-        without_packets,
-    )
+    variables = {chassis: hostvars[host] for host, chassis in chassis_on_path(path, hosts, hostvars).items()}
+    checks = _registered(variables, "__ovn_explain_controller")
+    tests = {
+        **_registered(variables, "__ovn_explain_listening"),  # it only stays if the chassis has not reported
+        **_registered(variables, "__ovn_explain_observed"),
+        **_registered(variables, "__ovn_explain_sent"),
+    }
+    return explained(path, checks, tests, without_packets)
+
+
+def _registered(variables: Mapping[str, Row], name: str) -> dict[str, Row]:
+    """Return the results of a task by chassis, without the chassis that have skipped it."""
+    results = {}
+    for chassis, of_host in variables.items():
+        result = of_host.get(name)
+        if result and not result.get("skipped"):
+            results[chassis] = result
+    return results

@@ -14,6 +14,7 @@ import sys
 import pytest
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.answer import explained
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.options import packet_options
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.path import PathInfo
 from ansible_collections.northbound.ovn.tests.support.container_host import ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
@@ -52,13 +53,18 @@ def _path(host, nb, sb, request):
     return run_module("path_info", {"remotes": sb.remotes, "nb_remotes": nb.remotes, **question})
 
 
+def options_of(path_info):
+    path = PathInfo(path_info)
+    return packet_options(path, path.chassis[0], "web-1")
+
+
 def explain(host, path, seconds=1):
-    test = host.module("packet_test", {**packet_options(path, path["chassis"][0]), "count": 5, "seconds": seconds})
+    test = host.module("packet_test", {**options_of(path), "count": 5, "seconds": seconds})
     return explained(path, {}, {"h1": test}, "")
 
 
 def test_connection_and_check_mode(host, path):
-    options = {**packet_options(path, path["chassis"][0]), "number": 7}
+    options = {**options_of(path), "number": 7}
     host.module("packet_test", {**options, "step": "listen"})
     assert host.module("packet_test", {**options, "seconds": 0}, check=True)["answered"] is None
     heard = host.module("packet_test", {**options, "step": "report"}, check=True)

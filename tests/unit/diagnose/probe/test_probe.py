@@ -30,6 +30,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.fil
     for_tunnels,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.probe import Passed, Probe, of_options
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
+    PacketKind,
+    PacketRole,
+    Unreachable,
+)
 
 MACS = ("02:00:00:00:00:01", "02:00:00:00:00:02")
 IPV4, IPV6 = ("10.1.0.11", "10.2.0.11"), ("fd00::11", "fd01::11")
@@ -41,42 +46,43 @@ _SYN, _RST, _ACK = 2, 4, 16
 @pytest.mark.parametrize(("protocol", "port"), [("tcp", 80), ("udp", 53), ("icmp", 0), ("sctp", 9)])
 def test_requests(ends: tuple[str, str], protocol: str, port: int) -> None:
     probe = Probe(7, protocol, *ends, *MACS, port)
-    assert probe.read(probe.packet(0)) == Passed("first", 0, "request")
-    assert probe.read(probe.packet(20)._replace(source=ends[1], destination=ends[1] + "1")) == Passed(
-        "small", 20, "request"
-    ), "after NAT"
+    assert probe.read(probe.packet(0)) == Passed(PacketRole.FIRST, 0, PacketKind.REQUEST)
+    after_nat = probe.packet(20)._replace(source=ends[1], destination=ends[1] + "1")
+    assert probe.read(after_nat) == Passed(PacketRole.SMALL, 20, PacketKind.REQUEST)
     assert len(probe.frame(0)) < 90
-    assert probe._replace(number=1000).read(probe.packet(0)).role == "attempt", "another test"
+    assert probe._replace(number=1000).read(probe.packet(0)).role == PacketRole.ATTEMPT, "another test"
     if protocol != "sctp":
-        assert probe.read(probe.packet(5, 1442)) == Passed("large", 5, "request")
+        assert probe.read(probe.packet(5, 1442)) == Passed(PacketRole.LARGE, 5, PacketKind.REQUEST)
         assert len(probe.frame(5, 1442)) == 1442 + 14
 
 
 @ENDS
 def test_replies_of_tcp(ends: tuple[str, str]) -> None:
     probe = Probe(7, "tcp", *ends, *MACS, 80)
-    for role, index, size in (("first", 0, 0), ("large", 5, 1442)):
+    for role, index, size in ((PacketRole.FIRST, 0, 0), (PacketRole.LARGE, 5, 1442)):
         data, ports = len(probe.packet(index, size).payload) - 20, (80, probe.ports[index])
         accepted = bytearray(tcp(ports, 99, 7 + index + 1, _SYN | _ACK, struct.pack("!BBBH", 1, 2, 4, 1360)))
         accepted[12] = 7 << 4  # the length of the header with these options
         headers = 60 if ":" in ends[0] else 40
         assert probe.read(IpPacket(*ends[::-1], TCP, bytes(accepted))) == Passed(
-            role, index, "answered", 1360 + headers
+            role, index, PacketKind.ANSWERED, 1360 + headers
         )
         assert probe.read(IpPacket(*ends[::-1], TCP, tcp(ports, 0, 7 + index + 1 + data, _RST | _ACK))) == Passed(
-            role, index, "refused"
+            role, index, PacketKind.REFUSED
         )
-        assert probe.read(Frame.parse(probe.reset(index)).packet()) == Passed(role, index, "reset")
+        assert probe.read(Frame.parse(probe.reset(index)).packet()) == Passed(role, index, PacketKind.RESET)
 
 
 def test_connections_of_the_workload_and_of_others() -> None:
     probe = Probe(7, "tcp", *IPV4, *MACS, 80)
-    assert probe.read(IpPacket(*IPV4, TCP, tcp((probe.ports[8], 80), 123456, 0, _SYN))) == Passed("own", 8, "request")
+    assert probe.read(IpPacket(*IPV4, TCP, tcp((probe.ports[8], 80), 123456, 0, _SYN))) == Passed(
+        PacketRole.OWN, 8, PacketKind.REQUEST
+    )
     assert probe.read(IpPacket(*IPV4, TCP, tcp((probe.ports[20], 80), 123456, 0, _SYN))) == Passed(
-        "attempt", probe.ports[20], "request"
+        PacketRole.ATTEMPT, probe.ports[20], PacketKind.REQUEST
     )
     assert probe.read(IpPacket(*IPV4[::-1], TCP, tcp((80, 40000), 1, 123457, _SYN | _ACK))) == Passed(
-        "attempt", 40000, "answered"
+        PacketRole.ATTEMPT, 40000, PacketKind.ANSWERED
     )
     assert probe.read(IpPacket(*IPV4, TCP, tcp((40000, 443), 123456, 0, _SYN))) is None
 
@@ -86,28 +92,29 @@ def test_errors_of_routers_and_hosts() -> None:
         probe = Probe(7, protocol, *IPV4, *MACS, port)
         start = probe.packet(5, 1442).pack()[:28]
         for kind, code, reply in (
-            (3, 4, ("too_big", 1300)),
-            (3, 3, ("refused",)),
-            (3, 0, ("refused", 0, "network")),
-            (11, 0, ("expired",)),
+            (3, 4, (PacketKind.TOO_BIG, 1300)),
+            (3, 3, (PacketKind.REFUSED,)),
+            (3, 0, (PacketKind.REFUSED, 0, Unreachable.NETWORK)),
+            (11, 0, (PacketKind.EXPIRED,)),
         ):
-            assert probe.read(
-                IpPacket("10.1.0.1", IPV4[0], ICMP, struct.pack("!BBxxxxH", kind, code, 1300) + start)
-            ) == Passed("large", 5, *reply)
+            error = IpPacket("10.1.0.1", IPV4[0], ICMP, struct.pack("!BBxxxxH", kind, code, 1300) + start)
+            assert probe.read(error) == Passed(PacketRole.LARGE, 5, *reply)
     probe = Probe(7, "tcp", *IPV6, *MACS, 80)
     error = IpPacket("fd00::1", IPV6[0], ICMPV6, struct.pack("!BBxxI", 2, 0, 1280) + probe.packet(5, 1442).pack()[:80])
-    assert probe.read(error) == Passed("large", 5, "too_big", 1280)
+    assert probe.read(error) == Passed(PacketRole.LARGE, 5, PacketKind.TOO_BIG, 1280)
 
 
 def test_datagram_that_returns_to_its_sender() -> None:
     probe = Probe(7, "udp", *IPV4, *MACS, 5000)
-    assert probe.read(probe.packet(0)._replace(source=IPV4[1], destination=IPV4[0])) == Passed("first", 0, "request")
+    assert probe.read(probe.packet(0)._replace(source=IPV4[1], destination=IPV4[0])) == Passed(
+        PacketRole.FIRST, 0, PacketKind.REQUEST
+    )
 
 
 def test_service_that_answers_in_its_own_words() -> None:
     probe = Probe(7, "udp", *IPV4, *MACS, 5000)
     assert probe.read(IpPacket(*IPV4[::-1], UDP, udp((5000, probe.ports[0]), b"what?"))) == Passed(
-        "first", 0, "answered"
+        PacketRole.FIRST, 0, PacketKind.ANSWERED
     )
     assert probe.read(IpPacket(*IPV4[::-1], UDP, udp((5001, probe.ports[0] - 1), b"what?"))) is None
 
