@@ -270,7 +270,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 def main() -> None:
     """Run the module."""
     gc.disable()  # the process is short and keeps its objects to the end
-    network = {**{key: {"type": "dict"} for key in KEYS}, "name": {"type": "str", "required": True}}
+    network: dict[str, dict[str, object]] = {key: {"type": "dict"} for key in KEYS}
+    network["name"] = {"type": "str", "required": True}
     module = start(
         {
             **NB_SPEC,

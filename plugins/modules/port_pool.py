@@ -172,15 +172,13 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 
 
 def described(ports: list[PoolPort]) -> dict[str, Any]:
-    """The ports as a diff shows them."""
-    return {
-        port.name: {
-            "chassis": port.chassis,
-            "draining": not port.pooled,
-            **({"port_groups": [*port.groups]} if port.groups else {}),
-        }
-        for port in ports
-    }
+    """Return the ports as a diff shows them."""
+    shown: dict[str, Any] = {}
+    for port in ports:
+        shown[port.name] = {"chassis": port.chassis, "draining": not port.pooled}
+        if port.groups:
+            shown[port.name]["port_groups"] = list(port.groups)
+    return shown
 
 
 def main() -> None:
@@ -205,13 +203,11 @@ def main() -> None:
         pool = PortPool.of(params)
         expected = ExpectedRows() if module.check_mode else None
         with closing(northbound(params)) as nb, closing(southbound(params, params["timeout"])) as sb:
-            outcome = PoolManager(nb, sb, pool, expected).apply(
-                params["wait"], params["wait_for_workloads"], f"ansible {module._name}"
-            )
+            manager = PoolManager(nb, sb, pool, expected)
+            outcome = manager.apply(params["wait"], params["wait_for_workloads"], f"ansible {module._name}")
         warn(module, outcome.warnings)
-        pooled = sorted(
-            (port for port in outcome.after if port.pooled and port.address), key=lambda port: int(port.address or 0)
-        )
+        pooled = [port for port in outcome.after if port.pooled and port.address]
+        pooled.sort(key=lambda port: int(port.address or 0))
         ports = [{"port": port.name, "addresses": str(port.address)} for port in pooled]
         result = {"changed": outcome.changed, "ports": ports, "draining": outcome.draining}
         if module._diff:

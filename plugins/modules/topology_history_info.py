@@ -112,14 +112,12 @@ def main() -> None:
             raise InvalidValue(f"{params['limit']} must be at least 1", option="limit")
         with closing(northbound(params)) as client:
             entries = Journal(client).entries()
-        changes = [
-            {"time": time_of(change), **{field: entry.get(field) for field in FIELDS}}
-            for change, entry in reversed(entries.items())
-        ]
-        return {
-            "changed": False,
-            "changes": [change for change in changes if params["owner"] in (None, change["owner"])][: params["limit"]],
-        }
+        changes = []
+        for change, entry in reversed(entries.items()):
+            if params["owner"] in (None, entry.get("owner")):
+                fields = {field: entry.get(field) for field in FIELDS}
+                changes.append({"time": time_of(change), **fields})
+        return {"changed": False, "changes": changes[: params["limit"]]}
 
     guarded(module, work)
 

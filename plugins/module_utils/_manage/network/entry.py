@@ -19,7 +19,7 @@ MOST_ENTRIES = 100_000  # workloads, or entries of another key
 
 
 class OptionMistakes(Mistakes):
-    """The mistakes in the options of a network, and the warnings about them."""
+    """The mistakes in the options of a network, and the warnings about values that are probably one."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -29,16 +29,16 @@ class OptionMistakes(Mistakes):
 class OptionReader:
     """One dictionary, such as the uplink or a workload. A key without a value counts as omitted."""
 
-    def __init__(self, given: Any, known: Collection[str], place: str, findings: OptionMistakes) -> None:
+    def __init__(self, given: Any, known: Collection[str], place: str, mistakes: OptionMistakes) -> None:
         self.place = place
-        self.findings = findings
+        self.mistakes = mistakes
         self._given: Mapping[str, Any] = mapping(given, place)
-        self._earlier_mistakes = len(findings.errors)
+        self._earlier_mistakes = len(mistakes.errors)
         self._has_unknown_key = False
         for key in self._given:
             if key not in known:
                 self._has_unknown_key = True
-                findings.add(self.place_of(key), "unknown key", values.unknown(key, known))
+                mistakes.add(self.place_of(key), "unknown key", values.unknown(key, known))
 
     def place_of(self, key: str) -> str:
         """Return the place of a key in the options."""
@@ -57,25 +57,25 @@ class OptionReader:
         value = self._given.get(key)
         if value is None:
             return None
-        return self.findings.attempt(reader, value, self.place_of(key))
+        return self.mistakes.attempt(reader, value, self.place_of(key))
 
     def require(self, key: str, reader: Reader[T], example: str) -> Optional[T]:
         """Return a value that must not be omitted; `None` after a mistake."""
         if self._given.get(key) not in (None, [], ""):
             return self.read(key, reader)
         if key in self._given or not self._has_unknown_key:  # otherwise, it is probably the misspelt one
-            self.findings.add(self.place_of(key), f"is required, such as {example}")
+            self.mistakes.add(self.place_of(key), f"is required, such as {example}")
         return None
 
     def warn_without_value(self, key: str, effect: str, remedy: str) -> None:
         """Warn if a key that protects something has no value, as after an empty variable."""
         if key in self._given and self._given[key] is None:
-            self.findings.warnings.append(f"{self.place_of(key)}: has no value, so {effect}; {remedy}")
+            self.mistakes.warnings.append(f"{self.place_of(key)}: has no value, so {effect}; {remedy}")
 
     @property
     def has_mistakes(self) -> bool:
         """Whether a key that was read so far has a mistake."""
-        return len(self.findings.errors) > self._earlier_mistakes
+        return len(self.mistakes.errors) > self._earlier_mistakes
 
 
 def readable(value: Optional[T]) -> T:
@@ -85,7 +85,7 @@ def readable(value: Optional[T]) -> T:
     return value
 
 
-def named_entries(given: Any, place: str, findings: OptionMistakes) -> dict[str, Any]:
+def named_entries(given: Any, place: str, mistakes: OptionMistakes) -> dict[str, Any]:
     """Return the entries of a key by their names, sorted, so that their order in the options decides nothing."""
     expect(not isinstance(given, list), place, "must be a dictionary with the names as keys, not a list")
     expect(
@@ -97,12 +97,12 @@ def named_entries(given: Any, place: str, findings: OptionMistakes) -> dict[str,
     entries = {}
     for key, value in given.items():
         # An entry with an invalid name stays, so that a reference to it is no further mistake.
-        entries[findings.attempt(values.name, key, place) or str(key)] = value
+        entries[mistakes.attempt(values.name, key, place) or str(key)] = value
     first_spelling: dict[str, str] = {}
     for name in sorted(entries):
         first = first_spelling.setdefault(name.lower(), name)
         if first != name:
-            findings.add(
+            mistakes.add(
                 f"{place}.{name}", f"differs from {first} only in case, which DNS ignores", "rename one of them"
             )
     return {name: entries[name] for name in sorted(entries)}

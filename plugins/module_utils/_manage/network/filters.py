@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import product
 
 from ..._base.addresses import subnet_of, text_of
 from ..._ovn import marks
@@ -145,13 +146,11 @@ def _may_query(traffic: Traffic, servers: set[int], inside: set[int]) -> bool:
     reachable = {server for server in servers if version_of(server) in traffic.versions}
     if not reachable or not traffic.peers:
         return bool(reachable)
-    for peer in traffic.peers:
-        cidr = subnet_of(str(peer))
-        if cidr and any(map(cidr.has, reachable)):
-            return True
-        if not cidr and (traffic.ports or reachable & inside):
-            return True
-    return False
+    cidrs = [subnet_of(str(peer)) for peer in traffic.peers]
+    has_group_or_set = None in cidrs
+    if has_group_or_set and (traffic.ports or reachable & inside):
+        return True
+    return any(cidr.has(server) for cidr, server in product(filter(None, cidrs), reachable))
 
 
 def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> None:

@@ -36,9 +36,9 @@ _OUTSIDE = ("nat", "routed", "none")
 _SHORT = 0xFFFF  # the last IPv6 address that is chosen by default, so that addresses stay short
 
 
-def read_uplink(options: Any, findings: OptionMistakes) -> Uplink:
+def read_uplink(options: Any, mistakes: OptionMistakes) -> Uplink:
     """Return the uplink."""
-    entry = OptionReader(options, _UPLINK, "uplink", findings)
+    entry = OptionReader(options, _UPLINK, "uplink", mistakes)
     physical = entry.require("network", values.name, "public, the name of a physical network in the bridge mappings")
     vlan = entry.read("vlan", values.vlan)
     entry.warn_without_value("vlan", "the uplink is in the untagged network", "set the VLAN, or omit the key")
@@ -99,18 +99,18 @@ def _first_ipv6_subnet(ranges: list[SubnetRange]) -> Optional[SubnetRange]:
     return None
 
 
-def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink], findings: OptionMistakes) -> Subnet:
+def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink], mistakes: OptionMistakes) -> Subnet:
     """Return one subnet. All keys are read first, then they are compared, and then omitted ones get defaults."""
     place = f"subnets.{name}"
     expect(name != "uplink", place, "this name is reserved", "use another one")
-    entry = OptionReader(options, _SUBNET, place, findings)
+    entry = OptionReader(options, _SUBNET, place, mistakes)
     cidrs = entry.require("cidr", _cidrs, "10.1.0.0/24") or {}
     physical = entry.read("physical", values.name)
     vlan = entry.read("vlan", values.vlan)
     isolated = bool(entry.read("isolated", flag))
     named_gateways = entry.read("gateway", partial(_gateways, cidrs)) or {}
     ranges = entry.read("addresses", partial(_ranges, cidrs)) or []
-    modes = entry.read("outside", partial(_outside_modes, findings)) or {}
+    modes = entry.read("outside", partial(_outside_modes, mistakes)) or {}
     servers = entry.read("dns", _servers)
     domain = entry.read("domain", _domain)
     mtu = entry.read("mtu", partial(_mtu, cidrs))
@@ -314,11 +314,11 @@ def _with_default_ranges(
     return sorted([*ranges, *defaults])
 
 
-def _outside_modes(findings: OptionMistakes, given: Any, place: str) -> dict[int, str]:
+def _outside_modes(mistakes: OptionMistakes, given: Any, place: str) -> dict[int, str]:
     """Return how a subnet reaches the uplink, by IP version."""
     if not isinstance(given, Mapping):
         return dict.fromkeys((4, 6), values.choice(given, _OUTSIDE, place))
-    entry = OptionReader(given, ("ipv4", "ipv6"), place, findings)
+    entry = OptionReader(given, ("ipv4", "ipv6"), place, mistakes)
     modes = {}
     for version in (4, 6):
         entry.warn_without_value(f"ipv{version}", "the subnet reaches the outside", "write nat, routed or none")

@@ -47,26 +47,26 @@ def read_network(given: Mapping[str, Any]) -> DesiredNetwork:
 
 
 def _network(given: Mapping[str, Any]) -> DesiredNetwork:
-    findings = OptionMistakes()
-    top = OptionReader(given, KEYS, "", findings)
+    mistakes = OptionMistakes()
+    top = OptionReader(given, KEYS, "", mistakes)
     sections = _sections(given, top)
     name = top.read("name", values.name) or "unnamed"
     has_uplink = bool(top.raw("uplink"))
-    uplink = findings.attempt(read_uplink, given["uplink"], findings) if has_uplink else None
+    uplink = mistakes.attempt(read_uplink, given["uplink"], mistakes) if has_uplink else None
     subnets = {}
     for key, options in sections["subnets"].items():
-        subnets[key] = findings.attempt(read_subnet, key, options, name, uplink, findings)
+        subnets[key] = mistakes.attempt(read_subnet, key, options, name, uplink, mistakes)
     valid_subnets = {key: subnet for key, subnet in subnets.items() if subnet}
-    findings.attempt(check_overlaps, uplink, valid_subnets.values())
-    rules = _rules(sections["security_groups"], name, subnets, findings)
-    surroundings = Surroundings(has_uplink, uplink, subnets, rules.keys(), findings)
+    mistakes.attempt(check_overlaps, uplink, valid_subnets.values())
+    rules = _rules(sections["security_groups"], name, subnets, mistakes)
+    surroundings = Surroundings(has_uplink, uplink, subnets, rules.keys(), mistakes)
     workloads, balancers = _workloads(sections["workloads"], surroundings)
     for key, options in sections["load_balancers"].items():
-        if balancer := findings.attempt(read_balancer, key, options, workloads, surroundings):
+        if balancer := mistakes.attempt(read_balancer, key, options, workloads, surroundings):
             balancers.append(balancer)
     document = top.read("document", mapping)
-    saved = top.read("addresses", lambda addresses, _place: _saved(addresses, findings))
-    findings.raise_if_any()
+    saved = top.read("addresses", lambda addresses, _place: _saved(addresses, mistakes))
+    mistakes.raise_if_any()
     return DesiredNetwork(
         name=name,
         uplink=uplink,
@@ -77,7 +77,7 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
         document=dict(document or {}),
         saved=saved or {},
         keys=frozenset(given),
-        warnings=findings.warnings,
+        warnings=mistakes.warnings,
     )
 
 
@@ -86,13 +86,13 @@ def _sections(given: Mapping[str, Any], top: OptionReader) -> dict[str, dict[str
 
     Stop if one cannot be read, since each reference to it would be another mistake.
     """
-    findings = top.findings
+    mistakes = top.mistakes
     for key in KEYS:
         if key in given and not top.has(key) and key != "addresses":
-            findings.add(key, "has no value, as in a file that was cut off", "restore the rest, or write {} for none")
-    sections = {key: top.read(key, lambda entries, place: named_entries(entries, place, findings)) for key in _SECTIONS}
+            mistakes.add(key, "has no value, as in a file that was cut off", "restore the rest, or write {} for none")
+    sections = {key: top.read(key, lambda entries, place: named_entries(entries, place, mistakes)) for key in _SECTIONS}
     if any(key in given and sections[key] is None for key in _SECTIONS):
-        findings.raise_if_any()
+        mistakes.raise_if_any()
     return {key: entries or {} for key, entries in sections.items()}
 
 
@@ -100,12 +100,12 @@ def _workloads(
     entries: Mapping[str, Any], surroundings: Surroundings
 ) -> tuple[dict[str, Optional[Workload]], list[Balancer]]:
     """Return the workloads, with `None` for those that have a mistake, and their forwards."""
-    findings = surroundings.findings
+    mistakes = surroundings.mistakes
     workloads: dict[str, Optional[Workload]] = dict.fromkeys(entries)
     all_forwards: list[Balancer] = []
     holder_of_port: dict[str, str] = {}
     for name, options in entries.items():
-        result = findings.attempt(read_workload, name, options, surroundings)
+        result = mistakes.attempt(read_workload, name, options, surroundings)
         if result is None:
             continue
         workload, forwards = result
@@ -113,26 +113,26 @@ def _workloads(
         all_forwards += forwards
         holder = holder_of_port.setdefault(workload.port, name)
         if holder != name:
-            findings.add(
+            mistakes.add(
                 f"workloads.{name}", f"workloads.{holder} has the port {workload.port} too", "give each its own port"
             )
     return workloads, all_forwards
 
 
 def _rules(
-    groups: Mapping[str, Any], network: str, subnets: Mapping[str, Optional[Subnet]], findings: OptionMistakes
+    groups: Mapping[str, Any], network: str, subnets: Mapping[str, Optional[Subnet]], mistakes: OptionMistakes
 ) -> dict[str, list[Any]]:
     """Return the rules of each security group, with addresses instead of the names of subnets."""
-    names = findings.attempt(group_names, groups, f"{network}_sg") or dict.fromkeys(groups, "")
+    names = mistakes.attempt(group_names, groups, f"{network}_sg") or dict.fromkeys(groups, "")
     rules: dict[str, list[Any]] = {group: [] for group in groups}
     for group, given in groups.items():
         for number, written in enumerate(listed(given)):
-            rule = _with_subnets(written, subnets, f"security_groups.{group}", findings)
-            check_rule(rule, names, RulePlace(f"security_groups.{group}[{number}]", separator="."), findings)
+            rule = _with_subnets(written, subnets, f"security_groups.{group}", mistakes)
+            check_rule(rule, names, RulePlace(f"security_groups.{group}[{number}]", separator="."), mistakes)
             rules[group].append(rule)
-    if not findings.errors:
+    if not mistakes.errors:
         for group, checked in rules.items():
-            findings.warnings += _rules_without_effect(checked, f"security_groups.{group}")
+            mistakes.warnings += _rules_without_effect(checked, f"security_groups.{group}")
     return rules
 
 
@@ -148,12 +148,12 @@ def _rules_without_effect(rules: list[Mapping[str, Any]], place: str) -> Iterato
                 )
 
 
-def _with_subnets(rule: Any, subnets: Mapping[str, Optional[Subnet]], place: str, findings: OptionMistakes) -> Any:
+def _with_subnets(rule: Any, subnets: Mapping[str, Optional[Subnet]], place: str, mistakes: OptionMistakes) -> Any:
     if not isinstance(rule, Mapping):
         return rule
     resolved = dict(rule)
     for key in rule.keys() & {"from", "to"}:
-        peers = findings.attempt(_peers, rule[key], subnets, f"{place}: {key}")
+        peers = mistakes.attempt(_peers, rule[key], subnets, f"{place}: {key}")
         if peers is None:
             del resolved[key]
         else:
@@ -172,8 +172,8 @@ def _peers(given: Any, subnets: Mapping[str, Optional[Subnet]], place: str) -> l
     return peers
 
 
-def _saved(given: Any, findings: OptionMistakes) -> dict[tuple[str, str], list[str]]:
-    entry = OptionReader(given, SAVED, "addresses", findings)
+def _saved(given: Any, mistakes: OptionMistakes) -> dict[tuple[str, str], list[str]]:
+    entry = OptionReader(given, SAVED, "addresses", mistakes)
     saved = {}
     for kind in filter(entry.has, SAVED):
         by_name: Mapping[Any, Any] = {"": entry.raw(kind)}  # the uplink has no name
@@ -181,7 +181,7 @@ def _saved(given: Any, findings: OptionMistakes) -> dict[tuple[str, str], list[s
             by_name = mapping(entry.raw(kind), entry.place_of(kind))
         for name, addresses in by_name.items():
             place = f"addresses.{kind}.{name}".rstrip(".")
-            saved[kind, str(name)] = findings.attempt(_saved_addresses, listed(addresses), kind, place) or []
+            saved[kind, str(name)] = mistakes.attempt(_saved_addresses, listed(addresses), kind, place) or []
     return saved
 
 

@@ -41,7 +41,7 @@ class Surroundings(NamedTuple):
     uplink: Optional[Uplink]
     subnets: Mapping[str, Optional[Subnet]]
     groups: Collection[str]
-    findings: OptionMistakes
+    mistakes: OptionMistakes
 
     def subnet(self, given: Any, place: str) -> Subnet:
         """Return the subnet that a key names."""
@@ -75,7 +75,7 @@ class _Floating(NamedTuple):
 
 def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[Workload, list[Balancer]]:
     """Return a workload, and its forwards."""
-    entry = OptionReader({} if options is None else options, _WORKLOAD, f"workloads.{name}", surroundings.findings)
+    entry = OptionReader({} if options is None else options, _WORKLOAD, f"workloads.{name}", surroundings.mistakes)
     if len(surroundings.subnets) == 1 and not entry.has("subnet"):
         (subnet,) = surroundings.subnets.values()
     else:
@@ -232,7 +232,7 @@ def read_balancer(
     :param workloads: all of the network; `None` for one with a mistake.
     """
     place = f"load_balancers.{name}"
-    entry = OptionReader(options, _BALANCER, place, surroundings.findings)
+    entry = OptionReader(options, _BALANCER, place, surroundings.mistakes)
     backends = entry.require("to", partial(_backends, workloads, surroundings), "{group: web}")
     outer_ports = entry.require("port", values.ports, "80")
     protocol = entry.read("protocol", _protocol) or "tcp"
@@ -288,7 +288,7 @@ def read_balancer(
 def _backends(
     workloads: Mapping[str, Optional[Workload]], surroundings: Surroundings, given: Any, place: str
 ) -> _Backends:
-    entry = OptionReader(given, ("group", "workloads", "port"), place, surroundings.findings)
+    entry = OptionReader(given, ("group", "workloads", "port"), place, surroundings.mistakes)
     groups = set(entry.read("group", surroundings.named_groups) or ())
     names = set(entry.read("workloads", lambda named, key: values.references(named, workloads, key, "workloads")) or ())
     ports = entry.read("port", values.ports)

@@ -106,8 +106,7 @@ class ExactState:
             refuse_incomplete(replace(node.desired, children=children), {*created, *table.whole}, self._client.schema)
         except InvalidValue as e:
             if not any(child.column in table.whole for child in node.kind.entity.children):
-                problem = f"{e.message}, and with exact, the document describes the whole row"
-                self._problems.add(node.path, problem)
+                self._problems.add(node.path, f"{e.message}, and with exact, the document describes the whole row")
         node.desired = replace(node.desired, columns=columns, cleared=frozenset(), children=children)
 
     def _table(self, kind: Kind) -> _Table:

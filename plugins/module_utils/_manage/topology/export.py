@@ -77,14 +77,17 @@ class Export:
         for name, kind in ROOTS.items():
             if self._roots is not None and name not in self._roots:
                 continue
-            rows = self._wanted(name, kind)
-            shown = [row for uuid, values in rows if (row := self._row(kind, uuid, values)) is not None]
-            if kind.entity.singleton:
-                if shown and shown[0]:
-                    document[name] = shown[0]
-            elif shown:
-                document[name] = _sorted(kind, shown)
+            if rows := self._root_table(name, kind):
+                document[name] = rows
         return document
+
+    def _root_table(self, name: str, kind: Kind) -> Document | list[Document]:
+        """Return the rows of a root table, or its only row."""
+        rows = [self._row(kind, uuid, values) for uuid, values in self._wanted(name, kind)]
+        shown = [row for row in rows if row is not None]
+        if kind.entity.singleton and shown:
+            return shown[0]
+        return _sorted(kind, shown)
 
     def _read(self, kind: Kind) -> None:
         """Read the tables one by one from the roots downwards. A single consistent view would be one huge reply."""

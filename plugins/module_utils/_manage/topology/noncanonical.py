@@ -8,7 +8,7 @@ If the database already contains them in this form, as in an export of rows that
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Optional
 
@@ -183,21 +183,23 @@ def changed(desired: Desired, suspects: Iterable[SuspectValue], values: Mapping[
     """
     if not desired.cleared and desired.columns.items() <= values.items():
         return {}
-    stored = [suspect for suspect in suspects if suspect.is_stored(values)]
+    stored: dict[str, set[str]] = {}  # the columns that have a suspect value already, with its keys in a map
+    for suspect in suspects:
+        if suspect.is_stored(values):
+            stored.setdefault(suspect.column, set()).add(suspect.written_key)
     columns: dict[str, Any] = {}
     for name, value in desired.columns.items():
-        stored_keys = {suspect.written_key for suspect in stored if suspect.column == name}
         if not isinstance(value, dict):
-            if value != values.get(name) and not stored_keys:
+            if value != values.get(name) and name not in stored:
                 columns[name] = value
         elif name in desired.cleared:
             columns[name] = value
-        elif keys := _changed_keys(value, values.get(name), stored_keys):
+        elif keys := _changed_keys(value, values.get(name), stored.get(name, ())):
             columns[name] = keys
     return columns
 
 
-def _changed_keys(desired: dict[str, Any], actual: Any, stored_keys: set[str]) -> dict[str, Any]:
+def _changed_keys(desired: dict[str, Any], actual: Any, stored_keys: Container[str]) -> dict[str, Any]:
     """Return the keys of a map to set or remove, except those that it has in another spelling."""
     keys = {}
     for key, item in desired.items():

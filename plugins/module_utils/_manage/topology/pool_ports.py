@@ -22,11 +22,7 @@ _PORTS = Select("Logical_Switch_Port", (), ("name", "external_ids"))
 
 def keep_pool_ports(client: Client, kinds: Kinds, current: Current, removed: Container[str]) -> None:
     """Add to each list of a group's ports those that `port_pool` has put in this group."""
-    unlisted: dict[Node, set[str]] = {}  # the uuids of the ports that each group would lose
-    for group in nodes_of(kinds, "Port_Group"):
-        if group.row and "ports" in group.desired.columns:
-            listed = {current.uuids.get((_PORTS.table, name)) for name in group.desired.columns["ports"]}
-            unlisted[group] = set(group.row.values["ports"]) - listed
+    unlisted = _unlisted_members(kinds, current)
     uuids = {uuid for uuid in chain.from_iterable(unlisted.values()) if uuid not in removed}
     if not uuids:
         return
@@ -36,6 +32,16 @@ def keep_pool_ports(client: Client, kinds: Kinds, current: Current, removed: Con
         kept = [port["name"] for port in pooled if port["_uuid"] in lost and _was_put_in(port, group)]
         if kept:
             group.set_column("ports", sorted([*group.desired.columns["ports"], *kept]))
+
+
+def _unlisted_members(kinds: Kinds, current: Current) -> dict[Node, set[str]]:
+    """Return the uuids of the ports that each existing group of the document would lose."""
+    unlisted = {}
+    for group in nodes_of(kinds, "Port_Group"):
+        if group.row and "ports" in group.desired.columns:
+            listed = {current.uuids.get((_PORTS.table, name)) for name in group.desired.columns["ports"]}
+            unlisted[group] = set(group.row.values["ports"]) - listed
+    return unlisted
 
 
 def _was_put_in(port: Row, group: Node) -> bool:

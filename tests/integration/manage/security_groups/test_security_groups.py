@@ -52,20 +52,24 @@ GROUPS = {
 }
 # Sender, receiver, protocol or port, and whether the packet arrives; with IPv6 if the port ends in /6.
 CASES = """
-free web-1 80 yes          free web-1 443 yes         free web-1 8000 yes        free web-1 8050 yes        free web-1 8100 yes
-free web-1 7999 no         free web-1 8101 no         free web-1 22 no           free web-1 80/6 no         free web-1 icmp no
-free web-2 80 yes          free web-2 22 no           far web-1 80 yes           far web-1 22 yes           far web-2 22 no
-far web-1 22/6 yes         far web-2 22/6 no          far web-1 443 yes          far web-1 443/6 no         far db-1 22 yes
-far db-1 5432 no           far db-1 22/6 yes          far db-1 icmp no           monitor web-1 icmp yes     monitor web-2 icmp yes
-monitor web-1 icmp/6 no    monitor db-1 icmp no       monitor web-1 22 no        monitor web-1 80 yes       monitor free 25 yes
-monitor free icmp yes      monitor far 25 yes         monitor far 25/6 yes       monitor quiet 80 no        web-1 db-1 5432 yes
-web-2 db-1 5432 yes        web-1 db-1 5432/6 yes      web-1 db-1 5433 no         web-1 db-1 22 no           web-1 free 80 no
-web-1 free icmp no         web-1 web-2 80 no          web-1 far 53u yes          web-1 far 53u/6 yes        web-1 far 53 no
-web-1 far 54u no           web-1 far icmp no          web-1 monitor icmp no      free db-1 5432 no          free free2 80 yes
-quiet free 80 no           quiet web-1 80 no          free quiet 80 no           free quiet icmp no         free monitor 80 no
-free monitor 80/6 yes      far monitor 80/6 yes       far monitor 80 no          db-1 web-1 80 no           db-1 far 53u no
-free far 80 yes            free far icmp yes          free far 53u/6 yes         far free 22 yes            free2 web-2 443 yes
-web-2 far 53u yes          web-2 partner 9 yes        web-2 partner icmp yes     db-1 partner 9 no          free partner 9 yes
+free web-1 80 yes          free web-1 443 yes         free web-1 8000 yes        free web-1 8050 yes
+free web-1 8100 yes        free web-1 7999 no         free web-1 8101 no         free web-1 22 no
+free web-1 80/6 no         free web-1 icmp no         free web-2 80 yes          free web-2 22 no
+far web-1 80 yes           far web-1 22 yes           far web-2 22 no            far web-1 22/6 yes
+far web-2 22/6 no          far web-1 443 yes          far web-1 443/6 no         far db-1 22 yes
+far db-1 5432 no           far db-1 22/6 yes          far db-1 icmp no           monitor web-1 icmp yes
+monitor web-2 icmp yes     monitor web-1 icmp/6 no    monitor db-1 icmp no       monitor web-1 22 no
+monitor web-1 80 yes       monitor free 25 yes        monitor free icmp yes      monitor far 25 yes
+monitor far 25/6 yes       monitor quiet 80 no        web-1 db-1 5432 yes        web-2 db-1 5432 yes
+web-1 db-1 5432/6 yes      web-1 db-1 5433 no         web-1 db-1 22 no           web-1 free 80 no
+web-1 free icmp no         web-1 web-2 80 no          web-1 far 53u yes          web-1 far 53u/6 yes
+web-1 far 53 no            web-1 far 54u no           web-1 far icmp no          web-1 monitor icmp no
+free db-1 5432 no          free free2 80 yes          quiet free 80 no           quiet web-1 80 no
+free quiet 80 no           free quiet icmp no         free monitor 80 no         free monitor 80/6 yes
+far monitor 80/6 yes       far monitor 80 no          db-1 web-1 80 no           db-1 far 53u no
+free far 80 yes            free far icmp yes          free far 53u/6 yes         far free 22 yes
+free2 web-2 443 yes        web-2 far 53u yes          web-2 partner 9 yes        web-2 partner icmp yes
+db-1 partner 9 no          free partner 9 yes
 """
 
 

@@ -81,7 +81,8 @@ def test_own_networks_beside_theirs(site: Site) -> None:
 
 
 def _expect(what: str, sender: str, to: str, *ports: int, **more: Any) -> Result:
-    more |= {"protocol": "tcp", "destination_ports": list(ports)} if ports else {}
+    if ports:
+        more |= {"protocol": "tcp", "destination_ports": list(ports)}
     return {"expect": what, "from": {"ports": [sender]}, "to": {"addresses" if "." in to else "ports": [to]}, **more}
 
 

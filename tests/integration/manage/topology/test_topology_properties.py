@@ -293,7 +293,9 @@ def _meaning(db: Ovsdb) -> dict[str, list[Row]]:
     tables = db.tables()
     for entity in entities():
         for column in entity.columns:
-            for row in tables.get(entity.table, []) if column.empty is not None and not column.key else []:
+            if column.empty is None or column.key:
+                continue
+            for row in tables.get(entity.table, []):
                 if row.get(column.name) == ["set", []]:
                     row[column.name] = column.empty
     return canonical(db.schema, tables)
