@@ -214,7 +214,7 @@ class CopyChassis:
     @property
     def sockets(self) -> set[str]:
         """The sockets of all interfaces."""
-        return {self.tunnels, *self.networks.values(), *(path for path, dummy in self.ports.values())}
+        return {self.tunnels, *self.networks.values(), *(path for path, _vlan in self.ports.values())}
 
     def pause(self) -> None:
         """Stop the daemons. For others, the chassis has failed."""

@@ -145,7 +145,7 @@ def ask(
     conversations = [_Conversation(question, hosts[question.sender]) for question in questions]
     by_number = {conversation.number: conversation for conversation in conversations}
     pending = conversations
-    for dummy in range(_ATTEMPTS):
+    for _number in range(_ATTEMPTS):
         for start in range(0, len(pending), _AT_ONCE):
             batch = [conversation for conversation in pending[start : start + _AT_ONCE] if not conversation.is_over]
             _attempt(wire, hosts, batch, by_number)
@@ -264,7 +264,7 @@ class _Conversation:
     def _is_client(self, host: Host) -> bool:
         """Return whether a host gets the client's replies. A client behind routers gets them through any of them."""
         source = self._message.source
-        return host is self._client or (source not in self._client.own and host.has(source))
+        return host is self._client or (source not in self._client.ips and host.has(source))
 
     def _handle_reply(self, wire: PortCables, reply: Message) -> None:
         request = self._message
@@ -340,7 +340,7 @@ def _fitness(host: Host, question: Question) -> tuple[bool, ...]:
     source = question.source
     to = question.destination
     return (
-        source in host.own,
+        source in host.ips,
         bool(source and host.has(source)),
         host.mac == question.source_mac,
         host.is_near(to),

@@ -35,7 +35,7 @@ class Host:
         self.mac = mac.lower()
         self.vlan = vlan
         self._interfaces = [ip_interface(address) for address in (*addresses, f"{link_local(mac)}/64")]
-        self.own = {str(interface.ip) for interface in self._interfaces}
+        self.ips = {str(interface.ip) for interface in self._interfaces}
         self._routes = dict(routes or {})
         for gateway in gateways:
             self._routes.setdefault("::/0" if ":" in gateway else "0.0.0.0/0", gateway)
@@ -57,7 +57,7 @@ class Host:
 
     def has(self, address: str) -> bool:
         """Whether the host answers packets to an address."""
-        return address in self.own
+        return address in self.ips
 
     def is_open(self, address: str, port: int) -> bool:
         """Whether the host answers requests to a port of an address."""
@@ -106,7 +106,7 @@ class Host:
         if not hop:
             return []
         self._waiting.setdefault(hop, []).append(packet)
-        source = packet.source if packet.source in self.own else self.address(hop)
+        source = packet.source if packet.source in self.ips else self.address(hop)
         return [request(self.mac, source or packet.source, hop).frame(self.vlan).pack()]
 
     def receive(self, data: bytes) -> list[bytes]:
@@ -126,7 +126,7 @@ class Host:
         return self.send(write(message.answer()))
 
     def _resolve(self, resolution: Resolution) -> list[bytes]:
-        if resolution.to not in self.own:
+        if resolution.to not in self.ips:
             return []
         self._neighbors[resolution.ip] = resolution.mac
         frames = []

@@ -83,7 +83,7 @@ class Liveness:
         self._addresses: set[str] = set()
         self._closed: set[tuple[str, int]] = set()
         for host in chain.from_iterable(hosts.values()):
-            self._addresses.update(host.own)
+            self._addresses.update(host.ips)
             self._closed.update(host.closed)
 
     def missing(self) -> set[str]:
@@ -105,7 +105,7 @@ class Liveness:
 
     def _is_current(self, monitor: Row) -> bool:
         """Return whether a Service_Monitor has the status of its backend, or the copy has no host for it."""
-        if not any(monitor["ip"] in host.own for host in self._hosts.get(monitor["logical_port"], ())):
+        if not any(monitor["ip"] in host.ips for host in self._hosts.get(monitor["logical_port"], ())):
             return True
         expected = "online" if self._is_open(monitor["ip"], monitor["port"]) else "offline"
         return bool(monitor["status"] == expected)

@@ -17,7 +17,7 @@ from ..._ovn.inside_host import inside
 from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, pairs
 from .chassis import Place
 from .learned_routes import learned_routes
-from .wire import Attachment
+from .wire import VlanLink
 
 Row = dict[str, Any]
 
@@ -156,8 +156,8 @@ class Layout:
     """
 
     chassis: list[Place] = field(default_factory=list)
-    networks: dict[str, Attachment] = field(default_factory=dict)
-    parents: dict[str, Attachment] = field(default_factory=dict)
+    networks: dict[str, VlanLink] = field(default_factory=dict)
+    parents: dict[str, VlanLink] = field(default_factory=dict)
     others: dict[str, str] = field(default_factory=dict)
     failed: dict[str, str] = field(default_factory=dict)
     homes: dict[str, str] = field(default_factory=dict)
@@ -223,17 +223,17 @@ def _attach_ports(
                 object=name,
             )
         elif row["parent_port"]:
-            places.parents[row["logical_port"]] = Attachment(row["parent_port"], row["tag"])
+            places.parents[row["logical_port"]] = VlanLink(row["parent_port"], row["tag"])
             plugged[row["parent_port"]] = ports[row["parent_port"]]
         else:
             plugged[row["logical_port"]] = row
     return plugged
 
 
-def _attach_physical(places: Layout, name: str, physical: Attachment) -> None:
+def _attach_physical(places: Layout, name: str, physical: VlanLink) -> None:
     """Attach a port to a physical network. Ports to the same network and VLAN share the hosts of the first one."""
-    for other, attachment in places.networks.items():
-        if attachment == physical:
+    for other, link in places.networks.items():
+        if link == physical:
             places.others[name] = other
             return
     places.networks[name] = physical
@@ -347,8 +347,8 @@ def _parent(port: Row, site: Optional[SiteBindings]) -> str:
     return parent or parents[0]
 
 
-def _physical(port: Row) -> Attachment:
-    return Attachment(port["options"].get("network_name", ""), port["tag"])
+def _physical(port: Row) -> VlanLink:
+    return VlanLink(port["options"].get("network_name", ""), port["tag"])
 
 
 def _homes(

@@ -29,7 +29,7 @@ Vlan = Optional[int]
 End = Union["_Cable", str]  # a cable, or a port with its hosts
 
 
-class Attachment(NamedTuple):
+class VlanLink(NamedTuple):
     """The physical network or parent port through which the hosts of a port are reached, and their VLAN there."""
 
     to: str
@@ -172,8 +172,8 @@ class Wire:
         self,
         daemons: Daemons,
         running: Sequence[CopyChassis],
-        networks: Mapping[str, Attachment],
-        parents: Mapping[str, Attachment],
+        networks: Mapping[str, VlanLink],
+        parents: Mapping[str, VlanLink],
     ) -> None:
         self.is_busy = daemons.are_busy  # whether packets can still be in transit
         self.watcher: Optional[FlowWatcher] = None
@@ -231,7 +231,7 @@ class Wire:
                 return
             left = deadline - time.monotonic()
             is_late = left <= 0  # this process can have been the slow one, so it looks once more
-            for key, dummy in self._selector.select(max(left, 0)):
+            for key, _events in self._selector.select(max(left, 0)):
                 for cable, frame in key.data.read():
                     if cable in cable.segment.cables:
                         self._forward(cable.segment, cable, frame)

@@ -347,7 +347,7 @@ class FailureTest:
         hosts = self._hosts[port]
         taken = set(self._taken)
         for host in hosts:
-            taken.update(host.own)
+            taken.update(host.ips)
         routers = [address for address in uplink.addresses if address.network is not None and not address.is_link_local]
         interfaces = []
         by_version: dict[int, str] = {}

@@ -78,9 +78,7 @@ class Witness:
 
     @cached_property
     def _tracer(self) -> Tracer:
-        """An ovn-trace that starts when first needed, and so knows the MAC addresses that real packets have
-        resolved.
-        """
+        """An ovn-trace that starts when first needed, so that it knows what real packets have taught the routers."""
         program = Program(self._run, self._executable, TracedServer((self.site.remote,)), self._southbound)
         daemon = self._stack.enter_context(closing(program.daemon(["new"])))
         network = Network(self._southbound, self._northbound)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ..proof.bdd import NOTHING, Range, Sets
 from ..proof.conditions import PortNumbers
-from ..proof.header import IN, PACKET, row, stored
+from ..proof.header import IN, PACKET, bits_of, row, stored
 from ..proof.model import Model
 from ..proof.question import RECEIVER, IsolationQuestion
 from .affected import Affected
@@ -20,8 +20,7 @@ from .senders import equivalent_senders
 
 _PROTOCOLS = {1: "icmp", 58: "icmp", 6: "tcp", 17: "udp", 132: "sctp"}
 # What a sender can choose for the same connection, such as another path through its switch or router.
-_CHOSEN_FIELDS = ("eth.dst", "eth.src", "ip.ttl", "ip.dscp", "ip.ecn", "ip6.label", "tcp.flags", "l4.src")
-_CHOSEN = {bit for root in _CHOSEN_FIELDS for bit in stored(root)}
+_CHOSEN = bits_of(["eth.dst", "eth.src", "ip.ttl", "ip.dscp", "ip.ecn", "ip6.label", "tcp.flags", "l4.src"])
 _SHOWN = ("ip.proto", "l4.dst", IN)  # the fields of packets that tell connections apart
 
 
@@ -43,12 +42,12 @@ class PacketComparison:
     """The packets of one IP version that arrive only in one of two networks. It needs `many_frames`.
 
     :param ports: the senders and receivers to compare.
-    :param own: the addresses of the networks. Packets from other networks with such a source do not count.
+    :param addresses: those of the networks. Packets from other networks with such a source do not count.
     :raises TooLarge: a network is too large.
     """
 
     def __init__(
-        self, before: Model, after: Model, ports: Affected, own: Collection[str], version: int, deadline: float
+        self, before: Model, after: Model, ports: Affected, addresses: Collection[str], version: int, deadline: float
     ) -> None:
         self.version = version
         self.sets = Sets()
@@ -62,9 +61,9 @@ class PacketComparison:
         self.after = IsolationQuestion(after, list(self._alike), ports.receivers, version, deadline, shared)
         ignored = (
             self.before.astray(models),
-            self.before.spoofed(own),
-            self.after.spoofed(own),
-            unlikely(self.sets, models, version, own),
+            self.before.spoofed(addresses),
+            self.after.spoofed(addresses),
+            unlikely(self.sets, models, version, addresses),
         )
         self.ignored = self.sets.any_of(ignored)
 
@@ -86,7 +85,7 @@ class PacketComparison:
 
     def _connections(self, packets: int) -> Iterator[PortConnection]:
         sets = self.sets
-        shown = sets.forget(packets, {bit for root in PACKET if root not in _SHOWN for bit in stored(root)})
+        shown = sets.forget(packets, bits_of(PACKET) - bits_of(_SHOWN))
         receiver = sorted(RECEIVER)
         protocol = sorted(stored("ip.proto"))
         port = sorted(stored("l4.dst"))
@@ -145,11 +144,12 @@ class PacketComparison:
 
     def within(self, bits: Sequence[int], ranges: Iterable[Range]) -> int:
         """Return the packets whose value is in one of the ranges."""
-        below = self.sets.below
-        return self.sets.any_of(
-            self.sets.without(below(list(bits), last), below(list(bits), first - 1) if first else NOTHING)
-            for first, last in ranges
-        )
+        in_ranges = []
+        for first, last in ranges:
+            up_to_last = self.sets.below(list(bits), last)
+            before_first = self.sets.below(list(bits), first - 1) if first else NOTHING
+            in_ranges.append(self.sets.without(up_to_last, before_first))
+        return self.sets.any_of(in_ranges)
 
     def senders(self, ranges: Iterable[Range]) -> frozenset[str]:
         """Return all ports that send like those with these numbers."""
@@ -157,7 +157,10 @@ class PacketComparison:
 
     def names(self, ranges: Iterable[Range]) -> frozenset[str]:
         """Return the ports with these numbers."""
-        return frozenset(self._ports.name(number) for first, last in ranges for number in range(first, last + 1))
+        names = []
+        for first, last in ranges:
+            names += [self._ports.name(number) for number in range(first, last + 1)]
+        return frozenset(names)
 
 
 def _protocol(ranges: list[Range]) -> str:

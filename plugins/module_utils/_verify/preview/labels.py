@@ -80,6 +80,9 @@ def _internet(northbound: Client, names: Names) -> dict[str, str]:
     """Return the label of the port to the internet, if all networks have the same uplink."""
     routers, localnets = native_rows(northbound, _ROUTERS, _LOCALNETS)
     uplinks = {row["external_ids"].get(marks.UPLINK) for row in routers}
-    members = {port for row in names.rows(SUBNET) if row["name"] in uplinks for port in row["ports"]}
+    members = set()
+    for switch in names.rows(SUBNET):
+        if switch["name"] in uplinks:
+            members.update(switch["ports"])
     ports = [row["name"] for row in localnets if row["_uuid"] in members]
     return {ports[0]: INTERNET} if len(ports) == 1 else {}

@@ -122,8 +122,8 @@ def probe(example: Example, places: Layout, number: int) -> FrameQuestion:
     Its number is where connection tracking distinguishes connections, if the example does not need another value there.
     """
     port = places.host_port(example.sender)
-    attachment = places.networks.get(port) or places.parents.get(port)
-    vlan = attachment.vlan if attachment else None
+    link = places.networks.get(port) or places.parents.get(port)
+    vlan = link.vlan if link else None
     values = example.values
     protocol = example.values["ip.proto"]
     mark = b"example%08d" % number

@@ -9,11 +9,11 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ..proof.bdd import NOTHING, Range, Sets
-from ..proof.header import IN, PACKET, stored
+from ..proof.header import IN, PACKET, bits_of, stored
 from ..proof.question import RECEIVER, SOURCE
 from .connections import PacketComparison
 
-_SENT = frozenset(bit for root in PACKET for bit in stored(root))
+_SENT = bits_of(PACKET)
 _SENT_AND_RECEIVER = _SENT.union(RECEIVER)
 _SENDER = sorted(stored(IN))
 

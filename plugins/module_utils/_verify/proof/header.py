@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from functools import cached_property
+from itertools import chain
 
 from ..._ovn.match.fields import FIELDS, Field
 
@@ -86,6 +87,11 @@ def stored(root: str, low: int = 0, bits: int = 0, copy: int = 0) -> Bits:
     """Return the bits of sets that hold a value. Copy 0 is the value of the packet as it was sent."""
     start = _RANK[root, copy > 0] * _COPIES + copy << 7
     return tuple(start + 127 - bit for bit in range(low, low + (bits or width(root))))
+
+
+def bits_of(roots: Iterable[str]) -> frozenset[int]:
+    """Return the bits of sets that hold some fields of the packet as it was sent."""
+    return frozenset(chain.from_iterable(map(stored, roots)))
 
 
 def is_wide(root: str) -> bool:

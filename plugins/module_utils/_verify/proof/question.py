@@ -18,7 +18,7 @@ from ..._base.addresses import link_local_number
 from ..._ovn.match.lexer import NUMBER, NumberToken, tokens
 from .bdd import ALL, NOTHING, Sets
 from .conditions import PortNumbers
-from .header import IN, OUT, PACKET, PORT, Bits, Header, is_sent, number, row, stored, width
+from .header import IN, OUT, PACKET, PORT, Bits, Header, bits_of, is_sent, number, row, stored, width
 from .model import OUTSIDE, LogicalFlow, Model, ends
 from .propagate import Spread
 
@@ -199,9 +199,7 @@ class IsolationQuestion:
         return self._sets.both(as_sent, self._sets.where({new: old for old, new in pairs if old in (0, 1)}))
 
     def astray(self, models: Iterable[Model]) -> int:
-        """Return the packets to a port's address that other ports receive, because of a wrong or learned MAC
-        address.
-        """
+        """Return the packets to a port's address that a wrong or learned MAC address leads to other ports."""
         ip = f"ip{self.version}.dst"
         owners: set[tuple[str, int]] = set()
         for model in models:
@@ -216,10 +214,10 @@ class IsolationQuestion:
             self._header, IN, [name for name in self._senders if self._model.ports[name].type in OUTSIDE]
         )
 
-    def spoofed(self, own: Iterable[str]) -> int:
+    def spoofed(self, addresses: Iterable[str]) -> int:
         """Return the packets from other networks whose source is one of the network's own addresses."""
         ip = f"ip{self.version}.src"
-        numbers = [token.value for address in own if (token := tokens(address)[0]).kind == NUMBER]
+        numbers = [token.value for address in addresses if (token := tokens(address)[0]).kind == NUMBER]
         return self._sets.both(
             self.foreign(),
             self._sets.rows(row(stored(ip), number.value) for number in numbers if number.width == width(ip)),
@@ -248,14 +246,14 @@ class IsolationQuestion:
             bits = sets.example(best)
             values = {root: number(stored(root), bits) for root in PACKET if root != IN}
             yield Example(self._ports.name(number(stored(IN), bits)), self.version, values)
-            alike = {bit for root in ("eth.dst", f"ip{self.version}.dst", "ip.proto") for bit in stored(root)}
+            alike = bits_of(["eth.dst", f"ip{self.version}.dst", "ip.proto"])
             left = sets.without(left, sets.where({bit: bits.get(bit, 0) for bit in alike}))
 
     def receivers(self, example: Example, among: int) -> list[str]:
         """Return the ports where one of the packets seems to arrive."""
         sets = self._sets
         packet = sets.both(among, sets.where(self._bits(example)))
-        only_receivers = sets.forget(packet, {bit for root in PACKET for bit in stored(root)})
+        only_receivers = sets.forget(packet, bits_of(PACKET))
         names = []
         for ranges in sets.parts(only_receivers, sorted(RECEIVER)).values():
             for first, last in ranges:

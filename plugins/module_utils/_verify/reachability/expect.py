@@ -201,7 +201,7 @@ def _ports(given: Any, place: str) -> list[int]:
     try:
         return each_port(given, place, "test some of them, or prove all with packets: any", least=0)
     except InvalidPolicy as e:
-        raise InvalidValue(str(e)) from None
+        raise e.for_task() from None
 
 
 def _in_words(ends: Ends, check: Check, sender: End, receiver: End) -> list[Check]:

@@ -140,9 +140,7 @@ class Internet:
         return False
 
     def paths_to_port(self, port: Row, target: PublicEndpoint) -> list[InboundPath]:
-        """Return the paths to an address of a port: first through NAT rules and load balancers, then the direct
-        ones.
-        """
+        """Return the paths to an address of a port: those through NAT rules and load balancers, then direct ones."""
         paths = []
         for endpoint in (*self.leading_to(port, target), target):
             paths += _through(self._routers_of(port["datapath"]), endpoint)

@@ -203,7 +203,7 @@ def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulat
     observed = tools.observe([simulation.guide(check) for check, simulation in zip(checks, simulations)])
     disputed = [index for index, seen in enumerate(observed) if _disagree(seen, simulations[index])]
     if disputed and tools.of_copy:
-        with tools.of_copy().tracer() as (network, tracer, dummy):
+        with tools.of_copy().tracer() as (network, tracer, _warnings):
             for index in disputed:
                 again = simulate(network, tracer, checks[index].request)
                 if again.outcomes and not _disagree(observed[index], again):

@@ -104,7 +104,7 @@ def _observe(tools: Tools, checks: Sequence[Check], simulations: list[Simulation
         return observed
     again = [index for index, seen in enumerate(observed) if not all(path.is_evident for path in seen)]
     if again:
-        with tools.tracer() as (network, tracer, dummy):
+        with tools.tracer() as (network, tracer, _warnings):
             for index in again:
                 simulations[index] = simulate(network, tracer, checks[index].request)
     return observed

@@ -23,9 +23,9 @@ def balanced(step: Step) -> dict[str, Optional[str]]:
     A backend has the name of its port if each chassis only uses its own ports (the option `distributed`).
     """
     actions = " ".join(step.actions)
-    found = _BACKENDS.search(actions)
-    if found:
-        return {entry[2]: json.loads(entry[1]) if entry[1] else None for entry in _BACKEND.finditer(found[1])}
+    backends = _BACKENDS.search(actions)
+    if backends:
+        return {entry[2]: json.loads(entry[1]) if entry[1] else None for entry in _BACKEND.finditer(backends[1])}
     stateless = _STATELESS.search(actions)
     if stateless:
         address, port = stateless.groups()
@@ -36,8 +36,8 @@ def balanced(step: Step) -> dict[str, Optional[str]]:
 
 def list_of(action: str) -> str:
     """Return the list of backends in an action; empty if it has none."""
-    found = _BACKENDS.search(action)
-    return found[1] if found else ""
+    backends = _BACKENDS.search(action)
+    return backends[1] if backends else ""
 
 
 def entries(backends: str) -> list[str]:
@@ -47,5 +47,7 @@ def entries(backends: str) -> list[str]:
 
 def with_list(action: str, backends: str) -> str:
     """Return an action with another list of backends."""
-    found = _BACKENDS.search(action)
-    return action[: found.start(1)] + backends + action[found.end(1) :] if found else action
+    old = _BACKENDS.search(action)
+    if not old:
+        return action
+    return action[: old.start(1)] + backends + action[old.end(1) :]

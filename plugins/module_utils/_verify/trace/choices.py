@@ -29,10 +29,10 @@ def options(actions: str, member: int) -> list[str]:
 
     A `member` other than 1 leaves no choice among members.
     """
-    found = _SELECT.search(actions)
-    if not found:
+    selection = _SELECT.search(actions)
+    if not selection:
         return entries(list_of(actions))
-    numbers = [entry.partition("=")[0].strip() for entry in found[2].split(",")]
+    numbers = [entry.partition("=")[0].strip() for entry in selection[2].split(",")]
     return sorted(numbers, key=lambda number: number != "1") if member == 1 else []
 
 

@@ -161,7 +161,7 @@ class CorrectedTracers:
 
     def close(self) -> None:
         """Stop the processes."""
-        for dummy, stack in self._running.values():
+        for _daemon, stack in self._running.values():
             stack.close()
         self._running.clear()
 
@@ -315,12 +315,13 @@ def _open_gateways(tables: Tables) -> None:
     """Replace the chassisredirect ports in multicast groups by their router ports, as ovn-controller does."""
     ports = tables.get("Port_Binding", {})
     uuids = {row["logical_port"]: key for key, row in ports.items()}
-    behind = {
-        key: uuids.get(dict(row["options"][1]).get("distributed-port"))
-        for key, row in ports.items()
-        if row.get("type") == "chassisredirect"
-    }
+    router_ports = {}  # by the uuid of their chassisredirect port
+    for key, row in ports.items():
+        if row.get("type") == "chassisredirect":
+            options = dict(row["options"][1])
+            router_ports[key] = uuids.get(options.get("distributed-port"))
     for group in tables.get("Multicast_Group", {}).values():
-        kind, members = group.get("ports", ["set", []])
-        members = [members] if kind == "uuid" else [key for _uuid, key in members]
-        group["ports"] = ["set", [["uuid", key] for key in dict.fromkeys(behind.get(key) or key for key in members)]]
+        kind, value = group.get("ports", ["set", []])
+        members = [value] if kind == "uuid" else [key for _uuid, key in value]
+        opened = dict.fromkeys(router_ports.get(key) or key for key in members)
+        group["ports"] = ["set", [["uuid", key] for key in opened]]

@@ -17,10 +17,11 @@ _NEW_PORT = re.compile(r"(?:tcp|udp|sctp)\.dst = \d+;")
 
 def port_range(step: Step) -> Optional[str]:
     """Return the port or the range to which a NAT rule has changed the destination port; `None` for other steps."""
-    found = PORT_RANGE.search(" ".join(step.actions))
-    if not found or step.generated or not any(map(_NEW_PORT.fullmatch, step.actions)):
+    ports = PORT_RANGE.search(" ".join(step.actions))
+    if not ports or step.generated or not any(map(_NEW_PORT.fullmatch, step.actions)):
         return None
-    return found[1] if found[2] in (None, found[1]) else f"{found[1]}-{found[2]}"
+    first, last = ports.groups()
+    return first if last in (None, first) else f"{first}-{last}"
 
 
 def doubted(verdict: Verdict, path: list[Step], states: list[str]) -> Verdict:
