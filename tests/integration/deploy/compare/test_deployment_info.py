@@ -66,8 +66,9 @@ def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
         found = host.module("deployment_info", missing)
         assert found["differing_files"] == [str(file), str(directory / "new")]
         assert found["differing_features"] == []
-        with_offload = {**options, "settings": {**options["settings"], "tc_policy": "skip_hw"}}
-        assert host.module("deployment_info", with_offload)["differing_features"] == ["offload"]
+        with_policy = {**options, "settings": {**options["settings"], "tc_policy": "skip_hw"}}
+        found = host.module("deployment_info", with_policy, warnings=True)  # the policy alone has no effect
+        assert found["differing_features"] == ["offload"]
     finally:
         host.stop()
 
