@@ -62,7 +62,7 @@ def validate(entity: Entity, column: Column, value: Any, suspects: list[SuspectV
         return value
     stored = sorted(set(value)) if column.type == "list" else value
     try:
-        canonical = _canonical(entity, column, value)
+        canonical = canonical_option(entity, column, value, "")
     except InvalidValue as e:
         suspects.append(SuspectValue(column.option, e.explanation, column.name, stored))
         return stored
@@ -71,21 +71,10 @@ def validate(entity: Entity, column: Column, value: Any, suspects: list[SuspectV
     return canonical
 
 
-def _canonical(entity: Entity, column: Column, value: Any) -> Any:
-    """Return the canonical value of an option. The problem of an error does not name the option."""
-    try:
-        return canonical_option(entity, column, value, "")
-    except InvalidValue as e:
-        if e.option is None:
-            e.option = column.option
-            e.problem = e.problem.removeprefix(f"{column.option}: ")
-        raise
-
-
 def _validate_map(entity: Entity, column: Column, value: dict[Any, Any], suspects: list[SuspectValue]) -> Any:
     """The same for a map, in which single keys are suspect."""
     try:
-        canonical = _canonical(entity, column, value)
+        canonical = canonical_option(entity, column, value, "")
     except InvalidValue:
         suspect_keys: list[SuspectValue] = []
         by_key = _validate_keys(entity, column, value, suspect_keys)
@@ -106,7 +95,7 @@ def _validate_keys(
     checked = {}
     for key, item in value.items():
         try:
-            ((written_key, written),) = _canonical(entity, column, {key: item}).items()
+            ((written_key, written),) = canonical_option(entity, column, {key: item}, "").items()
         except InvalidValue as e:
             stored = _stored_item(column, item, e)
             suspects.append(

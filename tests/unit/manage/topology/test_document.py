@@ -211,4 +211,4 @@ def test_names_that_yaml_reads_as_something_else(name: object) -> None:
     nodes({"logical_switches": [{"name": name}]}, problems)
     (error,) = problems.found
     assert error.path == "logical_switches[0].name"
-    assert error.message.endswith("write it in quotes")
+    assert error.remedy == "write it in quotes"
