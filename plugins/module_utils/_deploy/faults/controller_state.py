@@ -14,7 +14,7 @@ from contextlib import closing
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import ConnectFailed, InvalidValue, Timeout, TlsFailed
+from ..._base.errors import ConnectFailed, InvalidValue, Timeout, TlsFailed, printable
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import PATIENCE, Run
@@ -128,7 +128,7 @@ def _ask_ovsdb(params: Mapping[str, Any]) -> tuple[DaemonReply, LocalStatus]:
         except (ConnectFailed, Timeout) as e:
             if e.details == os.strerror(errno.EACCES):
                 raise
-            return DaemonReply(liveness.STOPPED, e.message.partition(";")[0])
+            return DaemonReply(liveness.STOPPED, printable(e.problem))
         return DaemonReply("", "")
 
     reply = liveness.ask(f"{liveness.directory('ovsdb-server')}/ovsdb-server.pid", question)

@@ -15,6 +15,7 @@ from .host_results import DaemonInfo, DaemonState
 from .report import About, HealthReport
 from .site import CheckedSite
 
+_UNTESTED = "whether changes of the Northbound reach the Southbound was not tested"
 # of a daemon of which one instance must be active
 _EFFECT_OF_OUTAGE = {
     "ovn-northd": "changes to the Northbound have no effect",
@@ -87,14 +88,11 @@ def _check_connections(report: HealthReport, host: str, name: str, daemon: Daemo
 
 def check_changes_reach_southbound(report: HealthReport, site: CheckedSite) -> None:
     """Report whether ovn-northd has written the change of the module sync to the Southbound."""
-    untested = "whether changes of the Northbound reach the Southbound was not tested"
     if not site.databases_work:
-        report.unknown.append(untested)
+        report.unknown.append(_UNTESTED)
         return
-    failures = site.changes.failed.values()
-    timeouts = [failure for failure in failures if failure.code == Timeout.code]
+    timeouts = [failure for failure in site.changes.failed.values() if failure.code == Timeout.code]
     rejections = [str(failure.message) for failure in timeouts if failure.table == "SB_Global"]
-    messages = [failure.message for failure in failures if failure.message]
     if rejections:
         # The message of a module begins with its option, which the reader has not set.
         report.problem(About.OVN_NORTHD, f"{rejections[0].removeprefix('wait: ').rstrip('.')}.")
@@ -103,12 +101,17 @@ def check_changes_reach_southbound(report: HealthReport, site: CheckedSite) -> N
     elif timeouts and _any_northd_is_active(site):
         text = "ovn-northd has not applied a change within 30 seconds. Check its CPU usage and its log."
         report.warning(About.OVN_NORTHD, text)
-    elif site.changes.ok:
-        report.unknown.append(f"{untested}, because check mode writes nothing")
-    elif messages:
-        report.unknown.append(f"{untested}: {messages[0]}")
     else:
-        report.unknown.append(untested)
+        report.unknown.append(_describe_untested_changes(site))
+
+
+def _describe_untested_changes(site: CheckedSite) -> str:
+    if site.changes.ok:
+        return f"{_UNTESTED}, because check mode writes nothing"
+    for failure in site.changes.failed.values():
+        if failure.message:
+            return f"{_UNTESTED}: {failure.message}"
+    return _UNTESTED
 
 
 def _any_northd_is_active(site: CheckedSite) -> bool:

@@ -39,7 +39,9 @@ def _check_database(report: HealthReport, site: CheckedSite, database: DatabaseS
         report.warning(About.DATABASES, text)
 
     if witness.is_clustered:
-        _check_membership(report, site, database, witness)
+        _check_disconnected_servers(report, site, database)
+        _check_missed_members(report, site, database, witness)
+        _check_members_agree(report, database, witness)
         _check_raft_log(report, site, name, witness)
         report.state.append(_describe_cluster(database, witness))
     elif len(database.hosts) > 1:
@@ -53,36 +55,40 @@ def _check_database(report: HealthReport, site: CheckedSite, database: DatabaseS
         report.state.append(f"{name}: standalone, schema {witness.schema_version}")
 
 
-def _check_membership(
+def _check_disconnected_servers(report: HealthReport, site: CheckedSite, database: DatabaseServers) -> None:
+    for host, server in database.working.items():
+        if server.connected or host in site.unreachable_hosts or host in site.untrusted_hosts:
+            continue
+        text = (
+            "the server is disconnected from its cluster. "
+            "Check that it reaches the other central hosts on the Raft ports, 6643/tcp and 6644/tcp."
+        )
+        report.problem(About.DATABASES, text, host)
+
+
+def _check_missed_members(
     report: HealthReport, site: CheckedSite, database: DatabaseServers, witness: WorkingServer
 ) -> None:
-    """Compare the members that the cluster has with the servers on the hosts.
+    """Report the members that the cluster misses, unless the findings of their hosts explain all of them.
 
     :param witness: the server whose view of the cluster counts.
     """
-    name = database.name
     status = witness.cluster["status"]
-    explained = site.unreachable_hosts | site.untrusted_hosts
-    connected = {host: server for host, server in database.working.items() if server.connected}
-    disconnected = [host for host in database.working if host not in connected]
-    for host in disconnected:
-        if host not in explained:
-            text = (
-                "the server is disconnected from its cluster. "
-                "Check that it reaches the other central hosts on the Raft ports, 6643/tcp and 6644/tcp."
-            )
-            report.problem(About.DATABASES, text, host)
-
-    # The cluster misses the servers of hosts that have a finding already.
-    reported_hosts = {*disconnected, *database.faults, *explained}.intersection(database.hosts)
+    disconnected = database.working.keys() - database.connected.keys()
+    reported_hosts = {*disconnected, *database.faults, *site.unreachable_hosts, *site.untrusted_hosts}
     missed = [peer.short_id for peer in witness.peers if not peer.alive]
-    misses_working_server = any(server.short_id in missed for server in connected.values())
-    if len(missed) > len(reported_hosts) or misses_working_server or ghosts(status):
-        for text in server_problems(name, status):
+    misses_more = len(missed) > len(reported_hosts.intersection(database.hosts))
+    misses_working_server = any(server.short_id in missed for server in database.connected.values())
+    if misses_more or misses_working_server or ghosts(status):
+        for text in server_problems(database.name, status):
             report.problem(About.DATABASES, text)
 
-    members = {host: _as_member(server) for host, server in connected.items()}
-    for text in member_differences(name, status, members):
+
+def _check_members_agree(report: HealthReport, database: DatabaseServers, witness: WorkingServer) -> None:
+    """Compare the members with each other, and their number with the inventory."""
+    name = database.name
+    members = {host: _as_member(server) for host, server in database.connected.items()}
+    for text in member_differences(name, witness.cluster["status"], members):
         report.problem(About.DATABASES, text)
     if len(witness.peers) != len(database.hosts):
         text = (
@@ -111,11 +117,10 @@ def _check_raft_log(report: HealthReport, site: CheckedSite, name: str, witness:
 
 
 def _describe_cluster(database: DatabaseServers, witness: WorkingServer) -> str:
-    connected = sum(server.connected for server in database.working.values())
     leaders = [host for host, server in database.working.items() if server.is_leader]
     leader = leaders[0] if leaders else "unknown"
     text = (
-        f"{database.name}: {connected} of {len(database.hosts)} servers respond, leader {leader}, "
+        f"{database.name}: {len(database.connected)} of {len(database.hosts)} servers respond, leader {leader}, "
         f"schema {witness.schema_version}"
     )
     alive = sum(peer.alive for peer in witness.peers)

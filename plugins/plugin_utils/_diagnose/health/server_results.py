@@ -121,6 +121,11 @@ class DatabaseServers:
             self.working[host] = WorkingServer.parse(result["cluster"])
 
     @property
+    def connected(self) -> dict[str, WorkingServer]:
+        """The working servers that are connected to their cluster, or need none."""
+        return {host: server for host, server in self.working.items() if server.connected}
+
+    @property
     def unchecked(self) -> list[str]:
         """The hosts whose server may or may not work."""
         return [host for host in self.hosts if host not in self.working and host not in self.faults]
@@ -136,7 +141,7 @@ class DatabaseServers:
         """Whether clients can use the database. Members notice a lost quorum only after an election timer or two."""
         if self.is_clustered and self.size - len(self.faults) < quorum(self.size):
             return False
-        return any(server.connected for server in self.working.values())
+        return bool(self.connected)
 
     @property
     def has_lost_quorum(self) -> bool:
