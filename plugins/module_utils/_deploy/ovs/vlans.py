@@ -113,8 +113,3 @@ class UplinkVlans(NamedTuple):
                     Fault(Code.WRONG_VLAN, text, device.effect, device.remedy, stops=Stops.SOME, network=network)
                 )
         return faults
-
-
-def missing(chassis: Row, network: str, localnet: str, vlan: Optional[int]) -> list[Fault]:
-    """Return `UplinkVlans.faults` for the result `chassis` of controller_info."""
-    return UplinkVlans.parse(chassis).faults(network, localnet, vlan)

@@ -12,11 +12,11 @@ from typing import Any, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.tunnel_findings import wrong_address
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import missing
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import UplinkVlans
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops, Trait
 
 from .options import ChassisNeeds, needs
-from .path import PathCrossing, PathInfo, PhysicalLink
+from .path import PathInfo, PhysicalLink
 
 # For these findings, explain reports a more general code.
 _GENERAL_CODES = {
@@ -36,16 +36,11 @@ class ChassisCheck:
         self.error: str = result.get("msg", "")
         self.findings = [from_finding(finding) for finding in result.get("findings", ())]
         self.checked: list[str] = result.get("checked") or []
-        self._state = result.get("chassis") or {}
-        self.connection: Optional[str] = self._state.get("connection")
-        self.tunnel_addresses = [encap["ip"] for encap in self._state.get("encaps") or ()]
-        self.lacks_tunnel_address = bool(self.tunnel_addresses) and self._state["mtu"] is None
-
-    def wrong_vlans(self, link: PhysicalLink | PathCrossing) -> list[Fault]:
-        """Return the reasons why the chassis does not get the VLAN of a physical network."""
-        if not self._state:
-            return []
-        return list(missing(self._state, link.network, link.port, link.vlan))
+        state = result.get("chassis") or {}
+        self.connection: Optional[str] = state.get("connection")
+        self.tunnel_addresses = [encap["ip"] for encap in state.get("encaps") or ()]
+        self.lacks_tunnel_address = bool(self.tunnel_addresses) and state["mtu"] is None
+        self.vlans = UplinkVlans.parse(state) if "vlans" in state else UplinkVlans({}, [])
 
 
 class PathFindings:
@@ -74,9 +69,9 @@ class PathFindings:
             return []
         findings = list(check.findings)
         for link in path.links_on(chassis):
-            findings += check.wrong_vlans(link)
+            findings += check.vlans.faults(link.network, link.port, link.vlan)
         for crossing in path.crossings_of(chassis):
-            findings += check.wrong_vlans(crossing)
+            findings += check.vlans.faults(crossing.network, crossing.port, crossing.vlan)
         return findings
 
     def stopping(self, *stops: Stops, on: Optional[str] = None) -> list[Fault]:

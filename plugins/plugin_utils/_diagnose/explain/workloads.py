@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find why a workload does not send a packet, or does not answer one that has reached it."""
+"""Find the faults of the addresses and routes inside the sender or the receiver."""
 
 from __future__ import annotations
 
