@@ -41,7 +41,7 @@
         without_quorum: true
         answer_by: "{{ 'auto' if __ovn_without_packets else 'drops' }}"
       register: __ovn_explain_first
-      failed_when: __ovn_explain_first.msg | default('') is match('(from|to|gateway):') # the question is wrong; with other errors, another host can answer
+      failed_when: __ovn_explain_first.option | default('') in ['from', 'to', 'gateway'] # the question is wrong; with other errors, another host can answer
 
 - name: Use the other central hosts if the first has failed
   hosts: "{{ [] if __ovn_way else groups['ovn_central'] | default([]) }}"

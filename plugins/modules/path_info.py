@@ -320,12 +320,18 @@ simulated_because:
     it.
   returned: success
   type: str
+option:
+  description: The option whose value has made the task fail.
+  returned: failure, if one option is the reason
+  type: str
+  sample: gateway
 """
 
 from contextlib import ExitStack
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
@@ -403,10 +409,19 @@ def _result(module: AnsibleModule) -> dict[str, Any]:
     return {"changed": False, **result}
 
 
+def _result_or_wrong_option(module: AnsibleModule) -> dict[str, Any]:
+    try:
+        return _result(module)
+    except OvsdbError as e:
+        if e.option:
+            e.results["option"] = e.option
+        raise
+
+
 def main() -> None:
     """Run the module."""
     module = start({**SB_SPEC, **TRACE_SPEC, **SPEC})
-    guarded(module, lambda: _result(module))
+    guarded(module, lambda: _result_or_wrong_option(module))
 
 
 if __name__ == "__main__":

@@ -224,6 +224,14 @@ def test_missing_name(site: Site) -> None:
     )
 
 
+def test_wrong_question_is_not_asked_again(site: Site) -> None:
+    question = ["-ihosts.yml", "play.yml", "-efrom=service/shop/web", "-eto=db-1"]
+    ((status, output),) = run_playbooks(site.directory, [question])
+    assert status != 0
+    assert "from: service/shop/web sends no packets" in output, output
+    assert "No central host can read the databases" not in output
+
+
 def test_command_of_the_guide(site: Site) -> None:
     """The playbook as users call it. The databases show this cause, so it contacts no chassis."""
     ((status, output),) = run_playbooks(
