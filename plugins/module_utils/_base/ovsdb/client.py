@@ -218,25 +218,13 @@ class Client:
 
         A table that the server's release lacks has no rows, and no row has a value in a column that it lacks.
         """
-        return self._after([], selects)
-
-    def preview(self, operations: list[dict[str, Any]], *selects: Select) -> list[list[dict[str, Any]]]:
-        """Return the results of selects after some operations. The transaction is aborted, so nothing is written."""
-        return self._after(operations, selects)
-
-    def _after(self, operations: list[dict[str, Any]], selects: tuple[Select, ...]) -> list[list[dict[str, Any]]]:
         possible = [select.can_match(self.schema) for select in selects]
-        reads = [select.operation() for select in compress(selects, possible)]
-        transaction = [*operations, *reads, {"op": "abort"}] if operations else reads
-        if not transaction:
+        if not any(possible):
             return [[] for _select in selects]
-        results = self._rows(self.transact(transaction)[len(operations) : len(operations) + len(reads)])
-        results.reverse()
-        return [results.pop() if asked else [] for asked in possible]
-
-    def _rows(self, results: list[dict[str, Any]]) -> list[list[dict[str, Any]]]:
+        results = self.transact([select.operation() for select in compress(selects, possible)])
         with reading_from(str(self.remote)):
-            return [list(result["rows"]) for result in results]
+            rows = iter([list(result["rows"]) for result in results])
+        return [next(rows) if asked else [] for asked in possible]
 
     def transact(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
         """Run one transaction and return the result of each operation.
@@ -255,8 +243,6 @@ class Client:
             for index, result in enumerate(results):
                 if result and result.get("error"):
                     operation = operations[index] if index < len(operations) else {}
-                    if operation.get("op") == "abort":
-                        break
                     if _ERRORS.get(result["error"]) is ConnectionLost:
                         self.close()
                     raise _error(result, operation, connection.remote)

@@ -21,9 +21,17 @@ from ..._base.ovsdb.view import View
 Row = Values
 Table = dict[str, Row]  # by uuid
 
-SWITCH, PORT, ROUTER, ROUTER_PORT = "Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port"
-NAT, ROUTE, POLICY, DHCP = "NAT", "Logical_Router_Static_Route", "Logical_Router_Policy", "DHCP_Options"
-BALANCER, GROUP, FORWARDING = "Load_Balancer", "Load_Balancer_Group", "Forwarding_Group"
+SWITCH = "Logical_Switch"
+PORT = "Logical_Switch_Port"
+ROUTER = "Logical_Router"
+ROUTER_PORT = "Logical_Router_Port"
+NAT = "NAT"
+ROUTE = "Logical_Router_Static_Route"
+POLICY = "Logical_Router_Policy"
+DHCP = "DHCP_Options"
+BALANCER = "Load_Balancer"
+GROUP = "Load_Balancer_Group"
+FORWARDING = "Forwarding_Group"
 DHCP_COLUMNS = ("dhcpv4_options", "dhcpv6_options")
 _NESTING = ("parent_name", "tag", "tag_request")
 COLUMNS = {

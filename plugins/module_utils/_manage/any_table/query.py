@@ -8,10 +8,10 @@ from __future__ import annotations
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema, SchemaColumn, is_uuid
 from ..rows.names import WireRow, name_of, naming, scan, with_names
-from ..rows.parents import uuids_in
 from .values import native
 
 FUNCTIONS = ("==", "!=", "<", "<=", ">", ">=", "includes", "excludes")

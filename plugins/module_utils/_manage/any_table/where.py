@@ -9,12 +9,12 @@ from dataclasses import dataclass, field
 from typing import Any, Optional
 
 from ..._base.errors import Ambiguous, InvalidValue, NotFound
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema, SchemaColumn, is_uuid
 from ..._ovn.tables.declare import Ref
 from ..rows.expected import ExpectedRows
 from ..rows.names import lookup, naming, with_names
-from ..rows.parents import uuids_in
 from .values import native
 
 

@@ -9,19 +9,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Select
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Parent
 from .names import WireRow
-
-
-def uuids_in(value: Any) -> list[str]:
-    """Return the uuids in a column of references."""
-    if isinstance(value, dict):
-        return list(value.values())
-    if isinstance(value, list):
-        return value
-    return [value] if value else []
 
 
 def holding(parent: Parent, uuid: str, schema: Schema) -> Select:

@@ -11,6 +11,7 @@ from itertools import chain
 from typing import Any, Optional
 
 from ..._base.errors import Ambiguous, Conflict, NotFound
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
@@ -20,7 +21,7 @@ from .desired import Desired, within
 from .expected import ExpectedRows
 from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references, uuids_of
 from .other_owners import owner
-from .parents import held_by, holding, places, uuids_in
+from .parents import held_by, holding, places
 from .text_names import TextNames, text_references
 from .validate import check_choices, check_release
 

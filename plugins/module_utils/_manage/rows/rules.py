@@ -22,7 +22,8 @@ from ..._ovn.southbound.equal_routes import COLUMNS, CONCERNED, equal_routes, re
 from ..._ovn.tables.releases import needs, older
 from .side_effects import PORT, ROUTER, ROUTER_PORT, SWITCH, caused, new_routers_with_several_gateways, side_effects
 
-_BFD, _BINDING = "BFD", "Static_MAC_Binding"
+_BFD = "BFD"
+_BINDING = "Static_MAC_Binding"
 _ASSIGNS = ("subnet", "ipv6_prefix", "mac_only")  # with one of these keys, OVN assigns a MAC address to a dynamic port
 _UNFIXED = ((), ("unknown",), ("dynamic",), ("unknown", "dynamic"))  # addresses without a fixed one
 

@@ -23,7 +23,10 @@ from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
 from ..._ovn.tables.releases import needs, northd_version, older, parse_version
 from .advice import SHOWN
 
-SWITCH, PORT, ROUTER, ROUTER_PORT = "Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port"
+SWITCH = "Logical_Switch"
+PORT = "Logical_Switch_Port"
+ROUTER = "Logical_Router"
+ROUTER_PORT = "Logical_Router_Port"
 _GATEWAY_PORTS = (having(ROUTER_PORT, "gateway_chassis"), having(ROUTER_PORT, "ha_chassis_group"))
 
 _Finding = TypeVar("_Finding", bound="str | tuple[str, str]")

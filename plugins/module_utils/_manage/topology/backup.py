@@ -11,11 +11,11 @@ from __future__ import annotations
 from collections.abc import Container
 from typing import Any, Optional
 
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client
 from ..._ovn.tables.columns import DRAIN_KEY, OWNER_KEY
 from ..._ovn.tables.declare import Column
 from ..rows.desired import Desired, declared
-from ..rows.parents import uuids_in
 from .claims import Claims, is_key_of_others, listed
 from .diff import RowChange
 from .document import BACKUP, walk

@@ -9,11 +9,11 @@ from collections.abc import Container, Iterator, Mapping
 from typing import NamedTuple, Optional
 
 from ..._base.errors import few
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import is_uuid
 from ..._ovn import marks
 from ..._ovn.tables.columns import OWNER_KEY
-from ..rows.parents import uuids_in
 from .acl_scope import AclScope, is_guard_of_an_uplink, scope_of
 from .diff import RowChange
 from .document import Kinds, Node, Problems, nodes_of

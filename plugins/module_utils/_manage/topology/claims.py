@@ -11,10 +11,10 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ..._base.ovsdb.changes import uuids_in
 from ..._ovn.marks import KEYS
 from ..._ovn.tables.named import NAME_KEY
 from ..rows.desired import Desired
-from ..rows.parents import uuids_in
 from .document import Kinds, Node
 from .kinds import ATTACHED
 

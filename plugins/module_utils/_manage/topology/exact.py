@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from ..._base.errors import InvalidValue
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.declare import Column, Ref
@@ -19,7 +20,6 @@ from ..rows.current import Current, StoredRow
 from ..rows.desired import declared
 from ..rows.other_owners import is_marked
 from ..rows.pairing import match
-from ..rows.parents import uuids_in
 from ..rows.validate import refuse_incomplete
 from .claims import Claims, column_claim, is_key_of_others
 from .document import Node, Problems

@@ -10,13 +10,13 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, NotFound
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ..._ovn.tables.columns import JOURNAL_KEY, OWNER_KEY
 from ..._ovn.tables.declare import Column, Ref
 from ..._ovn.tables.named import NAMED
 from ..rows.names import names_of
 from ..rows.other_owners import is_made_by_program, is_marked
-from ..rows.parents import uuids_in
 from ..rows.read import canonical_or_raw, columns_of
 from .document import UUID
 from .journal import Journal

@@ -9,12 +9,12 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ..._base.errors import few
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.declare import Ref
 from ..._ovn.tables.text_references import TEXT_REFERENCES, TextReference
-from ..rows.parents import uuids_in
 from .document import Kinds, Node, Problems, nodes_of
 from .kinds import BY_TABLE
 from .losses import PrunedRow

@@ -14,12 +14,12 @@ from itertools import chain, islice
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import few
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select, guard, guard_existence
 from ..._ovn.tables.columns import OWNER_KEY
 from ..rows.current import StoredRow
 from ..rows.operations import delete, update_references
 from ..rows.other_owners import is_marked
-from ..rows.parents import uuids_in
 from ..rows.read import columns_of, row_of
 from .diff import SHOWN, RowChange, label
 from .document import Kinds, Node, Problems

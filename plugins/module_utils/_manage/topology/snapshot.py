@@ -11,13 +11,13 @@ from itertools import chain, repeat
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InvalidValue
+from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import MANY, MANY_UUIDS, Client, Select
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.declare import Column, Entity, Ref
 from ..rows.current import Current, StoredRow
 from ..rows.desired import Desired
 from ..rows.other_owners import owner
-from ..rows.parents import uuids_in
 from ..rows.read import columns_of, conditions
 from .document import Kinds, Node, Problems
 from .fast_path import is_settled

@@ -30,7 +30,9 @@ KEY = "dynamic-routing-redistribute"
 HOSTS = "connected-as-host"
 _STOPS = "the Southbound rejects the second one, and ovn-northd can then no longer apply changes"
 _UPGRADE = "or upgrade ovn-northd to OVN 25.03.2, 25.09.1 or later"
-_ROUTER, _ROUTER_PORT, _PORT = "Logical_Router", "Logical_Router_Port", "Logical_Switch_Port"
+_ROUTER = "Logical_Router"
+_ROUTER_PORT = "Logical_Router_Port"
+_PORT = "Logical_Switch_Port"
 COLUMNS = {
     _ROUTER: ("name", "ports", "options", "nat", "static_routes", "load_balancer", "load_balancer_group"),
     _ROUTER_PORT: ("name", "networks", "options", "peer"),

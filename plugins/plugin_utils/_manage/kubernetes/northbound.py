@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TransactionFailed
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.changes import uuids_in
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.connection import Connection, Tls
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.parents import uuids_in
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.apply import DocumentSource, apply_source
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.diff import count
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
