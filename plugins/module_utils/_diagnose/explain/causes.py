@@ -45,9 +45,7 @@ _STEPS_OF_THE_REQUEST = (
     _Step(routes.next_hop_is_the_router_itself),
     _Step(routes.next_hop_is_in_no_network),
     _Step(routes.port_has_no_peer),
-    _Step(
-        routes.snat_has_no_gateway, despite_reply=True
-    ),  # a copy routes private addresses back, the internet does not
+    _Step(routes.snat_has_no_gateway, despite_reply=True),  # unlike the internet, a copy routes private addresses back
     # A flow drops it: first the reasons that tell more than the flow
     _Step(drops.receiver_is_disabled),
     _Step(drops.receiver_is_missing),
@@ -57,9 +55,9 @@ _STEPS_OF_THE_REQUEST = (
     _Step(physical.exit_is_unusable),
     _Step(physical.reentry_lacks_mapping, despite_reply=True),
     # Where it arrives
-    _Step(duplicates.of_only_receiver_or_sender, despite_reply=True),
+    _Step(duplicates.end_shares_its_address, despite_reply=True),
     _Step(ports.receiver_is_down, despite_reply=True),
-    _Step(physical.crossing_to_only_receiver_lacks_mapping, despite_reply=True),
+    _Step(physical.crossing_is_unusable, despite_reply=True),
     _Step(routes.next_hop_does_not_answer),
     _Step(routes.route_leads_past_receiver),
 )

@@ -32,7 +32,7 @@ class _Rival(NamedTuple):
     addresses: list[Address]
 
 
-def of_only_receiver_or_sender(path: ConnectionPath) -> Iterator[Fault]:
+def end_shares_its_address(path: ConnectionPath) -> Iterator[Fault]:
     """Yield the duplicates of the ends as a cause. With several backends, the packet can take another path."""
     if len(path.targets.receivers) <= 1:
         yield from of_ends(path)
@@ -67,7 +67,7 @@ def _of_router_port(path: ConnectionPath, router_port: Row, addresses: list[Addr
     switch_port = path.network.find(router_port["options"].get("peer", ""))
     if switch_port is None:
         return
-    router, _type, _uuid = path.network.datapath(router_port["datapath"])
+    router = path.network.datapath(router_port["datapath"]).name
     version = version_of(path.trace.packet.source)
     translated = _translated_addresses(path)
 
@@ -144,7 +144,7 @@ def _takes_mac(rival: _Rival, port: Row, mac: str) -> bool:
 
 
 def _fault(path: ConnectionPath, port: Row, address: str, rivals: list[_Rival]) -> Fault:
-    switch, _type, _uuid = path.network.datapath(port["datapath"])
+    switch = path.network.datapath(port["datapath"]).name
     names = sorted(rival.port["logical_port"] for rival in rivals)
     return Fault(
         Code.DUPLICATE_ADDRESS,

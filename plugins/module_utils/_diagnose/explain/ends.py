@@ -225,10 +225,10 @@ def _ports_of_records(network: Network, records: list[_Record]) -> set[str]:
 
 
 def _unresolvable(network: Network, name: str, port: Row, records: list[_Record]) -> Fault:
-    switch = network.datapath(port["datapath"])[0]
+    switch = network.datapath(port["datapath"]).name
     others: set[str] = set()
     for record in records:
-        others.update(network.datapath(other)[0] for other in record.switches)
+        others.update(network.datapath(other).name for other in record.switches)
     return Fault(
         Code.NAME_UNKNOWN,
         f"The DNS of OVN does not resolve {name} for {port['logical_port']}, "

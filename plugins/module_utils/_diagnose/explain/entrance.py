@@ -21,6 +21,7 @@ from ..._ovn.southbound.read import native_rows, where
 from ..._verify.trace.causes import unannounced
 from .cluster_names import PUBLISH, ClusterObject
 from .errors import NoAddress, RouterDisabled, UnknownAddress
+from .owners import router_addresses
 
 _NAT = Select("NAT", (), ("_uuid",))
 _ROUTERS = Select("Logical_Router", (), ("name", "enabled"))
@@ -113,10 +114,7 @@ class _EntranceSearch:
         """
         if switch in self._routers.outside:
             return True
-        for _router_port, addresses in self._network.routers(switch):
-            if any(address.is_neighbor(self._source or "") for address in addresses):
-                return True
-        return False
+        return any(address.is_neighbor(self._source or "") for address in router_addresses(self._network, switch))
 
     def through_routers(self, address: str, ports: Sequence[Row]) -> Entrance:
         """Return where packets enter for a router, one of its NAT rules or load balancers, or a host behind it."""

@@ -16,6 +16,7 @@ from ..._ovn.inside_host import inside
 from ..._ovn.southbound.read import native_rows
 from ..._verify.trace.corrections import STATIC_MACS
 from .internet import contains
+from .owners import router_addresses
 from .path import ConnectionPath, NetworkBorder
 from .trace import next_hops_of
 
@@ -103,10 +104,7 @@ def _next_hop_of_workload(path: ConnectionPath) -> Optional[str]:
     if not ports:
         return None
     port = ports[0]
-    subnets = list(path.network.addresses(port))
-    for _router_port, addresses in path.network.routers(port["datapath"]):
-        subnets += addresses
-
+    subnets = path.network.addresses(port) + router_addresses(path.network, port["datapath"])
     sender = path.trace.packet.source
     if any(subnet.is_neighbor(sender) for subnet in subnets):
         return sender

@@ -13,7 +13,7 @@ from functools import cached_property
 from typing import Optional
 
 from ..._base.addresses import ips_of
-from ..._ovn.graph.ports import Network, Row
+from ..._ovn.graph.ports import Address, Network, Row
 from ..._ovn.graph.routers import localnet, physical_switches, reachable
 from .trace import PacketTrace
 
@@ -25,6 +25,14 @@ def has_address(network: Network, port: Row, ip: str) -> bool:
     if port["type"] == "virtual":
         return ip in ips_of([port["options"].get("virtual-ip")])
     return port["type"] in WORKLOADS and any(address.ip == ip for address in network.addresses(port))
+
+
+def router_addresses(network: Network, switch: str) -> list[Address]:
+    """Return the addresses that routers have on a switch."""
+    on_switch = []
+    for _router_port, addresses in network.routers(switch):
+        on_switch += addresses
+    return on_switch
 
 
 class AddressOwners:
@@ -76,10 +84,7 @@ class AddressOwners:
             return False
         if any(map(self._can_have_any_address, self._network.members(switch))):
             return False
-        for _router_port, addresses in self._network.routers(switch):
-            if any(address.ip == ip for address in addresses):
-                return False
-        return True
+        return not any(address.ip == ip for address in router_addresses(self._network, switch))
 
     def _has_subnet(self, router_port: Row, ip: str) -> bool:
         addresses = self._network.addresses(router_port)
@@ -87,10 +92,9 @@ class AddressOwners:
 
     def _switch_behind(self, router_port: Row) -> Optional[str]:
         peer = self._network.find(router_port["options"]["peer"])
-        if peer is None:
-            return None
-        _name, datapath_type, _uuid = self._network.datapath(peer["datapath"])
-        return peer["datapath"] if datapath_type == "switch" else None
+        if peer and self._network.datapath(peer["datapath"]).kind == "switch":
+            return str(peer["datapath"])
+        return None
 
     def _owner_in(self, switches: Iterable[str], ip: str) -> Optional[Row]:
         """Return a virtual port rather than its parents, and otherwise the port at which the trace ends."""

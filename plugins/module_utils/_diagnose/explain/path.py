@@ -23,7 +23,7 @@ class PathPort:
     :param is_bindable: whether a chassis must claim it.
     :param reasons: why it is not bound or not up, for people.
     :param addresses: the entries of its column `mac`.
-    :param ha_chassis: the chassis that can have a gateway, each with whether it exists.
+    :param ha_chassis: the chassis that can have a gateway; `missing_ha_chassis` are named, but not in the Southbound.
     :param result: the port as the module port_binding_info returns it.
     """
 
@@ -37,7 +37,8 @@ class PathPort:
     parent_port: Optional[str]
     virtual_parent: Optional[str]
     requested_chassis: list[str]
-    ha_chassis: list[tuple[str, bool]]
+    ha_chassis: list[str]
+    missing_ha_chassis: list[str]
     options: dict[str, str]
     external_ids: dict[str, str]
     result: Row
@@ -56,7 +57,8 @@ class PathPort:
             parent_port=result["parent_port"],
             virtual_parent=result["virtual_parent"],
             requested_chassis=result["requested_chassis"],
-            ha_chassis=[(entry["name"], entry["exists"]) for entry in result["ha_chassis"]],
+            ha_chassis=[entry["name"] for entry in result["ha_chassis"] if entry["exists"]],
+            missing_ha_chassis=[entry["name"] for entry in result["ha_chassis"] if not entry["exists"]],
             options=result["options"],
             external_ids=result["external_ids"],
             result=result,

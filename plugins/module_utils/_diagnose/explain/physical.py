@@ -12,6 +12,7 @@ from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Row
 from ..._ovn.inside_host import forwards, inside
 from ..._verify.trace.verdict import UNRESOLVED
+from .owners import router_addresses
 from .path import ConnectionPath, NetworkBorder, PathChassis, PathPort, PhysicalHop, bridged_network, network_of
 from .report import service_name
 from .through_host import FORWARD_OPTION
@@ -93,8 +94,8 @@ def redirection_lacks_mapping(path: ConnectionPath, gateway: PathPort) -> Iterat
             yield _not_connected(chassis, network, seen, remedy)
 
 
-def crossing_to_only_receiver_lacks_mapping(path: ConnectionPath) -> Iterator[Fault]:
-    """Yield the same as a cause. With several backends, the packet can take another path."""
+def crossing_is_unusable(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield a missing mapping between two chassis as the cause. With several backends, there are other paths."""
     if len(path.targets.receivers) <= 1:
         yield from crossing_lacks_mapping(path)
 
@@ -156,10 +157,7 @@ def host_does_not_forward(path: ConnectionPath) -> Iterator[Fault]:
 def _sender_is_the_host(path: ConnectionPath, entrance: NetworkBorder) -> bool:
     """Return whether the sender has an address of the network inside a host."""
     switch = path.network.port(entrance.port, "from")["datapath"]
-    for _router_port, addresses in path.network.routers(switch):
-        if any(address.is_neighbor(path.trace.packet.source) for address in addresses):
-            return True
-    return False
+    return any(address.is_neighbor(path.trace.packet.source) for address in router_addresses(path.network, switch))
 
 
 def _forwards_packet(path: ConnectionPath, chassis: PathChassis) -> bool:

@@ -73,10 +73,8 @@ def _how_to_bind(port: PathPort) -> str:
 def _how_to_bind_gateway(gateway: PathPort) -> str:
     if gateway.type == "l3gateway":
         return "Check options:chassis of the router, and ovn-controller on that chassis."
-    running = [name for name, exists in gateway.ha_chassis if exists]
-    if running:
-        return f"Check ovn-controller and the tunnels of {', '.join(running)}."
-    missing = [name for name, _exists in gateway.ha_chassis]
-    if missing:
-        return f"Start ovn-controller on {' or '.join(missing)}, or correct the name."
+    if gateway.ha_chassis:
+        return f"Check ovn-controller and the tunnels of {', '.join(gateway.ha_chassis)}."
+    if gateway.missing_ha_chassis:
+        return f"Start ovn-controller on {' or '.join(gateway.missing_ha_chassis)}, or correct the name."
     return "Add chassis to gateway_chassis of the router port."

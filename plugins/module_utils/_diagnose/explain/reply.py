@@ -149,9 +149,9 @@ def _is_stateless(path: ConnectionPath, port: str) -> bool:
     if port not in path.ends and switch != network.port(path.sender.name, "from")["datapath"]:
         return False
 
-    name, datapath_type, _uuid = network.datapath(switch)
+    datapath = network.datapath(switch)
     for step in path.trace_to_exit.own_steps:
-        if step.datapath == name and step.datapath_type == datapath_type and _commits(step):
+        if step.datapath == datapath.name and step.datapath_type == datapath.kind and _commits(step):
             return False
     return True
 

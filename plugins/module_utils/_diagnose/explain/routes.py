@@ -208,10 +208,11 @@ def detour(network: Network, trace: PacketTrace, port: Row, noun: str) -> Iterat
             f"{_MODULES[route.table]}.",
         )
     elif subnets:
+        switch = network.datapath(port["datapath"]).name
         yield Fault(
             Code.NO_ROUTE,
             f"The address {trace.destination} of {name} is in no subnet that the router has on the switch "
-            f"{_switch_name(network, port)}: {few(str(subnet.network.cidr) for subnet in subnets)}.",
+            f"{switch}: {few(str(subnet.network.cidr) for subnet in subnets)}.",
             seen,
             "Correct the address of the port, or the networks of the router port.",
         )
@@ -231,7 +232,7 @@ def _addresses_on_switch(network: Network, routers: set[str], switch: str) -> li
 def _no_route_to_switch(network: Network, routers: set[str], port: Row, noun: str, seen: str) -> Iterator[Fault]:
     """Yield the cause if none of the routers of a packet is on the switch of its receiver."""
     name = port["logical_port"]
-    switch = _switch_name(network, port)
+    switch = network.datapath(port["datapath"]).name
     outside = physical_switches(network)
     connected = reachable(network, [port["datapath"]], stop_at=outside)
     if not routers.isdisjoint(connected):
@@ -241,11 +242,6 @@ def _no_route_to_switch(network: Network, routers: set[str], port: Row, noun: st
         text = f"No router connects the switch {switch} of {name} to the path of the {noun}."
         remedy = f"If these networks should be connected, check the port of type router of {switch}, or add one."
         yield Fault(Code.NO_ROUTE, text, seen, remedy)
-
-
-def _switch_name(network: Network, port: Row) -> str:
-    name, _type, _uuid = network.datapath(port["datapath"])
-    return name
 
 
 def private_source_leaves(path: ConnectionPath) -> Iterator[Fault]:

@@ -165,9 +165,5 @@ def _attached(network: Network, northbound: Client, owners: AddressOwners) -> se
 
 def northbound_uuids(network: Network, datapaths: list[str]) -> set[str]:
     """Return the uuids that the switches and routers of some datapaths have in the Northbound."""
-    uuids = set()
-    for datapath in datapaths:
-        _name, _type, uuid = network.datapath(datapath)
-        if uuid:
-            uuids.add(uuid)
-    return uuids
+    uuids = [network.datapath(datapath).nb_uuid for datapath in datapaths]
+    return {uuid for uuid in uuids if uuid}

@@ -136,10 +136,10 @@ def gateways(network: Network, chassis: dict[str, str], steps: list[Step]) -> li
         port = network.find(name)
         if port is None:
             continue
-        datapath, kind, _uuid = network.datapath(port["datapath"])
-        if kind == "router":  # the peer port on the switch has the type l3gateway as well
+        datapath = network.datapath(port["datapath"])
+        if datapath.kind == "router":  # the peer port on the switch has the type l3gateway as well
             bound_to = chassis.get(port["chassis"] or "")
-            passed.append({"port": name, "type": port["type"], "datapath": datapath, "chassis": bound_to})
+            passed.append({"port": name, "type": port["type"], "datapath": datapath.name, "chassis": bound_to})
     return passed
 
 
@@ -167,8 +167,10 @@ def delivered(network: Network, verdict: Verdict) -> list[Row]:
         }
         port = network.find(output.port)
         if port:
-            datapath, kind, _uuid = network.datapath(port["datapath"])
-            result.update(datapath=datapath, datapath_type=kind, network_name=port["options"].get("network_name"))
+            datapath = network.datapath(port["datapath"])
+            result["datapath"] = datapath.name
+            result["datapath_type"] = datapath.kind
+            result["network_name"] = port["options"].get("network_name")
         results.append(result)
     return results
 
