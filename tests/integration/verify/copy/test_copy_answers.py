@@ -258,7 +258,7 @@ def test_answers(release: str) -> None:
             closing(databases.client("OVN_Southbound")) as southbound,
         ):
             hosts = Population(northbound, Network(southbound), places, []).hosts()
-        hosts["wire"] = [host for host in hosts["wire"] if "192.0.2.109" not in host.own]
+        hosts["wire"] = [host for host in hosts["wire"] if "192.0.2.109" not in host.ips]
         hosts["stopped"][0].closed = {("10.6.0.13", 80)}
         answers = running.ask(hosts, questions)
         (translated,) = running.ask(hosts, [Question("central", None, "192.0.2.92", "tcp", 80)])
