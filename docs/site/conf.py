@@ -45,7 +45,10 @@ navigation["reference"] += [
     "Release notes <CHANGELOG>",
 ]
 # These pages appear in the navigation only below the open page.
-children = {"docs/contents": [], "CONTRIBUTING": ["/docs/architecture", "/molecule/README", "/tests/unit/*/*/*/README"]}
+children = {
+    "docs/contents": [],
+    "CONTRIBUTING": ["/docs/architecture", "/docs/internals", "/molecule/README", "/tests/unit/*/*/*/README"],
+}
 for role in sorted(path.name for path in source.glob("roles/*")):
     documented = (source / f"collection/{role}_role.rst").exists()  # others are parts of roles
     children["docs/contents" if documented else "CONTRIBUTING"].append(f"{role} </roles/{role}/README>")

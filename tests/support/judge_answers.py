@@ -43,11 +43,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdi
     UNRESOLVED,
     Verdict,
 )
+from ansible_collections.northbound.ovn.tests.support.copies import running_copy
 from ansible_collections.northbound.ovn.tests.support.judge_faults import Disturbance, disturbed
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
-from ansible_collections.northbound.ovn.tests.support.twin import twin
 
 Row = dict[str, Any]
 Pair = tuple[str, str]  # a sender and a receiver
@@ -288,7 +288,7 @@ def _lost(release: str, document: Row, examples: Sequence[tuple[Pair, Proof]]) -
     """
     ports = [row["name"] for switch in document["logical_switches"] for row in switch["ports"] if "type" not in row]
     with ExitStack() as stack:
-        running, databases, places = stack.enter_context(twin(release, document, ports))
+        running, databases, places = stack.enter_context(running_copy(release, document, ports))
         northbound, southbound = (
             stack.enter_context(closing(databases.client(name))) for name in ("OVN_Northbound", "OVN_Southbound")
         )

@@ -115,7 +115,8 @@ def test_counts(site: Site, monkeypatch: pytest.MonkeyPatch, encapsulation: str)
     run(*ofctl, "priority=9,udp,nw_src=192.168.0.3,nw_dst=192.168.0.2,actions=drop")
     run(
         *ofctl,
-        f"priority=9,udp,nw_src=192.168.0.1,nw_dst=192.168.0.2,actions=check_pkt_larger({longer - 1})->NXM_NX_REG0[0],resubmit(,1)",
+        "priority=9,udp,nw_src=192.168.0.1,nw_dst=192.168.0.2,"
+        f"actions=check_pkt_larger({longer - 1})->NXM_NX_REG0[0],resubmit(,1)",
     )
     run(*ofctl, "table=1,reg0=0,actions=normal")
     wait_for(

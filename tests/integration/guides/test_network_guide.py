@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import network_copy
-from ansible_collections.northbound.ovn.tests.support import twin
+from ansible_collections.northbound.ovn.tests.support import copies
 from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, Networks, add_gateways, shop
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -34,7 +34,7 @@ INTERNET = {"internet": True}
 @pytest.fixture(params=list(suites()))
 def site(request: pytest.FixtureRequest, directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Networks]:
     started = Site(directory, request.param)
-    twin.install(request.param, monkeypatch)
+    copies.install(request.param, monkeypatch)
     add_gateways(started.sb, "gw1")
     yield Networks(started.nb, started.sb)
     started.stop()

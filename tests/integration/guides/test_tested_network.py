@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.pipelines import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
-from ansible_collections.northbound.ovn.tests.support.twin import install
 
 pytestmark = pytest.mark.slow
 EXAMPLE = ROOT / "examples" / "tested-network"

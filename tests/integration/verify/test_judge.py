@@ -30,6 +30,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdi
     DROPPED,
     REJECTED,
 )
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.daemon_complaints import kind_of
 from ansible_collections.northbound.ovn.tests.support.judge import Judge
 from ansible_collections.northbound.ovn.tests.support.judge_answers import Report, Trial
@@ -39,7 +40,6 @@ from ansible_collections.northbound.ovn.tests.support.judge_site import running_
 from ansible_collections.northbound.ovn.tests.support.ovn_tests import FILES, differences, networks
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.reach import reachable
-from ansible_collections.northbound.ovn.tests.support.twin import install
 from ansible_collections.northbound.ovn.tests.support.unusual_documents import later_version, unusual
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from hypothesis import strategies as st

@@ -142,7 +142,7 @@ _READS = re.compile(r"(io\.)?open\((?!.*'[wxa]b?')|.*\.read_(text|bytes)\(")
 _OWN_READS = {
     "ovn-underlay.py": {"open(path, encoding='utf-8')"},
     "ovn_metrics.py": {"open(os.open(f'{directory}/{daemon}.pid', os.O_RDONLY | os.O_NONBLOCK), 'rb', buffering=0)"},
-    "uplink_firewalls.py": {"open(f\"/proc/net/{('ip6' if version == 6 else 'ip')}_tables_names\", encoding='ascii')"},
+    "uplink_firewalls.py": {"open(f'/proc/net/{family}_tables_names', encoding='ascii')"},
     "uplink_steps.py": {"open(f'/proc/sys/net/{name}', encoding='ascii')", "open(f'{STATE}/{name}', encoding='utf-8')"},
     "uplinks.py": {"open(os.path.join(os.path.dirname(__file__), 'uplinks.json'), encoding='utf-8')"},
     "jump.py": {"open('/proc/self/ns/net', encoding='utf-8')", "open(netns, encoding='utf-8')"},

@@ -17,6 +17,7 @@ from typing import Any
 import ansible
 import jinja2
 import yaml
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.thresholds import Thresholds
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task import plan
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
@@ -194,6 +195,7 @@ def test_words_in_guides() -> None:
         _options()[""] | _python_words() | _yaml_words() | _names() | FOREIGN | {path.name for path in ROOT.glob("*/*")}
     )
     known |= {word for text in _texts("molecule/*/inventory.yml").values() for word in re.findall(r"\w+(?=:)", text)}
+    known |= set(Thresholds._fields)  # the keys of ovn_health_limits
     unknown = _unknown(r"`([a-z]+(?:_[a-z0-9]+)+)(?:`|: )", known, *MARKDOWN)
     assert not unknown
 

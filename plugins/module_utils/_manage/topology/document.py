@@ -162,7 +162,7 @@ class Node:
 Kinds = dict[Kind, "list[Node]"]
 
 
-class Problem(NamedTuple):
+class DocumentProblem(NamedTuple):
     """Something that is wrong in a document. Its message is `PATH: PROBLEM; REMEDY`.
 
     :param path: the row or option, as `Node.path` has it; empty if the problem names its row itself.
@@ -173,7 +173,7 @@ class Problem(NamedTuple):
     remedy: str = ""
 
     @classmethod
-    def from_error(cls, path: str, error: OvsdbError) -> Problem:
+    def from_error(cls, path: str, error: OvsdbError) -> DocumentProblem:
         """Return the problem for an error about the row at `path`. Its option is one of this row."""
         problem = ": ".join(filter(None, [*error.contexts, error.option, error.problem]))
         remedy = "; ".join(filter(None, [error.remedy, *error.notes]))
@@ -191,9 +191,9 @@ class Problem(NamedTuple):
         return f"{self.message}; the existing row already has this problem"
 
 
-def listed_twice(node: Node, first: Node) -> Problem:
+def listed_twice(node: Node, first: Node) -> DocumentProblem:
     """Return the problem of a row with the same identity as an earlier one in its list."""
-    return Problem(node.path, f"{node.label} is listed twice, first as {first.path}")
+    return DocumentProblem(node.path, f"{node.label} is listed twice, first as {first.path}")
 
 
 class Problems:
@@ -206,14 +206,14 @@ class Problems:
     def __init__(self, matches: Optional[Matches] = None, wording: Optional[Wording] = None) -> None:
         self.matches = matches
         self.wording = wording or Wording()
-        self.found: list[Problem] = []  # the first errors
+        self.found: list[DocumentProblem] = []  # the first errors
         self.count = 0
         self.rows = 0  # of the document
-        self.existing: list[Problem] = []  # those of rows that the database already contains in this form
+        self.existing: list[DocumentProblem] = []  # those of rows that the database already contains in this form
         self.valueless: dict[str, str] = {}  # the path of a list of rows that has no value, by table
         self.is_unchanged: Callable[[Node], bool] = lambda _node: False
 
-    def append(self, problem: Problem) -> None:
+    def append(self, problem: DocumentProblem) -> None:
         """Add an error."""
         self.count += 1
         if self.count <= _LISTED:
@@ -221,11 +221,11 @@ class Problems:
 
     def add(self, path: str, problem: str, remedy: str = "") -> None:
         """Add an error for the option or row at `path`."""
-        self.append(Problem(path, problem, remedy))
+        self.append(DocumentProblem(path, problem, remedy))
 
     def add_error(self, path: str, error: OvsdbError) -> None:
         """Add an error that was raised for the row at `path`."""
-        self.append(Problem.from_error(path, error))
+        self.append(DocumentProblem.from_error(path, error))
 
     def add_wrong_value(self, path: str, error: OvsdbError) -> None:
         """Add an error that was raised for the option at `path`, without naming this option again."""
@@ -251,7 +251,7 @@ class Problems:
                 remedy="divide it into several documents, each with its own owner",
             )
 
-    def refuse(self, problem: Problem, *rows: Node) -> None:
+    def refuse(self, problem: DocumentProblem, *rows: Node) -> None:
         """Add an error, or a warning if the document changes none of the rows that have the problem."""
         if all(map(self.is_unchanged, rows)):
             self.existing.append(problem)

@@ -24,7 +24,7 @@ from ..rows.read import conditions
 from ..rows.validate import check_choices, completed, refuse_incomplete, second_row, too_new
 from .claims import Claims
 from .diff import RowChange, label
-from .document import Kinds, Node, Problem, Problems, listed_twice
+from .document import DocumentProblem, Kinds, Node, Problems, listed_twice
 from .journal import Journal
 from .kinds import Branch
 from .noncanonical import changed
@@ -133,7 +133,7 @@ class TreePlanner:
                 self._update(node, node.row)
                 uuid = ["uuid", node.row.uuid]
         except (InvalidValue, Conflict) as e:
-            self.problems.refuse(Problem.from_error(node.path, e), node)
+            self.problems.refuse(DocumentProblem.from_error(node.path, e), node)
             return ["uuid", node.row.uuid] if node.row else None
         if key is not None:
             self._shared[key] = uuid
@@ -253,14 +253,14 @@ class TreePlanner:
             return
         if not self.problems.is_unchanged(node):
             raise InvalidValue(problem)  # the schema would report the same value again
-        self.problems.existing.append(Problem(node.path, problem))
+        self.problems.existing.append(DocumentProblem(node.path, problem))
 
     def _warn_of_problems(self, node: Node, row: StoredRow) -> None:
         """Warn about an existing row that the rules would refuse if it were new."""
         try:
             completed(node.desired, row, self.current.warnings)
         except InvalidValue as e:
-            self.current.warnings.append(Problem.from_error(node.path, e).warning_about_existing_row)
+            self.current.warnings.append(DocumentProblem.from_error(node.path, e).warning_about_existing_row)
 
     def _mark(self, node: Node, row: StoredRow, keys: dict[str, dict[str, Any]]) -> None:
         """Mark adopted rows with the owner. Marks in the document itself, as in exports, are ignored."""
@@ -342,7 +342,7 @@ class TreePlanner:
         if names:
             values = " ".join(str(value) for value in rival.identity.values() if value)
             problem = f"{names[0]} already has {values}; OVN cannot distinguish the two rows"
-            self.problems.refuse(Problem(node.path, problem), node, *earlier)
+            self.problems.refuse(DocumentProblem(node.path, problem), node, *earlier)
 
     def _as_row(self, node: Node, position: int) -> StoredRow:
         """Return a row of the document as if it existed, with its position in its list as uuid."""

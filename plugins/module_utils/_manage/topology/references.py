@@ -16,7 +16,7 @@ from ..._ovn.tables.text_references import TEXT_REFERENCES
 from ..rows.expected import ExpectedRows
 from ..rows.names import NameSearch, lookup, name_in
 from ..rows.text_names import TextNames, text_references
-from .document import Kinds, Node, Problem, Problems, nodes_of
+from .document import DocumentProblem, Kinds, Node, Problems, nodes_of
 from .kinds import Kind
 
 
@@ -118,8 +118,8 @@ def refuse_without_vital_rows(
                     problems.append(_missing_row(path, ref, name))
 
 
-def _missing_row(path: str, ref: Ref, name: str) -> Problem:
-    return Problem(path, f'no {ref.table} named "{name}" in the database or the document')
+def _missing_row(path: str, ref: Ref, name: str) -> DocumentProblem:
+    return DocumentProblem(path, f'no {ref.table} named "{name}" in the database or the document')
 
 
 def find(

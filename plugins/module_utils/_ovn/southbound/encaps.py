@@ -11,11 +11,11 @@ from typing import Any, Optional
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
 from ..match.check import check
+from ..mtu import PREFERENCE
 from .chassis import chassis_info
 from .ports import DATAPATHS, datapath_of
 from .read import Row, native_rows
 
-PREFERENCE = ("geneve", "stt", "vxlan")  # two chassis use the first type that both have
 # VXLAN carries 24 bits: 12 for the datapath and 12 for the port, half of which are reserved for multicast groups. As
 # soon as a chassis has VXLAN, ovn-northd numbers new datapaths and ports accordingly, but keeps existing larger
 # numbers.

@@ -113,7 +113,8 @@ def partial_losses(clues: Clues) -> list[PartialLoss]:
 def _is_at_backend(observed: Observed, end: Sighting) -> bool:
     """Return whether a backend has refused a packet, or has received it without an answer."""
     path = observed.path
-    if not path.balancer or all(receiver.port != end.place.port for receiver in path.receivers):
+    backends = {receiver.port for receiver in path.receivers if receiver.port}
+    if not path.balancer or end.place.port not in backends:
         return False
     return end.packet.kind is PacketKind.REFUSED or not end.packet.inbound
 
@@ -230,8 +231,10 @@ def connections_use_size(observed: Observed, end: Sighting) -> bool:
     if observed.path.exits:
         return False
     # A virtual machine can have a smaller MTU than its interface on the chassis.
-    mtu_of_receiver = min(answer.packet.mtu for answer in observed.answers(*ANY_SMALL).values())
-    return mtu_of_receiver >= observed.at_sender[0].mtu
+    mtus_of_receiver = [answer.packet.mtu for answer in observed.answers(*ANY_SMALL).values()]
+    if not mtus_of_receiver:
+        return False
+    return min(mtus_of_receiver) >= observed.at_sender[0].mtu
 
 
 def size_warnings(observed: Observed) -> list[Sighting]:

@@ -31,7 +31,7 @@ def check_one_northd_is_active(report: HealthReport, site: CheckedSite) -> None:
 
 def check_one_ovn_ic_is_active(report: HealthReport, site: CheckedSite) -> None:
     """Check the instances of ovn-ic, if the site is connected to others."""
-    _check_instances(report, site, "ovn-ic", site.inventory.ovn_ic_hosts, has_databases=not site.down_databases)
+    _check_instances(report, site, "ovn-ic", site.inventory.zone_hosts, has_databases=not site.down_databases)
 
 
 def _instances(site: CheckedSite, name: str, hosts: Sequence[str]) -> dict[str, DaemonState]:
@@ -131,7 +131,7 @@ def _hosts_of_daemons(site: CheckedSite) -> dict[str, Sequence[str]]:
     inventory = site.inventory
     return {
         "ovn-northd": inventory.central,
-        "ovn-ic": inventory.ovn_ic_hosts,
+        "ovn-ic": inventory.zone_hosts,
         "ovn-controller": inventory.chassis,
         "ovs-vswitchd": inventory.chassis,
         "ovn-controller-vtep": inventory.vtep,

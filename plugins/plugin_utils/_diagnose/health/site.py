@@ -59,7 +59,7 @@ class SiteInventory:
         return {str(self.variables[host].get("ovn_vtep_switch", host)): host for host in self.vtep}
 
     @cached_property
-    def ovn_ic_hosts(self) -> list[str]:
+    def zone_hosts(self) -> list[str]:
         """The central hosts that run ovn-ic."""
         hosts = []
         for host in self.central:

@@ -25,6 +25,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.unc
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ports import check_backends_have_started
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.networks import add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -33,7 +34,6 @@ from ansible_collections.northbound.ovn.tests.support.programs import program_of
 from ansible_collections.northbound.ovn.tests.support.releases import schema_of
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
-from ansible_collections.northbound.ovn.tests.support.twin import install
 from ansible_collections.northbound.ovn.tests.support.two_gateways import (
     ACTIVE,
     PORT,

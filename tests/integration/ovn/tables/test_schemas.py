@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.content import read_content
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network import site_with
 from ansible_collections.northbound.ovn.tests.support.networks import Networks
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
@@ -22,7 +23,6 @@ from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, suites
 from ansible_collections.northbound.ovn.tests.support.releases import NAMES, RELEASES, schema_of
 from ansible_collections.northbound.ovn.tests.support.runner import Result, load, run_module, warning_texts
-from ansible_collections.northbound.ovn.tests.support.twin import install
 
 OLDEST, *_others, NEWEST = RELEASES
 # --part would take a bare number for the programs of a release

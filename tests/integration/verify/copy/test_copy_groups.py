@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import Question
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_stack import Host
+from ansible_collections.northbound.ovn.tests.support.copies import install, running_copy
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.twin import install, twin
 
 NUMBERS = {"client": 10, "web-1": 11, "web-2": 12}
 PORTS = [{"name": name, "addresses": [f"02:00:00:00:01:{number} 10.1.0.{number}"]} for name, number in NUMBERS.items()]
@@ -78,7 +78,7 @@ def test_selection_fields_apply_after_each_backend_was_tested(release: str) -> N
         for name, number in NUMBERS.items()
     }
     question = Question("client", None, "10.96.0.1", "tcp", 80)
-    with twin(release, network(sticky), [*NUMBERS]) as (running, dummy, _layout):
+    with running_copy(release, network(sticky), [*NUMBERS]) as (running, dummy, _layout):
         (paths,) = running.examine(hosts, [question])
         assert {answer.answered_by for answer in paths} == {"web-1", "web-2"}
         answers = running.ask(hosts, [question] * 30)

@@ -25,10 +25,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placem
     keep_active_gateways,
     layout,
 )
+from ansible_collections.northbound.ovn.tests.support.copies import running_copy, site
 from ansible_collections.northbound.ovn.tests.support.frames import ends, packet
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
-from ansible_collections.northbound.ovn.tests.support.twin import site, twin
 
 ROUTER = {"type": "router", "addresses": ["router"]}
 NETWORK = {
@@ -108,7 +108,7 @@ def arrives(running: NetworkCopy, sender: str, data: bytes, mark: bytes) -> tupl
 
 @pytest.mark.parametrize("release", suites())
 def test_frames(release: str) -> None:
-    with twin(release, NETWORK, ["web-1", "web-2", "box"]) as (running, dummy, places):
+    with running_copy(release, NETWORK, ["web-1", "web-2", "box"]) as (running, dummy, places):
         assert {place.name: (place.ports, place.networks) for place in places.chassis} == CHASSIS
         near = frame(b"tunnel", destination="10.1.0.12", destination_mac="02:00:00:00:01:12")
         assert arrives(running, "web-1", near, b"tunnel") == ("web-2", "10.1.0.11 > 10.1.0.12:6")
@@ -125,7 +125,7 @@ def test_requested_host() -> None:
     running_site = SimpleNamespace(
         chassis={"web-2": "5a1d"}, parents={}, networks={}, hostnames={"5a1d": "h2"}, closed=(), with_router_macs=()
     )
-    with twin(list(suites())[-1], NETWORK, ["web-1", "web-2"], cast(SiteBindings, running_site)) as (
+    with running_copy(list(suites())[-1], NETWORK, ["web-1", "web-2"], cast(SiteBindings, running_site)) as (
         running,
         dummy,
         places,
@@ -139,7 +139,7 @@ def test_without_namespaces(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     """Some containers allow no network namespace, or lack unshare."""
     (tmp_path / "unshare").symlink_to("/bin/false")
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
-    with twin(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, _layout):
+    with running_copy(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, _layout):
         near = frame(b"tunnel", destination="10.1.0.12", destination_mac="02:00:00:00:01:12")
         assert arrives(running, "web-1", near, b"tunnel") == ("web-2", "10.1.0.11 > 10.1.0.12:6")
 
@@ -150,7 +150,7 @@ def test_broadcast() -> None:
     document = {
         "logical_switches": [{"name": "lan", "ports": [{"name": name, "addresses": ["unknown"]} for name in names]}]
     }
-    with twin(list(suites())[-1], document, names) as (running, dummy, _layout):
+    with running_copy(list(suites())[-1], document, names) as (running, dummy, _layout):
         running.wire.send("vm0", frame(b"everybody", destination="10.1.0.255", destination_mac="ff:ff:ff:ff:ff:ff"))
         waiting = set(names[1:])
         for port, found in running.wire.receive(time.monotonic() + 30):
@@ -321,7 +321,7 @@ def test_failed_daemon() -> None:
 
 
 def test_switch_that_ends() -> None:
-    with twin(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, places):
+    with running_copy(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, places):
         os.kill(running._chassis[places.chassis[0].name]._switch, signal.SIGKILL)
         with pytest.raises(DaemonFailed, match="ended"):
             list(running.wire.receive(time.monotonic() + 60))

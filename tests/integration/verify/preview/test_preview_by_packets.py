@@ -16,9 +16,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task import compar
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.fewer_chassis import use_one_chassis
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import keep_active_gateways, layout
 from ansible_collections.northbound.ovn.tests.integration.verify.preview.test_topology_preview import preview
+from ansible_collections.northbound.ovn.tests.support.copies import site as created
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
-from ansible_collections.northbound.ovn.tests.support.twin import site as created
 
 Document = dict[str, Any]
 

@@ -17,11 +17,11 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.in_file import TASK_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import KEYS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.hostile import CORES, play
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.twin import install
 
 Result = dict[str, Any]
 NEWEST = list(suites())[-1]

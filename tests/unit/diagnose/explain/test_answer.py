@@ -24,7 +24,10 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.o
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.packet_tests import complete_tests
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.path import PathInfo
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.physical import silent_outside
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.quality import only_small_packets_pass
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.quality import (
+    connections_use_size,
+    only_small_packets_pass,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.receiver import refused
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.resolution import link_fault
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.sightings import Observed
@@ -159,6 +162,18 @@ def test_loss_is_a_fault_beside_connects():
     assert [fault["text"] for fault in answer["faults"]] == [
         "2 of 3 packets fail. The packet gets lost between h1 and h2."
     ]
+
+
+def test_size_of_connections_is_unknown_without_an_answer():
+    observed = observe(PATH, packet_tests(REQUEST[:2]))
+    assert not connections_use_size(observed, observed.last_sighting(FIRST_NUMBER))
+
+
+def test_loss_in_a_tunnel_is_not_that_of_a_backend_without_a_port():
+    outside = {"port": None, "chassis": None, "address": "192.0.2.9", "online": None}
+    path = path_info(balancer="web", receivers=[*PATH["receivers"], outside])
+    answer = explained(path, BOTH_HEALTHY, packet_tests(ANSWERED, REQUEST[:2]), "")
+    assert [fault["code"] for fault in answer["faults"]] == ["loss"]
 
 
 def test_reason_of_a_loss_is_not_repeated():

@@ -1,11 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure how long a twin of two chassis needs until it is ready, and how many questions it then answers in a second,
+"""Measure how long a copy of two chassis needs until it is ready, and how many questions it then answers in a second,
 beside ovn-trace.
 
 Each workload asks one on the other chassis, through a router, for an open port and for one that an ACL closes. Run it
-with `make bench`, or `tools/env python tests/benchmark/bench_twin.py [--ports N] [--acls N]`.
+with `make bench`, or `tools/env python tests/benchmark/bench_copy.py [--ports N] [--acls N]`.
 """
 
 from __future__ import annotations
@@ -24,10 +24,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conver
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts import Population
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import layout
+from ansible_collections.northbound.ovn.tests.support.copies import programs, site
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.twin import programs, site
 
 OPEN, CLOSED = 80, 8000
 GROUP = 10  # ports in a port group
@@ -134,12 +134,12 @@ def main() -> None:
                 places = layout(southbound, rows, [*names[0], *names[1]])
                 with closing(
                     NetworkCopy(daemons, programs(release), str(schemas("vswitch")[0]), databases, places)
-                ) as twin:
+                ) as network_copy:
                     hosts = Population(northbound, rows, places, []).hosts()
                     ready = time.monotonic()
-                    twin.ask(hosts, questions)
+                    network_copy.ask(hosts, questions)
                     blind = time.monotonic()
-                    answers = twin.examine(hosts, questions)
+                    answers = network_copy.examine(hosts, questions)
                     end = time.monotonic()
             simulated = simulate(release, databases.remote, questions)
         assert all(

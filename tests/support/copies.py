@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Start a twin of a document with the programs of any OVN release."""
+"""Start a copy of a document with the programs of any OVN release."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 
 def programs(release: str) -> dict[str, str]:
-    """Return the paths of the programs that a twin needs."""
+    """Return the paths of the programs that a copy needs."""
     return {name: program_of(suites()[release], name) for name in (*_site.SITE_PROGRAMS, *chassis.CHASSIS_PROGRAMS)}
 
 
@@ -53,7 +53,7 @@ def site(release: str, document: dict[str, Any]) -> Iterator[tuple[Daemons, Comp
 
 
 @contextmanager
-def twin(
+def running_copy(
     release: str,
     document: dict[str, Any],
     needed: Sequence[str],
