@@ -1,5 +1,6 @@
 ---
-# The workloads have answered pings, so the filter of each device must have dropped packets. tests/integration/deploy/vif/test_ingress_filter.py has the protocols.
+# The workloads have answered pings, so the filter of each device must have dropped packets.
+# tests/integration/deploy/vif/test_ingress_filter.py has the protocols.
 - name: Check that the ingress filter of each workload has dropped packets
   ansible.builtin.shell:
     cmd: tc -statistics qdisc show dev "$(ovs-vsctl --bare --columns=name find Interface 'ofport>0' external_ids:iface-id={{ item.name }})" ingress
