@@ -144,17 +144,9 @@ cause:
   contains:
     code:
       description:
-        - Kind of the cause, for programs. The ends have V(not_found), V(ambiguous), V(no_address) and V(host_failed),
-          ports V(port_disabled), V(port_unbound), V(port_down) and V(port_unconnected), gateways V(gateway_unbound) and
-          V(no_gateway), physical networks V(no_bridge_mapping), and C(ovn-northd) V(northd_late) if the Southbound
-          lacks a port or has an outdated rule.
-        - Rules have V(router_disabled), V(port_security), V(acl), V(no_route), V(wrong_route), V(bfd_down), V(policy),
-          V(no_backend), V(no_service), V(balancer_bypassed), V(duplicate_address), V(no_neighbor) and V(dropped).
-          V(lost) is any other loss of packets.
-        - An uplink through the host has V(no_forward) if it does not forward the port, and V(forward_elsewhere) if
-          another host has the gateway.
-        - V(data_dropped) is a rule that drops the data of TCP after the handshake, and V(wrong_receiver) a load
-          balancer with the address of the named port.
+        - Kind of the cause, for programs. The guide C(docs/explain.md) lists all codes with their remedies.
+        - Here, V(wrong_receiver) is a load balancer with the address of the named port, and V(lost) any loss of packets
+          that no other code explains.
       type: str
       sample: acl
     text: {description: The cause in one sentence., type: str}

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple, Optional
 
 from ..._ovn.fault import Code, Fault, Trait
-from . import balancers, drops, duplicates, physical, ports, reply, routes, segments
+from . import balancers, drops, duplicates, nat, physical, ports, reply, routes, segments
 from .path import ConnectionPath
 from .platforms import in_words_of_owner
 from .report import capitalized
@@ -45,7 +45,7 @@ _STEPS_OF_THE_REQUEST = (
     _Step(routes.next_hop_is_the_router_itself),
     _Step(routes.next_hop_is_in_no_network),
     _Step(routes.port_has_no_peer),
-    _Step(routes.snat_has_no_gateway, despite_reply=True),  # unlike the internet, a copy routes private addresses back
+    _Step(nat.snat_has_no_gateway, despite_reply=True),  # unlike the internet, a copy routes private addresses back
     # A flow drops it: first the reasons that tell more than the flow
     _Step(drops.receiver_is_disabled),
     _Step(drops.receiver_is_missing),
@@ -123,7 +123,7 @@ def other_faults(path: ConnectionPath, cause: Optional[Fault]) -> list[Fault]:
     for find in _STEPS_FOR_FAULTS:
         faults += find(path)
     if cause is None:
-        faults += routes.private_source_leaves(path)
+        faults += nat.private_source_leaves(path)
     faults += physical.crossing_lacks_mapping(path)
     if cause and cause.code in (Code.ACL, Code.POLICY):
         faults += drops.rules_are_ignored(path)

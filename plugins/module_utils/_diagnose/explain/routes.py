@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the route or routing policy that sends a packet astray, and NAT rules that a router does not apply."""
+"""Find the route or routing policy that sends a packet astray."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Address, Network, Row
 from ..._ovn.graph.routers import Router, localnet, physical_switches, reachable, read_router
 from ..._verify.trace.verdict import DELIVERED, DROPPED, UNRESOLVED
-from .internet import contains, is_private
+from .internet import contains
 from .owners import WORKLOADS
 from .path import ConnectionPath
 from .report import capitalized
@@ -67,7 +67,7 @@ def next_hop_is_in_no_network(path: ConnectionPath) -> Iterator[Fault]:
     last = path.trace.decided_by
     if last is None or not last.is_in("ip_routing") or path.trace.verdict != DROPPED:
         return
-    router = _last_router(path)
+    router = last_router(path)
     if router is None:
         return
 
@@ -97,7 +97,7 @@ def _routers_entered(path: ConnectionPath) -> dict[str, str]:
     return datapaths
 
 
-def _last_router(path: ConnectionPath) -> Optional[Router]:
+def last_router(path: ConnectionPath) -> Optional[Router]:
     datapaths = list(_routers_entered(path).values())
     return read_router(path.network, datapaths[-1]) if datapaths else None
 
@@ -242,44 +242,3 @@ def _no_route_to_switch(network: Network, routers: set[str], port: Row, noun: st
         text = f"No router connects the switch {switch} of {name} to the path of the {noun}."
         remedy = f"If these networks should be connected, check the port of type router of {switch}, or add one."
         yield Fault(Code.NO_ROUTE, text, seen, remedy)
-
-
-def private_source_leaves(path: ConnectionPath) -> Iterator[Fault]:
-    """Yield the fault if a router sends a packet to the internet with the private address of its sender."""
-    if path.gateways and _keeps_private_source(path):
-        yield Fault(
-            Code.NO_SNAT,
-            f"The packet leaves OVN with the private source address {path.trace.packet.source}, "
-            "so the physical network must route or translate it.",
-            "No SNAT rule has translated it.",
-            "Unless this is intended, add an SNAT rule for the subnet: northbound.ovn.nat.",
-        )
-
-
-def snat_has_no_gateway(path: ConnectionPath) -> Iterator[Fault]:
-    """Yield the cause if a packet to the internet keeps its private source, since its router has no gateway."""
-    if not _keeps_private_source(path):
-        return
-    router = _last_router(path)
-    if router is None or router.gateways or router.port_to(path.trace.destination):
-        return
-
-    source = path.trace.packet.source
-    for nat in router.nat:
-        if nat["type"] != "dnat" and contains(nat["logical_ip"], source):
-            port = router.port_to(path.trace.next_hop) or "its port in the physical network"
-            yield Fault(
-                Code.NO_GATEWAY,
-                f"SNAT to {nat['external_ip']} has no effect, because the router {router.name} has no gateway.",
-                f"The packet leaves OVN with the private source address {source}. "
-                "OVN applies NAT rules only at a gateway chassis.",
-                f"Set gateway_chassis of {port} with northbound.ovn.logical_router_port.",
-            )
-
-
-def _keeps_private_source(path: ConnectionPath) -> bool:
-    """Return whether a packet to the internet leaves OVN with the private address of its sender."""
-    source = path.trace.packet.source
-    if not path.exits or path.trace_to_exit.source != source:
-        return False
-    return is_private(source) and not is_private(path.trace.destination)

@@ -17,7 +17,7 @@ from .pool import AddressPool, Need, digest
 from .raw import raw_addresses
 
 Key = tuple[str, str]  # one of `SAVED`, and the name of the entry
-Domain = Union[Segment, str]  # a physical network, or the name of a subnet
+AddressSpace = Union[Segment, str]  # a physical network, or the name of a subnet
 UPLINK: Key = ("uplink", "")
 MOST_GATEWAYS = 5  # each chassis with workloads monitors all of them by BFD
 
@@ -79,7 +79,7 @@ def mac_of(*names: str) -> str:
 def choose(
     network: DesiredNetwork,
     holdings: Holdings,
-    read_taken: Callable[[Domain], Mapping[int, str]],
+    read_taken: Callable[[AddressSpace], Mapping[int, str]],
     is_same_uplink: bool = True,
 ) -> Choices:
     """Return the addresses of a network.
@@ -92,30 +92,30 @@ def choose(
     existing = _existing(network, holdings, is_same_uplink)
     avoided = _avoided(network)
     addresses: dict[Key, list[str]] = {}
-    for domain, needs in _needs_by_domain(network, held, is_same_uplink).items():
-        in_database = existing.get(domain, set()) | existing.get(None, set())
-        pool = AddressPool(network.name, partial(read_taken, domain), in_database, avoided)
+    for space, needs in _needs_by_space(network, held, is_same_uplink).items():
+        in_database = existing.get(space, set()) | existing.get(None, set())
+        pool = AddressPool(network.name, partial(read_taken, space), in_database, avoided)
         for key, given in zip(needs, pool.give(list(needs.values()))):
             addresses[key] = list(map(text_of, given))
     return Choices(addresses, _macs(network, held))
 
 
-def _needs_by_domain(
+def _needs_by_space(
     network: DesiredNetwork, held: Mapping[Key, Held], is_same_uplink: bool
-) -> dict[Domain, dict[Key, Need]]:
-    """Return the entries that need addresses in each domain, with those that they have."""
-    needs: dict[Domain, dict[Key, Need]] = {}
+) -> dict[AddressSpace, dict[Key, Need]]:
+    """Return the entries that need addresses in each address space, with those that they have."""
+    needs: dict[AddressSpace, dict[Key, Need]] = {}
     for key, need in _needs(network):
         section, _name = key
         where = need.link.name if isinstance(need.link, Subnet) else "uplink"
-        of_domain = needs.setdefault(need.link.segment or where, {})
+        of_space = needs.setdefault(need.link.segment or where, {})
         old = held.get(key)
         if old is None:
-            of_domain[key] = need
+            of_space[key] = need
             continue
         stays = old.where == where and (is_same_uplink or where != "uplink")
         # No workload depends on the source address of health checks, so it may change.
-        of_domain[key] = need._replace(held=old.addresses, is_bound=stays and section != "subnets")
+        of_space[key] = need._replace(held=old.addresses, is_bound=stays and section != "subnets")
     return needs
 
 
@@ -133,15 +133,20 @@ def _avoided(network: DesiredNetwork) -> set[int]:
     return avoided
 
 
-def _existing(network: DesiredNetwork, holdings: Holdings, is_same_uplink: bool) -> dict[Optional[Domain], set[int]]:
-    """Return the addresses that the network has in each domain. Those of a subnet that was renamed are under `None`."""
-    domains: dict[str, Domain] = {name: subnet.segment or name for name, subnet in network.subnets.items()}
-    domains["uplink"] = "uplink"
+def _existing(
+    network: DesiredNetwork, holdings: Holdings, is_same_uplink: bool
+) -> dict[Optional[AddressSpace], set[int]]:
+    """Return the addresses that the network has in each address space.
+
+    Those of a subnet that was renamed are under `None`.
+    """
+    spaces: dict[str, AddressSpace] = {name: subnet.segment or name for name, subnet in network.subnets.items()}
+    spaces["uplink"] = "uplink"
     if network.uplink and network.uplink.segment and is_same_uplink:
-        domains["uplink"] = network.uplink.segment
-    existing: dict[Optional[Domain], set[int]] = {}
+        spaces["uplink"] = network.uplink.segment
+    existing: dict[Optional[AddressSpace], set[int]] = {}
     for old in holdings.held.values():
-        existing.setdefault(domains.get(old.where), set()).update(old.addresses)
+        existing.setdefault(spaces.get(old.where), set()).update(old.addresses)
     return existing
 
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Optional, TypeVar
 
+from ..._ovn.mistakes import AlreadyReported, Mistakes
 from ..._ovn.values import expect, mapping
-from ..security_groups.mistakes import AlreadyReported, Mistakes
 from . import values
 
 T = TypeVar("T")

@@ -10,15 +10,15 @@ from functools import partial
 from typing import Any, Optional
 
 from ..._base.addresses import SubnetRange, subnet_of, text_of
+from ..._ovn.mistakes import AlreadyReported
 from ..._ovn.mtu import ETHERNET
 from ..._ovn.values import InvalidPolicy, expect, flag, listed, number, text
-from ..security_groups.mistakes import AlreadyReported
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
 from .model import IPV6_MTU, Link, Segment, Subnet, Uplink, version_of
 
-_UPLINK = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis", "mtu")
-_SUBNET = (
+UPLINK_KEYS = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis", "mtu")
+SUBNET_KEYS = (
     "cidr",
     "gateway",
     "addresses",
@@ -38,7 +38,7 @@ _SHORT = 0xFFFF  # the last IPv6 address that is chosen by default, so that addr
 
 def read_uplink(options: Any, mistakes: OptionMistakes) -> Uplink:
     """Return the uplink."""
-    entry = OptionReader(options, _UPLINK, "uplink", mistakes)
+    entry = OptionReader(options, UPLINK_KEYS, "uplink", mistakes)
     physical = entry.require("network", values.name, "public, the name of a physical network in the bridge mappings")
     vlan = entry.read("vlan", values.vlan)
     entry.warn_without_value("vlan", "the uplink is in the untagged network", "set the VLAN, or omit the key")
@@ -103,7 +103,7 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink],
     """Return one subnet. All keys are read first, then they are compared, and then omitted ones get defaults."""
     place = f"subnets.{name}"
     expect(name != "uplink", place, "this name is reserved", "use another one")
-    entry = OptionReader(options, _SUBNET, place, mistakes)
+    entry = OptionReader(options, SUBNET_KEYS, place, mistakes)
     cidrs = entry.require("cidr", _cidrs, "10.1.0.0/24") or {}
     physical = entry.read("physical", values.name)
     vlan = entry.read("vlan", values.vlan)

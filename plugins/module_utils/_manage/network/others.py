@@ -20,7 +20,7 @@ from ..._ovn.southbound.read import Row, native_of, native_rows, of_uuid, rows_o
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.priorities import GatewayMember
 from ..rows.operations import Operation
-from .choices import Domain
+from .choices import AddressSpace
 from .compile import Physical
 from .model import DesiredNetwork, Segment
 from .own import PORTS, ROUTERS, SWITCHES, Own, marked_by
@@ -141,9 +141,9 @@ class Others:
         rows = native_rows(self._client, Select("Gateway_Chassis", (("external_ids", "!=", ["map", []]),), _GATEWAY))[0]
         return {row["chassis_name"] for row in rows if GatewayMember(*(row[column] for column in _GATEWAY)).drained}
 
-    def taken(self, domain: Domain) -> dict[int, str]:
+    def taken(self, space: AddressSpace) -> dict[int, str]:
         """Return the addresses of others in a subnet or physical network, each with its holder."""
-        names = sorted(self._switches_of(domain))
+        names = sorted(self._switches_of(space))
         switches = self._read(*(Select(SWITCHES, (("name", "==", name),), ("ports",)) for name in names))
         ports = self._rows(_PORT, _referred(switches, "ports") - self._own.ports.keys())
         texts = []
@@ -156,13 +156,13 @@ class Others:
             holders.update(dict.fromkeys(addresses, holder))
         return holders
 
-    def _switches_of(self, domain: Domain) -> set[str]:
+    def _switches_of(self, space: AddressSpace) -> set[str]:
         """Return the names of the switches in a subnet or physical network."""
-        if isinstance(domain, str):
-            return {self._network.row(domain)}
-        if self._physical and self._network.uplink and self._network.uplink.segment == domain:
+        if isinstance(space, str):
+            return {self._network.row(space)}
+        if self._physical and self._network.uplink and self._network.uplink.segment == space:
             return {self._physical.switch, *(switch["name"] for switch, _port in self._exits(self._physical.segment))}
-        return {switch["name"] for switch, _port in self._exits(domain)}
+        return {switch["name"] for switch, _port in self._exits(space)}
 
     def _of_routers(self, port_names: set[str]) -> Iterator[tuple[str, str]]:
         """Return the addresses of the routers that have these ports, each with its holder."""

@@ -10,14 +10,14 @@ from functools import partial
 from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import subnet_of, text_of
+from ..._ovn.mistakes import AlreadyReported
 from ..._ovn.tables.forms import BOOLEANS
 from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, text
-from ..security_groups.mistakes import AlreadyReported
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
 from .model import Balancer, Link, Subnet, Uplink, Workload, version_of
 
-_WORKLOAD = (
+WORKLOAD_KEYS = (
     "subnet",
     "groups",
     "floating_ip",
@@ -30,7 +30,7 @@ _WORKLOAD = (
     "on_demand",
     "was",
 )
-_BALANCER = ("port", "to", "protocol", "address", "subnet", "health_check", "was")
+BALANCER_KEYS = ("port", "to", "protocol", "address", "subnet", "health_check", "was")
 _PROTOCOLS = ("tcp", "udp", "sctp")
 
 
@@ -75,7 +75,7 @@ class _Floating(NamedTuple):
 
 def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[Workload, list[Balancer]]:
     """Return a workload, and its forwards."""
-    entry = OptionReader({} if options is None else options, _WORKLOAD, f"workloads.{name}", surroundings.mistakes)
+    entry = OptionReader({} if options is None else options, WORKLOAD_KEYS, f"workloads.{name}", surroundings.mistakes)
     if len(surroundings.subnets) == 1 and not entry.has("subnet"):
         (subnet,) = surroundings.subnets.values()
     else:
@@ -232,7 +232,7 @@ def read_balancer(
     :param workloads: all of the network; `None` for one with a mistake.
     """
     place = f"load_balancers.{name}"
-    entry = OptionReader(options, _BALANCER, place, surroundings.mistakes)
+    entry = OptionReader(options, BALANCER_KEYS, place, surroundings.mistakes)
     backends = entry.require("to", partial(_backends, workloads, surroundings), "{group: web}")
     outer_ports = entry.require("port", values.ports, "80")
     protocol = entry.read("protocol", _protocol) or "tcp"

@@ -24,7 +24,7 @@ from .expected import ExpectedRows
 from .plan import NEW, Plan, plan
 from .read import read
 from .refuse import refuse_to_remove, refuse_unusable
-from .rules import judge, refuse_problems
+from .rules import problems_and_warnings, refuse_problems
 from .unchanged import KNOWN, REFUSALS, unchanged
 
 
@@ -120,7 +120,7 @@ def _plan_checked(
     else:
         refuse_to_remove(client, desired, current)
     step = plan(desired, current, client.schema, present)
-    problems, warnings = judge(client, step.operations, {desired.entity.table})
+    problems, warnings = problems_and_warnings(client, step.operations, {desired.entity.table})
     refuse_problems(problems, str(desired))
     current.warnings += warnings
     if present and step.changed and desired.entity.table in COLUMNS:

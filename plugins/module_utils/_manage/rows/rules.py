@@ -47,7 +47,9 @@ class _PortInSwitch(NamedTuple):
     port: str
 
 
-def judge(client: Client, operations: list[Operation], tables: Collection[str]) -> tuple[list[PlanProblem], list[str]]:
+def problems_and_warnings(
+    client: Client, operations: list[Operation], tables: Collection[str]
+) -> tuple[list[PlanProblem], list[str]]:
     """Return the problems that operations cause, and warnings about existing equal routes and about side effects.
 
     :param tables: those of the task, which may change nothing.

@@ -15,8 +15,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
+from ..._ovn.mistakes import Mistakes
 from ..._ovn.values import InvalidPolicy, expect, flag, known, listed, port_ranges, text
-from .mistakes import Mistakes
 from .notices import Notices
 from .text import Row, any_of, isolation, one_of, port_group_name, port_range
 from .text import rule as allowing_acl

@@ -192,7 +192,8 @@ def _newest_change(transactions: list[Done[TreePlan]]) -> Done[TreePlan]:
 def _written_rows(transactions: list[Done[TreePlan]]) -> dict[str, set[str]]:
     """Return the uuids of the rows that the transactions created or changed, by table.
 
-    A router counts only if its ports or options have changed.
+    The checks of their effects run after the wait. A router counts only if its ports or options have changed: a new
+    route or NAT rule is a written row itself.
     """
     uuids: dict[str, set[str]] = {}
     for done in transactions:
@@ -202,7 +203,7 @@ def _written_rows(transactions: list[Done[TreePlan]]) -> dict[str, set[str]]:
             if operation["op"] == "insert":
                 uuids.setdefault(table, set()).add(result["uuid"][1])
             elif operation["where"] and (table != "Logical_Router" or _mutates_ports_or_options(operation)):
-                _column, _function, reference = operation["where"][0]
+                _column, _function, reference = operation["where"][0]  # a plan selects each row by its uuid
                 uuids.setdefault(table, set()).add(reference[1])
     return uuids
 

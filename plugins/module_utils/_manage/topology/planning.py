@@ -15,7 +15,7 @@ from ..._ovn.tables.declare import Ref
 from ..rows.current import Current
 from ..rows.expected import ExpectedRows
 from ..rows.removal import Removed, dependents, warnings
-from ..rows.rules import PlanProblem, judge, refuse_problems
+from ..rows.rules import PlanProblem, problems_and_warnings, refuse_problems
 from ..rows.templates import missing_variables
 from ..rows.text_names import TextNames
 from ..rows.validate import check_release
@@ -233,7 +233,7 @@ class _Planning:
         """Fail if an earlier step has found errors, or if the rows after the plan would break a rule."""
         self._problems.raise_if_any()
         tables = {kind.entity.table for kind in self._kinds}
-        broken_rules, self._plan.effects = judge(self._client, self._plan.operations, tables)
+        broken_rules, self._plan.effects = problems_and_warnings(self._client, self._plan.operations, tables)
         for problem in broken_rules:
             if problem.table:
                 self._problems.add(_path(self._kinds, problem), problem.text)

@@ -201,7 +201,7 @@ class ExitPaths:
     def _next_router(self, port: str, hop: str) -> Optional[Row]:
         """Return the port of another router that has the address of a next hop."""
         peer = self._network.find(self._network.port(port, "router")["options"].get("peer", ""))
-        if peer is None or self._network.datapath(peer["datapath"])[1] == "router":
+        if peer is None or self._network.datapath(peer["datapath"]).kind == "router":
             return peer
         for other, addresses in self._network.routers(peer["datapath"]):
             has_hop = any(hop in (address.ip, link_local(address.mac)) for address in addresses)

@@ -270,7 +270,7 @@ class GatewayServices:
                     continue
                 path = self._paths.of(port, senders.source, to)
                 if path and path.is_routed and path.uplinks == (uplink,):
-                    switch_name = self._network.datapath(uplink.switch)[0]
+                    switch_name = self._network.datapath(uplink.switch).name
                     destinations = [to] if to in routed else []
                     return list(self._from(senders._replace(path=path), switch_name, destinations))
         return []

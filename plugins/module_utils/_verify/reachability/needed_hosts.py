@@ -58,7 +58,7 @@ class NeededHosts:
         self._virtual = virtual_addresses(northbound)
         self._switches = defaultdict[str, list[Row]](list)
         for row in network.load():
-            if network.datapath(row["datapath"])[1] == "switch":
+            if network.datapath(row["datapath"]).kind == "switch":
                 self._switches[row["datapath"]].append(row)
         self._reached = _unicast(network, _reached_addresses(checks, _translations(balancers, nats)))
         self._hops = set(next_hops(northbound, network))

@@ -61,7 +61,7 @@ def _stop(network: Network, end: Sequence[FlowReport]) -> Stop:
 def _step(network: Network, report: FlowReport) -> Step:
     """Return a flow as ovn-trace shows it."""
     flow = report.flow
-    northbound_uuid = network.datapath(report.datapath)[2]
+    northbound_uuid = network.datapath(report.datapath).nb_uuid
     actions = []
     for action in actions_of(flow["actions"]):
         actions.append(f"{action.text};" if action.nested is None else f"{action.text} {{ ... }};")

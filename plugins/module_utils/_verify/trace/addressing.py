@@ -93,7 +93,7 @@ def resolve(network: Network, request: Request, neighbor: Neighbor) -> Packet:
     if tagged:  # OVN removes the tag
         sender = tagged
         request = replace(request, vlan=None)
-    is_on_switch = network.datapath(sender["datapath"])[1] == "switch"
+    is_on_switch = network.datapath(sender["datapath"]).kind == "switch"
     sender_addresses = network.addresses(sender) if is_on_switch else []
     inport = _inport(network, sender)
     source_mac = _source_mac(request, sender_addresses)
@@ -277,8 +277,8 @@ def _source(request: Request, sender_addresses: list[Address], version: int, des
 def _next_hop(network: Network, request: Request, sender: Row, packet: Packet, neighbor: Neighbor) -> NeighborReply:
     """Return the MAC address that the sender uses: that of the destination, or of the router on the path to it."""
     switch = sender["datapath"]
-    switch_name, kind = network.datapath(switch)[:2]
-    if kind == "router":  # the packet enters the router through this port
+    switch_name = network.datapath(switch).name
+    if network.datapath(switch).kind == "router":  # the packet enters the router through this port
         return NeighborReply((addresses(sender)[0].mac,))
 
     dhcp_routes = _dhcp_routes(network, request, sender, packet)
@@ -379,7 +379,7 @@ def _router_of_dhcp(network: Network, switch: str, hop: str, packet: Packet, nei
     answer = _listed(network, switch, hop) or _asked(network, switch, replace(packet, destination=hop), neighbor)
     if not answer:
         text = (
-            f"no port in switch {network.datapath(switch)[0]} has the address {hop}, "
+            f"no port in switch {network.datapath(switch).name} has the address {hop}, "
             f"which DHCP gives to {packet.inport} as its router"
         )
         raise NotFound(

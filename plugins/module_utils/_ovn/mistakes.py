@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Optional, TypeVar
 
-from ..._ovn.values import InvalidPolicy
+from .values import InvalidPolicy
 
 T = TypeVar("T")
 SHOWN = 50  # mistakes in a message
