@@ -55,7 +55,7 @@ def _used_in_physical_networks(scope: OverviewScope, balancers: _Balancers) -> d
 
 
 def _has_other_hosts(switch: Switch) -> bool:
-    if switch.open:
+    if switch.has_unknown_hosts:
         return True
     return any(port["type"] == "" and "unknown" in port["addresses"] for port in switch.ports.values())
 

@@ -110,11 +110,11 @@ class Switch:
             self.links[peers[link["name"]]] = RouterPort(link_uuid, link)
         self.physical = _physical_networks(special_ports)
         has_bridge = any(port["type"] in _BRIDGES for port in special_ports.values())
-        self.open = has_bridge or not self.config.keys().isdisjoint(_STRETCHED)
+        self.has_unknown_hosts = has_bridge or not self.config.keys().isdisjoint(_STRETCHED)
         self.subnets = sorted(set(subnets_of(self.links.values())))
         # A router that answers ARP requests for others, or whose port is still missing, can have further subnets.
         has_proxy = any(option(self.ports[uuid], "arp_proxy") for uuid in self.links)
-        self.routed = not self.open and not has_proxy and len(self.links) == len(peers)
+        self.routed = not self.has_unknown_hosts and not has_proxy and len(self.links) == len(peers)
 
     def entries(self, uuid: str) -> list[str]:
         """Return the addresses of a port, with those that ovn-northd has assigned and those of its router port."""

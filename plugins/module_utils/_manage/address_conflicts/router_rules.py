@@ -275,8 +275,8 @@ def _reserves(switch: Switch, uuid: str, use: Use) -> bool:
     port = switch.ports[uuid]
     if port.get("type") == "virtual" or _is_reservation_of_neutron(port):
         return True
-    if use.table == BALANCER and not switch.open and uuid not in switch.links:
-        return True
+    if use.table == BALANCER and not switch.has_unknown_hosts and uuid not in switch.links:
+        return True  # only ports of OVN send here, and a load balancer takes their packets before this port
     macs = (use.row.get("external_mac"), (use.row.get("external_ids") or {}).get("neutron:fip_external_mac"))
     prefixes = tuple(mac.lower() for mac in macs if mac)
     return any(entry.lower().startswith(prefixes) for entry in switch.entries(uuid))

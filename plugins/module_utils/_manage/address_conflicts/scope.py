@@ -125,14 +125,14 @@ def _concerned_switches(site: AddressModel, written_ports: set[str], named: Uuid
 
 def _concerned_links(switch: Switch, written_ports: set[str], loses_addresses: bool) -> list[str]:
     """Return the router ports of a switch at which NAT rules and load balancers are judged."""
-    if loses_addresses or switch.open:
+    if loses_addresses or switch.has_unknown_hosts:
         return [link.uuid for link in switch.links.values()]
     return [link.uuid for port, link in switch.links.items() if port in written_ports]
 
 
 def _rules_with_addresses_of(rows: AddressRows, switch: Switch, ports: set[str]) -> Table:
     """Return the NAT rules whose external address one of some ports has in an external network."""
-    if not switch.open or not switch.links:
+    if not switch.has_unknown_hosts or not switch.links:
         return {}
     addresses = []
     for port in ports.intersection(switch.ports):

@@ -5,7 +5,8 @@
 
 What packets did counts more than what should happen to them. Each decision is an ordered list of steps, and the first
 step that finds a fault decides. The steps lead from here to losses.py, and from there to the file of the place where a
-packet ends. To add a cause, write a step that returns its fault, and put it into the list of that place.
+packet ends. To add a cause, write a step that returns its fault, and add it there: to the list of steps, or
+if the place has only a few, to the function that losses.py calls.
 """
 
 from __future__ import annotations

@@ -14,7 +14,7 @@ from typing import NamedTuple, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import quorum
 
 from .hosts import report_failures
-from .report import NAME, About, HealthReport
+from .report import PLACEHOLDER, About, HealthReport
 from .server_results import DatabaseServers, ServerFault
 from .site import CheckedSite
 
@@ -44,12 +44,12 @@ class _Wording(NamedTuple):
 _WORDINGS = {
     ServerFault.UNSAVED: _Wording(
         "the file of {names} is damaged, although the server still runs",
-        "stop the server (systemctl stop {units}), and " + _REPLACE_MEMBER + NAME,
+        "stop the server (systemctl stop {units}), and " + _REPLACE_MEMBER + PLACEHOLDER,
     ),
     ServerFault.DAMAGED: _Wording(
-        "the file of {names} is damaged, so no server can start with it", _REPLACE_MEMBER + NAME
+        "the file of {names} is damaged, so no server can start with it", _REPLACE_MEMBER + PLACEHOLDER
     ),
-    ServerFault.MISSING: _Wording("the file of {names} is missing", _REPLACE_MEMBER + NAME),
+    ServerFault.MISSING: _Wording("the file of {names} is missing", _REPLACE_MEMBER + PLACEHOLDER),
     ServerFault.FAILED: _Wording(
         "the server of {names} stopped working after it failed to write its file",
         "run northbound.ovn.deploy, which restarts the server",

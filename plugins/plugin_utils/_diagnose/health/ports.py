@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code
 
 from .query_results import DownPort, LocalnetPort
-from .report import NAME, About, HealthReport, Severity
+from .report import PLACEHOLDER, About, HealthReport, Severity
 from .site import CheckedSite
 
 
@@ -102,7 +102,7 @@ def _describe_down_port(port: DownPort, unclaimed: dict[str, _UnclaimedInterface
             f'"{similar.iface_id}". If it is meant, set iface-id={port.name}.'
         )
     # the same reason of many ports is one finding
-    return port.reason.replace(f"iface-id={port.name}", f"iface-id={NAME}")
+    return port.reason.replace(f"iface-id={port.name}", f"iface-id={PLACEHOLDER}")
 
 
 def check_backends_have_started(report: HealthReport, site: CheckedSite) -> None:

@@ -12,7 +12,8 @@ from typing import Any, NamedTuple, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 
-NAME = "\0"  # in a text: the host or port of the finding, or the word NAME if it has several
+# The report replaces this in a text by the host or port of the finding, or by the word NAME if it has several.
+PLACEHOLDER = "\0"
 _EXPLAIN = "ansible-playbook -i INVENTORY northbound.ovn.explain -e ovn_explain_from=A -e ovn_explain_to=B"
 _NEXT = f"next     Connections of workloads were not tested. To test one: {_EXPLAIN}"
 
@@ -81,7 +82,7 @@ class FindingGroup(NamedTuple):
         """Join findings that differ only in their place."""
         places = list(dict.fromkeys(finding.where for finding in findings if finding.where is not None))
         name = places[0] if len(places) == 1 else "NAME"
-        text = printable(findings[0].text.replace(NAME, name))
+        text = printable(findings[0].text.replace(PLACEHOLDER, name))
         return cls(findings[0].about, places, text, any(finding.is_cause for finding in findings))
 
     @property

@@ -17,13 +17,13 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.known_b
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version
 
 from .query_results import ChassisRegistry, RouterOptions
-from .report import NAME, About, HealthReport
+from .report import PLACEHOLDER, About, HealthReport
 from .site import CheckedSite
 
 _AGING = "mac_binding_age_threshold"
 _TURN_OFF_AGING = (
     "If northbound.ovn.network has made the router, run that task again. Otherwise: "
-    f"ovn-nbctl --no-leader-only remove Logical_Router {NAME} options {_AGING}"
+    f"ovn-nbctl --no-leader-only remove Logical_Router {PLACEHOLDER} options {_AGING}"
 )
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 
-from .report import NAME, About, HealthReport
+from .report import PLACEHOLDER, About, HealthReport
 from .site import CheckedSite, shared_values
 
 
@@ -48,7 +48,7 @@ def check_chassis_are_known_and_up_to_date(report: HealthReport, site: CheckedSi
         if host is None:
             text = (
                 "the chassis is not in the inventory. If it is gone for good, "
-                f"run northbound.ovn.remove_chassis with ovn_host={NAME}."
+                f"run northbound.ovn.remove_chassis with ovn_host={PLACEHOLDER}."
             )
             report.warning(About.CHASSIS, text, chassis.name)
         if host in site.faulty_chassis_hosts:  # the Southbound still has its last state
@@ -71,7 +71,7 @@ def check_stale_chassis(report: HealthReport, site: CheckedSite) -> None:
         return
     text = (
         "a stale row in Chassis_Private makes ovn-northd wait for this chassis. "
-        f"Remove it with ovn-sbctl --no-leader-only destroy Chassis_Private {NAME}."
+        f"Remove it with ovn-sbctl --no-leader-only destroy Chassis_Private {PLACEHOLDER}."
     )
     for name in site.registry.value.stale:
         report.warning(About.CHASSIS, text, name)

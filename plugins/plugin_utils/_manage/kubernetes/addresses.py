@@ -37,9 +37,20 @@ class ClusterNode(NamedTuple):
         """The name of its switch."""
         return f"{PREFIX}-{self.name}"
 
-    def host(self, number: int) -> str:
-        """Return an address of its network."""
-        return str(self.network[number])
+    @property
+    def gateway(self) -> str:
+        """The address of the router in its network."""
+        return str(self.network[1])
+
+    @property
+    def port_address(self) -> str:
+        """The address that the node itself has in its network."""
+        return str(self.network[2])
+
+    @property
+    def backend_address(self) -> str:
+        """The second address of the node's port, at which its backends get the packets of node ports."""
+        return str(self.network[3])
 
 
 class Leases(NamedTuple):
@@ -114,7 +125,7 @@ def aliases_of(objects: Objects, nodes: Mapping[str, ClusterNode]) -> dict[str, 
     for node in nodes.values():
         for address in sorted(node.addresses):
             if address == node.address or (address in backends and holders[address] == 1):
-                aliases[address] = node.host(2)
+                aliases[address] = node.port_address
     return aliases
 
 

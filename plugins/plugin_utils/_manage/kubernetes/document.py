@@ -230,7 +230,7 @@ def _others(objects: Objects, site: ExistingRows, refused: Refusals) -> Iterator
 
 def _served(balancers: list[Row], nodes: Mapping[str, ClusterNode]) -> Mapping[str, set[tuple[str, int]]]:
     """Return the protocols and ports at which each node is a backend."""
-    names = {node.host(2): name for name, node in nodes.items()}
+    names = {node.port_address: name for name, node in nodes.items()}
     served = defaultdict(set)
     for row in balancers:
         for backend in ",".join(filter(None, row["vips"].values())).split(","):

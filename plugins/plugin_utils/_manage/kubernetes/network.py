@@ -48,7 +48,7 @@ def node_switch(node: ClusterNode, pods: Sequence[Row], served: Iterable[tuple[s
 
     :param served: the protocols and ports at which the node itself is a backend of Services.
     """
-    address = node.host(2)
+    address = node.port_address
     host = f"{node.switch}_node"
     # The program ovn-kubernetes-node reads these keys in the Southbound.
     marks = {
@@ -66,7 +66,7 @@ def node_switch(node: ClusterNode, pods: Sequence[Row], served: Iterable[tuple[s
         },
         {
             "name": host,
-            "addresses": [f"{mac(address)} {address} {node.host(3)}"],
+            "addresses": [f"{mac(address)} {address} {node.backend_address}"],
             "options": {"requested-chassis": node.chassis},
             "external_ids": marks,
         },
@@ -82,7 +82,7 @@ def node_switch(node: ClusterNode, pods: Sequence[Row], served: Iterable[tuple[s
 
 def _acls_of_node(node: ClusterNode, host: str, served: Iterable[tuple[str, int]], settings: Settings) -> list[Row]:
     """Return the ACLs for the packets from and to a node, whose switch port is `host`."""
-    address = node.host(2)
+    address = node.port_address
     to_host = f'outport == "{host}"'
     # Only the pod's own node passes all policies, for the probes of kubelet. To a Service, its packets pass the router.
     allowed = [f'inport == {{"{host}", "{node.switch}_router"}} && ip4.src == {address}']
@@ -91,7 +91,7 @@ def _acls_of_node(node: ClusterNode, host: str, served: Iterable[tuple[str, int]
     allowed.append(f"{to_host} && ip4.src == {settings.pods} && {one_of('ip4.dst', of_node)}")
     # All others only reach its backends.
     for protocol, port in sorted(served):
-        allowed.append(f"{to_host} && ip4.dst == {{{address}, {node.host(3)}}} && {protocol}.dst == {port}")
+        allowed.append(f"{to_host} && ip4.dst == {{{address}, {node.backend_address}}} && {protocol}.dst == {port}")
 
     acls = [_acl("to-lport", 1, match, "allow-related") for match in allowed]
     acls.append(_acl("to-lport", 0, f"{to_host} && ip", "drop", CLOSED_NODE))
@@ -123,8 +123,8 @@ def router(nodes: Mapping[str, ClusterNode], site: ExistingRows, settings: Setti
         ports.append(
             {
                 "name": f"{node.switch}_gateway",
-                "mac": mac(node.host(1)),
-                "networks": [f"{node.host(1)}/{node.network.prefixlen}"],
+                "mac": mac(node.gateway),
+                "networks": [f"{node.gateway}/{node.network.prefixlen}"],
             }
         )
     if site.ports:  # no host of the site may use the addresses that policies admit
@@ -140,11 +140,11 @@ def router(nodes: Mapping[str, ClusterNode], site: ExistingRows, settings: Setti
                 "priority": _FIRST,
                 "match": f"ip4.src == {settings.pods} && ip4.dst == {address}",
                 "action": "reroute",
-                "nexthops": [node.host(2)],
+                "nexthops": [node.port_address],
             }
         )
         if not is_in(address, site.routed):
-            routes.append({"ip_prefix": f"{address}/32", "nexthop": node.host(2)})
+            routes.append({"ip_prefix": f"{address}/32", "nexthop": node.port_address})
     nat = [
         {
             "type": "snat",

@@ -33,7 +33,7 @@ def divided(row: Row, nodes: Mapping[str, ClusterNode], settings: Settings) -> I
         yield row
         return
     yield {**row, "vips": {vip: backends for vip, backends in row["vips"].items() if not vip.startswith(prefix)}}
-    sources = {node.host(2): node.host(3) for node in nodes.values()}
+    sources = {node.port_address: node.backend_address for node in nodes.values()}
     vips = {}
     for node in nodes.values():
         if node.address:

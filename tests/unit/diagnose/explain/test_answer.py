@@ -13,6 +13,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.flo
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
     FlowTrace,
     PacketKind,
+    PacketRole,
     PlaceKind,
     SeenResolution,
 )
@@ -23,7 +24,10 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.f
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.options import packet_options
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.packet_tests import complete_tests
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.path import PathInfo
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.physical import silent_outside
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.physical import (
+    misaddressed,
+    silent_outside,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.quality import (
     connections_use_size,
     only_small_packets_pass,
@@ -100,6 +104,25 @@ def test_packet_in_a_linux_bridge_has_not_left_the_host(interface, words):
     observed = observe(path_info(exits=[link()]), tests)
     left = observed.last_sighting(FIRST_NUMBER)
     assert words in silent_outside(observed, observed.path.exits[0], left).seen
+
+
+@pytest.mark.parametrize(
+    ("mac", "vlan", "code"),
+    [
+        (MACS["a"], 20, None),
+        (MACS["a"], 30, Code.WRONG_VLAN),
+        (MACS["a"], None, Code.WRONG_VLAN),
+        (MACS["b"], 20, Code.STALE_MAC),
+    ],
+)
+def test_packet_from_outside_needs_the_mac_address_and_vlan_of_ovn(mac, vlan, code):
+    tests = packet_tests(REQUEST[:1])
+    answer = seen_packet(PacketKind.ANSWERED, inbound=True, destination_mac=mac, vlan=vlan)
+    tests["h1"]["places"].append(place(PlaceKind.PHYSICAL, "eth1", [answer]))
+    observed = observe(path_info(exits=[link(vlan=20)]), tests)
+    (arrived,) = observed.entering([PacketRole.SMALL], PacketKind.ANSWERED)
+    fault = misaddressed(observed.path.exits[0], arrived)
+    assert (fault and fault.code) == code
 
 
 HOP = "192.0.2.254"
