@@ -97,7 +97,10 @@ class Probe(NamedTuple):
     def ports(self) -> list[int]:
         """The source port of each packet."""
         most, like_clients = self.ranges
-        return [*most[: _LIKE_CLIENTS.start], *like_clients, *most[_LIKE_CLIENTS.stop :]]
+        ports = list(most)
+        for index, port in zip(_LIKE_CLIENTS, like_clients):
+            ports[index] = port
+        return ports
 
     def _index(self, port: int) -> Optional[int]:
         """Return the index of the packet with a source port; `None` if no packet of the test has it."""
