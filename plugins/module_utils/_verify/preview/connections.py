@@ -93,8 +93,8 @@ class PacketComparison:
         for for_receivers, receivers in sets.parts(shown, receiver).items():
             for of_protocols, protocols in sets.parts(for_receivers, protocol).items():
                 for to_ports, ports in sets.parts(of_protocols, port).items():
-                    # these are the last bits, so there is one part
-                    senders = next(iter(sets.parts(to_ports, sender).values()))
+                    # These are the last bits, so there is only one part.
+                    _all, senders = sets.parts(to_ports, sender).popitem()
                     of_connection = packets
                     for bits, ranges in ((receiver, receivers), (protocol, protocols), (port, ports)):
                         of_connection = sets.both(of_connection, self.within(bits[::-1], ranges))
