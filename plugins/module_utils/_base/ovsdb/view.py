@@ -244,10 +244,12 @@ class View:
 
     def _updated_row(self, table: str, uuid: str, before: Values, operations: list[Operation]) -> Values:
         columns = self._cache.columns(table)
-        row = dict(before)
+        written: set[str] = set()
         for operation in operations:
-            for name in columns.keys() & columns_written(operation):
-                row[name] = self.changes.value_after(columns[name], uuid, before.get(name, columns[name].empty))
+            written.update(columns_written(operation))
+        row = dict(before)
+        for name in columns.keys() & written:
+            row[name] = self.changes.value_after(columns[name], uuid, before.get(name, columns[name].empty))
         return row
 
     def _objects(self, table: str, uuids: Iterable[str]) -> list[Row]:

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import GuardFailed
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import cache, removals
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import cache, changes, removals
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.changes import Changes, Operation
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.query import (
@@ -250,6 +250,17 @@ def test_ports_of_a_changed_switch_are_not_read(network: Network, plan: str) -> 
     names = [port.name for port in view.find(PORT, "name", ["web-1", "web-3"])]
     assert names == {"new port": ["web-1", "web-3"], "unreferenced port": []}[plan]
     assert not any("ports" in select["columns"] for selects in network.client.sent for select in selects)
+
+
+def test_each_mutation_of_a_row_is_applied_once(network: Network, monkeypatch: pytest.MonkeyPatch) -> None:
+    """`prune` has an operation for each port that it takes out of a switch, so the time must not be quadratic."""
+    applied = []
+    mutated = changes._mutated
+    monkeypatch.setattr(changes, "_mutated", lambda *arguments: applied.append(arguments) or mutated(*arguments))
+    operations = [network.mutate("web", ["other_config", "insert", ["map", [[key, "1"]]]]) for key in "abcde"]
+    uuid = network.uuids["web"]
+    assert set("abcde") <= set(network.view(operations).values(SWITCH, [uuid])[uuid]["other_config"])
+    assert len(applied) == len(operations)
 
 
 def test_guards(network: Network) -> None:
