@@ -172,6 +172,20 @@ DOCUMENTS: list[Document] = [
 ]
 
 
+def _pattern_of_text(text: ast.expr) -> str:
+    parts = text.values if isinstance(text, ast.JoinedStr) else [text]
+    return "".join(re.escape(str(part.value)) if isinstance(part, ast.Constant) else ".*" for part in parts)
+
+
+def _pattern_of_error(call: ast.Call) -> str:
+    """Return a pattern for the option and the problem of an error."""
+    (problem,) = call.args
+    for keyword in call.keywords:
+        if keyword.arg == "option":
+            return _pattern_of_text(keyword.value) + re.escape(": ") + _pattern_of_text(problem)
+    return _pattern_of_text(problem)
+
+
 def rules() -> Iterator[tuple[str, re.Pattern[str]]]:
     """Return the place of each rule about several values of a row, with a pattern for its message.
 
@@ -182,11 +196,8 @@ def rules() -> Iterator[tuple[str, re.Pattern[str]]]:
             arguments = [argument.arg for argument in function.args.args]
             if not arguments or arguments[0] in ("text", "self", "value"):
                 continue
-            for raised in (
-                node for node in ast.walk(function) if isinstance(node, ast.Raise) and isinstance(node.exc, ast.Call)
-            ):
-                (message,) = raised.exc.args
-                parts = message.values if isinstance(message, ast.JoinedStr) else [message]
-                texts = [re.escape(str(part.value)) if isinstance(part, ast.Constant) else ".*" for part in parts]
-                if not texts[0].startswith('"'):
-                    yield f"{path.name}:{raised.lineno}", re.compile("".join(texts))
+            for node in ast.walk(function):
+                if isinstance(node, ast.Raise) and isinstance(node.exc, ast.Call):
+                    pattern = _pattern_of_error(node.exc)
+                    if not pattern.startswith('"'):
+                        yield f"{path.name}:{node.lineno}", re.compile(pattern)
