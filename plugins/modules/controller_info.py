@@ -264,7 +264,7 @@ def read_state(module: AnsibleModule) -> ControllerState:
         state = controller_state.read(module.run_command, params, tls(params))
         if not params["wait"] or not examination.problems(state) or time.monotonic() + PAUSE > deadline:
             return state
-        time.sleep(PAUSE)
+        time.sleep(PAUSE)  # the state comes from several daemons, which have no common event
 
 
 def silent_peers(module: AnsibleModule, state: ControllerState, began: float) -> list[str]:

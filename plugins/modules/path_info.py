@@ -323,14 +323,13 @@ from contextlib import ExitStack
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import (
     ANSWER_SPEC,
     AUTO,
-    OnlySimulated,
     answer,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
@@ -394,7 +393,7 @@ def _result(module: AnsibleModule) -> dict[str, Any]:
         no_quorum = []
         if params["without_quorum"] and params["archive"] is None:
             no_quorum = _use_readable_members(module, stack)
-        obstacle = OnlySimulated("a copy of the network needs databases with a quorum") if no_quorum else None
+        obstacle = InvalidValue("a copy of the network needs databases with a quorum") if no_quorum else None
         result = answer(
             module, lambda tools: explain(tools, request, params["containers"], no_quorum, only_drops), obstacle
         )

@@ -412,7 +412,7 @@ from typing import Any, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.names import INTERNET
-from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, OnlySimulated, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import has_change, has_no_site, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
@@ -459,11 +459,11 @@ def spell_out(params: dict[str, Any]) -> None:
                 entry[end] = {INTERNET: True}
 
 
-def obstacle(params: dict[str, Any]) -> Optional[OnlySimulated]:
+def obstacle(params: dict[str, Any]) -> Optional[InvalidValue]:
     """Return why real packets cannot answer the expectations; `None` if they can."""
     for name, default in (("ct_state", "new"), ("ecmp_member", 1)):
         if params[name] != default:
-            return OnlySimulated(
+            return InvalidValue(
                 option=name,
                 problem="packets always open new connections, and OVN selects the route",
                 remedy=f"omit {name}, or set answer_by to simulation",

@@ -359,7 +359,8 @@ complaints:
 
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, OnlySimulated, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.one_packet import OnePacket
@@ -401,14 +402,14 @@ ORDINARY: dict[str, Any] = {
 }
 
 
-def obstacle(params: dict[str, Any]) -> Optional[OnlySimulated]:
+def obstacle(params: dict[str, Any]) -> Optional[InvalidValue]:
     """Return why real packets cannot answer the question; `None` if they can."""
     unusual = [name for name, value in ORDINARY.items() if params[name] != value]
     if params["protocol"] in ("arp", "rs"):
         unusual.append("protocol")
     if not unusual:
         return None
-    return OnlySimulated(
+    return InvalidValue(
         "only a simulation has such packets", option=", ".join(unusual), remedy="set answer_by to simulation"
     )
 

@@ -96,7 +96,7 @@ def _use_rbac(site: Site) -> None:
         )
     for name, chassis in site.chassis.items():
         wait_for(
-            lambda: f"ssl:127.0.0.1:{port}: connected" in chassis.controller.output.read_text(),  # noqa: B023
+            lambda log=chassis.controller.output: f"ssl:127.0.0.1:{port}: connected" in log.read_text(),
             f"{name} is connected with TLS",
         )
 

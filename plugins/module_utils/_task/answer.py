@@ -11,7 +11,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
-from typing import Any, NamedTuple, Optional
+from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -35,18 +35,6 @@ ANSWER_SPEC: dict[str, Any] = {
 _MANY = 2000  # ports; the copy of a larger network needs minutes and gigabytes
 _SHARE = 0.8  # of the time limit; the rest is for ovn-trace, if the copy is too slow
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
-
-
-class OnlySimulated(NamedTuple):
-    """Why only a simulation can answer a question, with the fields of an error."""
-
-    problem: str
-    option: Optional[str] = None
-    remedy: Optional[str] = None
-
-    def error(self) -> InvalidValue:
-        """Return the error for a task that requires real packets."""
-        return InvalidValue(self.problem, option=self.option, remedy=self.remedy)
 
 
 class _Copy:
@@ -129,12 +117,12 @@ def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tool
 
 
 def answer(
-    module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: Optional[OnlySimulated] = None
+    module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: Optional[InvalidValue] = None
 ) -> dict[str, Any]:
     """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
 
     :param question: can return `answered_by` and `simulated_because` itself, if a copy could not answer each packet.
-    :param obstacle: set if the options describe a packet that only a simulation has.
+    :param obstacle: why only a simulation can answer. It is raised if the task requires real packets.
     """
     params = module.params
     _check_options(params, obstacle)
@@ -153,17 +141,17 @@ def answer(
 
     if copy and copy.was_asked:
         return _answered_with_copy(module, result, copy.reason)
-    because = obstacle.error().message if obstacle and params["answer_by"] == AUTO else None
+    because = obstacle.message if obstacle and params["answer_by"] == AUTO else None
     return {**result, "answered_by": SIMULATION, "simulated_because": because}
 
 
-def _check_options(params: dict[str, Any], obstacle: Optional[OnlySimulated]) -> None:
+def _check_options(params: dict[str, Any], obstacle: Optional[InvalidValue]) -> None:
     if params["without"] and params["answer_by"] == SIMULATION:
         raise InvalidValue(
             "a simulation has no chassis that can fail", option="without", remedy="set answer_by to packets"
         )
     if obstacle and (params["without"] or params["answer_by"] == PACKETS):
-        raise obstacle.error()
+        raise obstacle
 
 
 def _tools_for_site(module: AnsibleModule, stack: ExitStack, copy: Optional[_Copy]) -> Tools:

@@ -63,7 +63,7 @@ class Shell:
         os.close(shell_output)
         self._commands = os.fdopen(commands, "w")
         self._answers = os.fdopen(answers)
-        template = shlex.quote(f"{self._parent}/{name}-XXXXXX")
+        template = shlex.quote(f"{self._parent}/{name}-XXXXXX")  # for mktemp
         try:
             self.folder = self.ask(_BEGIN.format(template=template, pidfile=PIDFILE))
         except DaemonFailed:

@@ -98,7 +98,7 @@ def record(run: Run, seconds: float, interval: float) -> tuple[TrackedConnection
         if pause <= 0:
             return recorded, longest
         longest = max(longest, pause)
-        time.sleep(pause)
+        time.sleep(pause)  # the table is sampled, and reading it must leave the CPU mostly idle
 
 
 def is_zone_of_port(name: str) -> bool:

@@ -208,6 +208,7 @@ def _numbers(constant: Constant, contents: Contents) -> Iterable[Optional[Number
     """Return a constant, or the addresses of an address set; `None` for an unknown set."""
     if isinstance(constant, Name):
         return contents.sets.get(constant.name, _UNKNOWN)
+    # The parser allows a text only for the fields of ports, which have no numbers.
     return (constant,)  # type: ignore[return-value]
 
 

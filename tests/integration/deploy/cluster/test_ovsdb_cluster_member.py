@@ -76,7 +76,7 @@ def test_follower_leaves(make: Make) -> None:
     assert (left["action"], left["servers"], left["diff"]) == ("left", planned["servers"], planned["diff"])
     assert sorted(left["diff"]["before"]["servers"]) == sorted([*left["servers"], f"{gone[:4]} at {hosts[2].raft}"])
     for host in hosts[:2]:
-        wait_for(lambda host=host: servers(host) == sids(*hosts[:2]), "two servers remain")  # type: ignore[misc]
+        wait_for(lambda host=host: servers(host) == sids(*hosts[:2]), "two servers remain")
     check_write(hosts[0], "web")
     assert absent(hosts[2], leave=True)["changed"] is False
     hosts[2].stop()
@@ -120,7 +120,7 @@ def test_two_members_leave_at_the_same_time(make: Make, directory: Path) -> None
         for host in staying:
             wait_for(
                 lambda host=host, staying=staying: servers(host) == sids(*staying), "only the other members remain"
-            )  # type: ignore[misc]
+            )
         check_write(hosts[0], f"row{len(staying)}")
 
 
@@ -180,7 +180,7 @@ def test_two_of_five_dead_servers_are_removed(make: Make) -> None:
     assert absent(hosts[0], address=hosts[4].raft)["sid"] == second
     assert absent(hosts[0], address=hosts[4].raft)["changed"] is False
     for host in hosts[:3]:
-        wait_for(lambda host=host: servers(host) == sids(*hosts[:3]), "three servers remain")  # type: ignore[misc]
+        wait_for(lambda host=host: servers(host) == sids(*hosts[:3]), "three servers remain")
     assert absent(hosts[1], address=hosts[4].raft)["changed"] is False
     check_write(hosts[0], "web")
 
@@ -225,7 +225,7 @@ def test_only_the_ghost_is_removed(make: Make) -> None:
     assert "is running: it was last heard from" in absent(hosts[0], sid=hosts[2].sid, fails=True)["msg"]
     assert absent(hosts[0], sid=ghost)["action"] == "removed"
     for host in hosts:
-        wait_for(lambda host=host: servers(host) == living, "no member lists the ghost")  # type: ignore[misc]
+        wait_for(lambda host=host: servers(host) == living, "no member lists the ghost")
     check_write(hosts[0], "web")
     wait_for(lambda: "web" in hosts[2].rows("Logical_Switch"), "the new member has the row")
     assert absent(hosts[0], sid=ghost)["changed"] is False
