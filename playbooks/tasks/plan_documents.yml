@@ -26,6 +26,7 @@
   when: item in __ovn_networks.owners
   register: __ovn_planned_networks
   check_mode: true
+  diff: "{{ ansible_check_mode and ansible_diff_mode }}" # otherwise, the task that applies the network shows it
   changed_when: ansible_check_mode and __ovn_planned_networks is changed
   ignore_errors: true # the next task fails
 

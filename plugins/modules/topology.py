@@ -207,6 +207,13 @@ msg:
   description: The command that rolls back the change.
   returned: if a change was written with a backup
   type: str
+changes:
+  description: The change in the words of M(northbound.ovn.network), as in its result of the same name. With C(--diff),
+    these lines come before the rows.
+  returned: if the task rolls back a network, by O(undo) or with its backup as O(src)
+  type: list
+  elements: str
+  sample: ["- workload web-3, 10.1.0.7, groups web"]
 digest:
   description: Identifies the change, with the old and new values, for O(digest).
   returned: success

@@ -29,7 +29,19 @@ RULES = {
 Addresses = dict[tuple[str, str], list[str]]
 
 
-def _change(network: dict[str, Any], chance: random.Random, new: str) -> dict[str, str]:
+def first_network(name: str) -> dict[str, Any]:
+    """Return the options of a network before its first change."""
+    return {
+        "name": name,
+        "uplink": UPLINK,
+        "subnets": SUBNETS,
+        "workloads": {},
+        "load_balancers": {},
+        "security_groups": RULES,
+    }
+
+
+def change(network: dict[str, Any], chance: random.Random, new: str) -> dict[str, str]:
     """Change a network, and return the old name of a workload that was renamed."""
     workloads, balancers = network["workloads"], network["load_balancers"]
     old, action = (
@@ -63,17 +75,10 @@ def flat(addresses: dict[str, Any]) -> Addresses:
 def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any], Addresses]:
     """Change one network step by step, and return its last options and addresses."""
     chance = random.Random(f"{name} {seed}")
-    network: dict[str, Any] = {
-        "name": name,
-        "uplink": UPLINK,
-        "subnets": SUBNETS,
-        "workloads": {},
-        "load_balancers": {},
-        "security_groups": RULES,
-    }
+    network = first_network(name)
     before: Addresses = {}
     for step in range(STEPS):
-        renamed = _change(network, chance, f"{name}{step}")
+        renamed = change(network, chance, f"{name}{step}")
         result = run_module("network", {**remotes, **network, "timeout": 600}, warnings=True)
         warnings = [text for text in warning_texts(result) if not LOSSES.match(text)]
         assert not warnings or (step == 0 and all("shares its physical network" in text for text in warnings)), warnings

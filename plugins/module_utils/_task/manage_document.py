@@ -26,6 +26,7 @@ from .._manage.topology.diff import count
 from .._manage.topology.document import Problems, nodes
 from .._manage.topology.journal import Journal
 from .._manage.topology.options import ownership_of
+from .._manage.topology.plan import TreePlan
 from .._manage.topology.record import Record, check_site, last_change
 from .._manage.topology.spoofing import spoofing_warnings
 from .._manage.topology.undo import undo_command
@@ -62,6 +63,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         backups=_backups(module, owner) if owner else None,
         requires_backup=bool(params["backup"]) and not params.get("undo"),
         repository=params["repository"],
+        summarize=_summarize,
     )
     try:
         yield record
@@ -73,6 +75,15 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         if record.is_written and isinstance(e, ConnectFailed):
             e.add_context("the change was written, but then the task failed")
         raise
+
+
+def _summarize(client: Client, plan: TreePlan) -> list[str]:
+    """Return the lines for the change of a network, or for its rollback."""
+    if not plan.ownership.owner or not (plan.ownership.derived or plan.ownership.restored):
+        return []
+    from .._manage.network.changes.summary import summarize  # a task without a change need not compile it
+
+    return summarize(client, plan)
 
 
 def _refuse_empty_guards(module: AnsibleModule) -> None:
@@ -171,7 +182,14 @@ def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, h
         result.update(backup_file=record.backup_file, msg=how_to_undo(record))
     if outcome.plans[-1].ownership.exact:
         result["unowned"] = outcome.plans[-1].unowned
+    if record.summary or outcome.plans[-1].ownership.is_network:
+        result["changes"] = record.summary
     if module._diff:
         before, after = outcome.diff()
-        result["diff"] = {"before_header": header, "after_header": header, "before": before, "after": after}
+        diff = {"before_header": header, "after_header": header, "before": before, "after": after}
+        if record.summary:
+            diff["prepared"] = "\n".join(
+                [f"Changes of network {outcome.plans[-1].ownership.owner}:", *record.summary, ""]
+            )
+        result["diff"] = diff
     return result

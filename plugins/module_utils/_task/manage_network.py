@@ -38,7 +38,10 @@ def manage_network(module: AnsibleModule) -> dict[str, Any]:
         applied = apply_network(client, network, chassis, guards, **apply_options(module, record))
     warn(module, applied.warnings)
     if applied.losses and applied.outcome.changes:
-        warn(module, [f"{loss_warning(network.name, applied.losses)} {how_to_undo(record)}".strip()])
+        # Ansible shows a text only once, so a play that checks the change first does not repeat the losses.
+        warn(module, [loss_warning(network.name, applied.losses)])
+        if record.backup_file:
+            warn(module, [f"network {network.name}: the task has written a backup. {how_to_undo(record)}"])
     return {**result_of(module, applied.outcome, record, f"network {network.name}"), **applied.results}
 
 

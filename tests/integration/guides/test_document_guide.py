@@ -245,16 +245,23 @@ def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
             "document": {"address_sets": [{"name": "note", "external_ids": {"note": trap.text}}]},
         },
     )
+    created = repository.play("apply", "--check", "--diff", ovn_owner="lab", ovn_expectations=[])
+    assert created.index("\n+ workload lab-1, 10.9.0.") < created.index("--- before: network lab")
+    trap.check(created)
     trap.check(repository.play("apply"))
     assert {"lab-1", "lab-2", "public-world"} <= repository.names("Logical_Switch_Port")
     nb.ctl("lsp-set-enabled", "lab-1", "disabled")
-    assert "lab: northbound.ovn.apply would make this change: changed 1 Logical_Switch_Port" in repository.play(
-        "drift", fails=True
-    )
+    assert (
+        "lab: northbound.ovn.apply would make this change: ~ Logical_Switch_Port lab-1 in lab-lab: "
+        "enabled unset (was false)"
+    ) in repository.play("drift", fails=True)
     failed = repository.fails_after(
         "pg-add", "other", "lab-2", "--", "acl-add", "other", "to-lport", "2000", "ip", "drop"
     )
     assert "lab: the change was rolled back" in failed
+    repository.edit("documents/lab/network.yml", "workloads: {lab-1: {}}", "")
+    removed = repository.play("apply", "--diff", ovn_owner="lab", ovn_expectations=[])
+    assert (removed.count("\n- workload lab-1"), removed.count("the task removes workloads: lab-1")) == (1, 1)
 
 
 def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:

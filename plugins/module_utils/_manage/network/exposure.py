@@ -5,13 +5,13 @@
 
 from __future__ import annotations
 
-import re
 from enum import IntEnum
 from typing import NamedTuple
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn import marks
 from ..._ovn.southbound.read import Row, native_rows
+from .changes.matches import addresses_in
 from .model import Segment, Subnet, group_name
 from .own import PORTS, ROUTERS, marked_by
 
@@ -60,8 +60,8 @@ class Exposure(NamedTuple):
             return Reach.ISOLATED
         if cidr in self.translated:
             return Reach.NAT
-        hidden = " ".join(acl["match"] for acl in self.rules_of(group_name(self.network, "uplink")))
-        return Reach.NONE if cidr in re.split(r"[\s{},()]+", hidden) else Reach.ROUTED
+        filters = self.rules_of(group_name(self.network, "uplink"))
+        return Reach.NONE if any(cidr in addresses_in(acl["match"]) for acl in filters) else Reach.ROUTED
 
     def rules_of(self, group: str) -> list[Row]:
         """Return the ACLs of a port group."""

@@ -25,7 +25,7 @@ from .model import DesiredNetwork, Subnet, Workload
 from .own import Own
 from .policies import is_generated
 from .raw import SourcedDocument
-from .rule_changes import widenings
+from .rule_changes import replaced_rules, widenings
 
 _DROPPING = ("drop", "reject")  # actions
 
@@ -236,8 +236,12 @@ class NetworkComparison:
 
     def _widened_rules(self) -> Iterator[str]:
         old = self.exposure.security_groups()
+        groups = {port_group: group for group, port_group in [*old.items(), *self._successors.items()]}
         for group, port_group in self._successors.items():
-            for how in widenings(self.exposure.rules_of(old[group]), self._new_acls(port_group)):
+            old_acls = self.exposure.rules_of(old[group])
+            new_acls = self._new_acls(port_group)
+            removed = replaced_rules(old_acls, new_acls, old[group], groups)
+            for how in widenings(removed, replaced_rules(new_acls, old_acls, port_group, groups)):
                 yield f"{group} ({how})"
 
     def _removed_drop_rules(self) -> list[str]:

@@ -8,60 +8,37 @@ A further rule, port or address is what people add on purpose, so it does not co
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ..._base.addresses import SubnetRange, subnet_of
 from ..security_groups.text import Row
-
-_PROTOCOL = re.compile(r"(?<![\w@$.])(tcp|udp|sctp|icmp|ip\.proto == \d+)")
-_PORTS = re.compile(r"(?<![\w@$.])((tcp|udp|sctp)\.dst|icmp[46]\.type)")
-_PEERS = re.compile(r"ip[46]\.(?:src|dst) == (\{[^}]*\}|[^\s)]+)")
-_ONE_FAMILY = re.compile(r"&& ip[46]$")
+from .changes.rules import EndKind, RuleEnd, RuleRecord, rule_of
 
 
-class RuleLimits(NamedTuple):
-    """What the match of a rule's ACL limits.
+def replaced_rules(
+    acls: Sequence[Row], others: Sequence[Row], port_group: str, groups: Mapping[str, str]
+) -> set[RuleRecord]:
+    """Return the rules in some ACLs of a port group that its other version lacks, with only what decides about packets.
 
-    :param protocol: empty for all.
-    :param peers: addresses and address sets; none for all.
+    :param groups: the security group of each port group.
     """
-
-    is_ingress: bool
-    protocol: str
-    has_ports: bool
-    peers: frozenset[str]
-    has_family: bool
+    kept = set(map(_identity, others))
+    rules = [rule_of(acl, port_group, groups) for acl in acls if _identity(acl) not in kept]
+    return {rule.without_remarks() for rule in rules if rule}
 
 
-def widenings(old: Iterable[Row], new: Iterable[Row]) -> Iterator[str]:
-    """Describe how the new ACLs of a group allow more than those that they replace."""
-    before = _identities(old)
-    after = _identities(new)
-    removed = {_rule(*acl) for acl in before - after}
-    for added in {_rule(*acl) for acl in after - before} - removed:
-        for replaced in removed:
+def _identity(acl: Row) -> tuple[str, str]:
+    return str(acl.get("direction")), str(acl.get("match"))
+
+
+def widenings(old: set[RuleRecord], new: set[RuleRecord]) -> Iterator[str]:
+    """Describe how the new rules of a group allow more than those that they replace."""
+    for added in new - old:
+        for replaced in old - new:
             yield from _differences(replaced, added)
 
 
-def _identities(acls: Iterable[Row]) -> set[tuple[str, str]]:
-    return {(str(acl.get("direction")), str(acl.get("match"))) for acl in acls}
-
-
-def _rule(direction: str, match: str) -> RuleLimits:
-    protocol = _PROTOCOL.search(match)
-    peers = frozenset(peer for listed in _PEERS.findall(match) for peer in re.findall(r"[^\s,{}]+", listed))
-    return RuleLimits(
-        direction == "to-lport",
-        protocol[1] if protocol else "",
-        bool(_PORTS.search(match)),
-        peers,
-        bool(_ONE_FAMILY.search(match)),
-    )
-
-
-def _differences(old: RuleLimits, new: RuleLimits) -> Iterator[str]:
+def _differences(old: RuleRecord, new: RuleRecord) -> Iterator[str]:
     if old.is_ingress != new.is_ingress:
         if old._replace(is_ingress=new.is_ingress) == new:
             yield "now ingress" if new.is_ingress else "now egress"
@@ -70,21 +47,25 @@ def _differences(old: RuleLimits, new: RuleLimits) -> Iterator[str]:
         return  # another rule
     if old.protocol and not new.protocol:
         yield "now all protocols"
-    elif old.has_ports and not new.has_ports:
+    elif _has_ports(old) and not _has_ports(new):
         yield "now all ports"
-    if old.peers and not new.peers:
+    if old.ends and not new.ends:
         yield "now all addresses"
-    elif old.has_family and not new.has_family and not new.peers:
+    elif old.family and not new.family and not new.ends:
         yield "now both IP versions"
-    yield from _wider_subnets(old, new)
+    yield from _wider_subnets(old.ends, new.ends)
 
 
-def _wider_subnets(old: RuleLimits, new: RuleLimits) -> Iterator[str]:
-    for wide in _cidrs(new.peers - old.peers):
-        for narrow in _cidrs(old.peers - new.peers):
+def _has_ports(rule: RuleRecord) -> bool:
+    return bool(rule.ports) or rule.icmp_type is not None
+
+
+def _wider_subnets(old: frozenset[RuleEnd], new: frozenset[RuleEnd]) -> Iterator[str]:
+    for wide in _cidrs(new - old):
+        for narrow in _cidrs(old - new):
             if wide.has(narrow.first) and wide.has(narrow.last):
                 yield f"now {wide.text} instead of {narrow.text}"
 
 
-def _cidrs(peers: Iterable[str]) -> list[SubnetRange]:
-    return [cidr for peer in peers if (cidr := subnet_of(peer))]
+def _cidrs(ends: Iterable[RuleEnd]) -> list[SubnetRange]:
+    return [cidr for end in ends if end.kind is EndKind.ADDRESS and (cidr := subnet_of(end.name))]

@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
-from typing import Optional
+from typing import Callable, Optional
 
 from ..._base.errors import Conflict, InvalidValue, NotFound, OvsdbError, few
 from ..._base.ovsdb.client import Client, invoking_user
@@ -44,7 +44,9 @@ class Record:
     :param requires_backup: back up every change, and fail if that is impossible.
     :param repository: where the owner's document is kept; empty to forget it, and `None` to leave it as it is.
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
+    :param summarize: returns the lines that tell a plan in the user's words.
     :param digest: that of the change, once it is planned.
+    :param summary: its lines, likewise.
     :param warnings: those about the last plan.
     :param is_written: the database has confirmed the change.
     """
@@ -57,8 +59,10 @@ class Record:
     requires_backup: bool = False
     repository: Optional[str] = None
     undone: Optional[str] = None
+    summarize: Optional[Callable[[Client, TreePlan], list[str]]] = None
     id: str = field(default_factory=_new_id)
     digest: str = ""
+    summary: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     is_written: bool = False
     _backup: Optional[Path] = None
@@ -79,7 +83,7 @@ class Record:
                 raise InvalidValue(f"has {len(text)} characters; shorten it to {most}", option=option)
 
     def review(self, client: Client, plan: TreePlan, check: bool) -> None:
-        """Refuse another change than the intended one, and write the backup.
+        """Refuse another change than the intended one, summarize it, and write the backup.
 
         Nothing happens once a part of the change is written.
         """
@@ -102,6 +106,7 @@ class Record:
             )
             raise Conflict(problem, option="digest", remedy="review the change again with --check --diff")
         self.warnings = [*self._rollback_warnings(plan), *self._check_repository(plan)]
+        self.summary = self.summarize(client, plan) if self.summarize and plan.changes else []
         self._discard_backup()  # of an earlier attempt
         if plan.changes and not check:
             self._write_backup(client, plan)

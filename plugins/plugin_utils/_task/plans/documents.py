@@ -50,6 +50,11 @@ def _counts(counts: Mapping[str, Mapping[str, int]]) -> str:
     return "; ".join(parts) or "no change"
 
 
+def _summary(result: Result) -> list[str]:
+    """Return the change of a network in the words of its short form, and of another document in numbers of rows."""
+    return list(result.get("changes") or [_counts(result["counts"])])
+
+
 def _changes(result: Result) -> bool:
     """Return whether a result has changes.
 
@@ -193,13 +198,16 @@ def document_changes(planned: Sequence[Result], reviewed: Any, abandoned: Sequen
     unreviewed = [result for result in changing if digests and result["digest"] not in digests]
     digest = ",".join(result["digest"] for result in changing or planned[:1])
     guarded = planned[: planned.index(changing[0]) + 1] if changing else planned
+    lines = []
+    for result in planned:
+        lines += [f"{result['item']}: {line}" for line in _summary(result)]
     return {
         "refusals": [f"{result['item']}: {_NOT_REVIEWED}" for result in unreviewed],
         "warnings": [*abandoned],
         "changing": [result["item"] for result in changing],
         "digest": digest,
         "guards": {result["item"]: result["digest"] for result in guarded},
-        "lines": [f"{result['item']}: {_counts(result['counts'])}" for result in planned],
+        "lines": lines,
     }
 
 
@@ -235,7 +243,7 @@ def document_drift(
         if result.get("failed"):
             refusals.append(f"{owner}: the comparison failed: {result['msg']}")
         elif _changes(result):
-            refusals.append(f"{owner}: northbound.ovn.apply would make this change: {_counts(result['counts'])}")
+            refusals += [f"{owner}: northbound.ovn.apply would make this change: {line}" for line in _summary(result)]
         if unowned:
             refusals.append(
                 f"{owner}: its rows contain rows without an owner; remove them, or adopt them into a document: "

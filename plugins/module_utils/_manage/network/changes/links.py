@@ -1,0 +1,179 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Describe the uplink and the subnets from the rows of a network. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Optional
+
+from ...._base.addresses import ips_of, number_of
+from ...._ovn import marks
+from ..model import group_name, version_of_text
+from .matches import addresses_in
+from .records import SubnetRecord, Texts, UplinkRecord
+from .rows import NetworkRow, NetworkRows
+
+ANY_LINK_LOCAL = "fe80::/64"
+_DEFAULT_LEASE = ("lease_time", "3600")
+DEFAULT_ROUTES = ("0.0.0.0/0", "::/0")
+# The DHCP options that follow from other keys of a subnet than `dhcp`, with their fields.
+DHCP_FIELDS = {
+    "server_id": "gateway",
+    "server_mac": "gateway",
+    "router": "gateway",
+    "mtu": "mtu",
+    "domain_name": "domain",
+    "domain_search": "domain",
+    "dns_server": "dns",
+}
+
+
+def in_order(addresses: Iterable[str]) -> Texts:
+    """Return addresses in ascending order, which has IPv4 first."""
+    return tuple(sorted(set(addresses), key=lambda address: (number_of(address) or 0, address)))
+
+
+def is_default_route(route: NetworkRow) -> bool:
+    """Whether a static route is one that the uplink's gateway makes."""
+    values = route.values
+    return values["ip_prefix"] in DEFAULT_ROUTES and not values.get("route_table") and values["policy"] != "src-ip"
+
+
+def describe_uplink(rows: NetworkRows, subnets: Mapping[str, SubnetRecord]) -> dict[str, UplinkRecord]:
+    """Return the uplink under the empty name, if the network has one."""
+    port = rows.named("Logical_Router_Port", f"{rows.network}-to-uplink")
+    if port is None or port.parent is None:
+        return {}
+    router = port.parent
+    routes = filter(is_default_route, router.below("Logical_Router_Static_Route"))
+    gateways = sorted(port.below("Gateway_Chassis"), key=lambda row: (-row.values["priority"], row.label))
+    mtu = _number(port.values["options"].get("gateway_mtu")) or 0
+    inside_mtus = [subnet.mtu or 0 for subnet in subnets.values() if not subnet.isolated and not subnet.physical]
+    uplink = UplinkRecord(
+        switch=router.ids.get(marks.UPLINK, ""),
+        address=in_order(port.values["networks"]),
+        gateway=in_order(route.values["nexthop"] for route in routes),
+        chassis=tuple(row.label for row in gateways),
+        mtu=0 if mtu == min(inside_mtus, default=0) else mtu,
+    )
+    return {"": uplink}
+
+
+def describe_subnets(rows: NetworkRows) -> dict[str, SubnetRecord]:
+    """Return the subnets by name."""
+    switches = [switch for switch in rows.own("Logical_Switch") if marks.SUBNET in switch.ids]
+    return {switch.ids[marks.SUBNET]: _SubnetRows(rows, switch).record() for switch in switches}
+
+
+class _SubnetRows:
+    """The rows of one subnet."""
+
+    def __init__(self, rows: NetworkRows, switch: NetworkRow) -> None:
+        self._rows = rows
+        self._cidrs = tuple(switch.ids.get(marks.CIDR, "").split())
+        self._router_port = rows.named("Logical_Router_Port", f"{rows.network}-to-{switch.ids[marks.SUBNET]}")
+        self._is_isolated = rows.named("Logical_Router", switch.label) is not None
+        ports = switch.below("Logical_Switch_Port")
+        self._localnet = next((port for port in ports if port.label == f"{switch.label}-localnet"), None)
+        self._workloads = [port for port in ports if marks.WORKLOAD in port.ids]
+        self._dhcp: dict[int, Mapping[str, str]] = {}  # the options by IP version
+        for version in (4, 6):
+            if row := rows.named("DHCP_Options", f"{switch.label}-ipv{version}"):
+                self._dhcp[version] = row.values["options"]
+
+    def record(self) -> SubnetRecord:
+        """Return what the rows say."""
+        localnet = self._localnet
+        return SubnetRecord(
+            cidr=self._cidrs,
+            gateway=self._gateways(),
+            outside=self._outside(),
+            isolated=self._is_isolated,
+            physical=localnet.values["options"].get("network_name", "") if localnet else "",
+            vlan=(localnet.values["tag_request"] or 0) if localnet else 0,
+            dns=self._dns_servers(),
+            domain=self._setting("domain_name", "dnssl", marks.DOMAIN),
+            mtu=_number(self._setting("mtu", "mtu", marks.MTU)),
+            link_local=self._link_local(),
+            dhcp=tuple(self._dhcp_settings()),
+        )
+
+    def _gateways(self) -> Optional[Texts]:
+        if self._router_port:
+            return in_order(ips_of(self._router_port.values["networks"]))
+        if server := self._dhcp.get(4, {}).get("server_id"):
+            return (server,)
+        gateways = self._mark_of_workloads(marks.GATEWAYS)
+        return None if gateways is None else in_order(gateways.split())
+
+    def _outside(self) -> Texts:
+        uplink = self._rows.named("Logical_Router_Port", f"{self._rows.network}-to-uplink")
+        if uplink is None or self._is_isolated or self._localnet:
+            return ()
+        versions = set(map(version_of_text, uplink.values["networks"]))
+        modes = {}
+        for cidr in self._cidrs:
+            if version_of_text(cidr) in versions:
+                modes[version_of_text(cidr)] = self._mode(cidr)
+        if len(set(modes.values())) > 1:
+            return tuple(f"ipv{version} {mode}" for version, mode in modes.items())
+        return tuple(set(modes.values()) - {"none"})
+
+    def _mode(self, cidr: str) -> str:
+        """Return `outside` of one address range."""
+        for rule in self._rows.own("NAT"):
+            values = rule.values
+            if (values["type"], values["logical_ip"]) == ("snat", cidr) and not values["allowed_ext_ips"]:
+                return "nat"
+        group = self._rows.named("Port_Group", group_name(self._rows.network, "uplink"))
+        if group and any(cidr in addresses_in(acl.values["match"]) for acl in group.below("ACL")):
+            return "none"
+        return "routed"
+
+    def _mark_of_workloads(self, mark: str) -> Optional[str]:
+        """Return the value of a mark, if all workloads have the same."""
+        values = {port.ids.get(mark) for port in self._workloads}
+        return values.pop() if len(values) == 1 else None
+
+    def _setting(self, dhcp_option: str, advertised: str, mark: str) -> Optional[str]:
+        """Return a value that guests get: by DHCP, by router advertisements, or from a driver."""
+        if 4 in self._dhcp:
+            return self._dhcp[4].get(dhcp_option, "").strip('"')
+        if self._router_port and self._router_port.values["ipv6_ra_configs"]:
+            return str(self._router_port.values["ipv6_ra_configs"].get(advertised, ""))
+        return self._mark_of_workloads(mark)
+
+    def _dns_servers(self) -> Optional[Texts]:
+        if not self._dhcp:
+            marked = self._mark_of_workloads(marks.DNS)
+            return None if marked is None else tuple(marked.split())
+        servers = []
+        for options in self._dhcp.values():
+            servers += options.get("dns_server", "").strip("{}").replace(",", " ").split()
+        return tuple(servers)
+
+    def _link_local(self) -> Optional[str]:
+        secured = [port.values["port_security"] for port in self._workloads if port.values["port_security"]]
+        permit_any = {ANY_LINK_LOCAL in " ".join(entries).split() for entries in secured}
+        if len(permit_any) != 1 or 6 not in map(version_of_text, self._cidrs):
+            return None
+        return "any" if permit_any.pop() else "eui64"
+
+    def _dhcp_settings(self) -> Iterator[str]:
+        if not self._dhcp:
+            yield "off"
+        for options in self._dhcp.values():
+            for key, value in sorted(options.items()):
+                if key not in DHCP_FIELDS and (key, value) != _DEFAULT_LEASE:
+                    yield f"{key} {value}"
+        if 4 in self._dhcp:
+            router = self._dhcp[4].get("router")
+            usual_router = None if self._is_isolated else self._dhcp[4].get("server_id")
+            if router != usual_router:
+                yield f"router {router or 'off'}"
+
+
+def _number(text: Optional[str]) -> Optional[int]:
+    return int(text) if text and text.isdecimal() else None

@@ -1,0 +1,111 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The words for lists of names and ports, and for rules. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import groupby
+
+from ...._base.errors import few
+from .records import PortForward, SubnetRecord
+from .rules import EndKind, RuleEnd, RuleRecord
+
+MANY = 10  # longer lists of names are shortened, and more changes of the same kind share a line
+_NUMBERED = re.compile(r"(.*?)([0-9]{1,18})", re.DOTALL)
+_NOUNS = {EndKind.GROUP: "group", EndKind.ADDRESS_SET: "address set"}
+
+
+def natural_order(name: str) -> tuple[str, int, str]:
+    """Return the key that sorts web-2 before web-10."""
+    numbered = _NUMBERED.fullmatch(name)
+    return (numbered[1], int(numbered[2]), name) if numbered else (name, -1, name)
+
+
+def _runs(numbers: Iterable[int]) -> Iterator[tuple[int, int]]:
+    """Return the first and the last number of each run in ascending numbers."""
+    for _offset, run in groupby(enumerate(numbers), lambda entry: entry[1] - entry[0]):
+        members = [number for _position, number in run]
+        yield members[0], members[-1]
+
+
+def names_text(names: Iterable[str]) -> str:
+    """Return a list of names. A long one has ranges such as `web-[1:20]`."""
+    ordered = sorted(map(natural_order, names))
+    if len(ordered) <= MANY:
+        return ", ".join(name for _stem, _number, name in ordered)
+    parts = []
+    for (stem, _width), entries in groupby(ordered, lambda key: (key[0], _padded_width(*key))):
+        by_number = {number: name for _stem, number, name in entries}
+        for first, last in _runs(by_number):
+            if first == last:
+                parts.append(by_number[first])
+            else:
+                parts.append(f"{stem}[{by_number[first].removeprefix(stem)}:{by_number[last].removeprefix(stem)}]")
+    return few(parts, MANY)
+
+
+def _padded_width(stem: str, number: int, name: str) -> int:
+    """Return the number of digits of a name with leading zeros, and otherwise 0."""
+    return 0 if name == f"{stem}{number}" else len(name) - len(stem)
+
+
+def _range_text(first: int, last: int) -> str:
+    return str(first) if first == last else f"{first}-{last}"
+
+
+def ports_text(ports: Iterable[int]) -> str:
+    """Return ascending ports, with ranges."""
+    return ", ".join(_range_text(*run) for run in _runs(ports))
+
+
+def forward_texts(forwards: Iterable[PortForward]) -> Iterator[str]:
+    """Return the words for forwards, one text for each range."""
+    for (protocol, shift), alike in groupby(sorted(forwards), lambda port: (port.protocol, port.inner - port.outer)):
+        for first, last in _runs(forward.outer for forward in alike):
+            yield f"{protocol} {_range_text(first, last)} to port {_range_text(first + shift, last + shift)}"
+
+
+def rule_text(rule: RuleRecord, subnets: Mapping[str, SubnetRecord]) -> str:
+    """Return the words for a rule, such as `allows tcp 5432 from group web`."""
+    ends = _ends_text(rule.ends, subnets) or "anywhere"
+    parts = [f"allows {_traffic_text(rule)} {'from' if rule.is_ingress else 'to'} {ends}"]
+    if rule.family:
+        parts.append(f"only IPv{rule.family}")
+    if not rule.is_stateful:
+        parts.append("stateless")
+    if rule.log:
+        parts.append("logged")
+    for key in ("severity", "meter", "name", "comment"):
+        if value := getattr(rule, key):
+            parts.append(f'{key} "{value}"')
+    return ", ".join(parts)
+
+
+def _traffic_text(rule: RuleRecord) -> str:
+    if not rule.protocol:
+        return "everything"
+    words = [f"protocol {rule.protocol}" if rule.protocol.isdecimal() else rule.protocol]
+    if rule.ports:
+        words.append(", ".join(_range_text(*ports) for ports in rule.ports))
+    if rule.icmp_type is not None:
+        words.append(f"type {rule.icmp_type}")
+    if rule.icmp_code is not None:
+        words.append(f"code {rule.icmp_code}")
+    return " ".join(words)
+
+
+def _ends_text(ends: frozenset[RuleEnd], subnets: Mapping[str, SubnetRecord]) -> str:
+    """Return the words for `from` or `to`. All addresses of a subnet get its name."""
+    remaining = set(ends)
+    parts = []
+    for name, subnet in sorted(subnets.items(), key=lambda entry: (entry[1].isolated, entry[0])):
+        cidrs = {RuleEnd(EndKind.ADDRESS, cidr) for cidr in subnet.cidr}
+        if cidrs and cidrs <= remaining:
+            remaining -= cidrs
+            parts.append(f"subnet {name} ({', '.join(subnet.cidr)})")
+    for end in sorted(remaining):
+        parts.append(f"{_NOUNS[end.kind]} {end.name}" if end.kind in _NOUNS else end.name)
+    return ", ".join(parts)

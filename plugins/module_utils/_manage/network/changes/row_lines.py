@@ -1,0 +1,87 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Turn the changes of rows that no record explains into lines. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from ...._base.errors import few
+from ...topology.diff import RULES
+from .other_rows import CellChange, OtherRowChange
+from .phrases import MANY, names_text, natural_order
+from .rows import NetworkRow
+
+
+def row_lines(changes: Iterable[OtherRowChange]) -> Iterator[str]:
+    """Return a line for each change. Many of one table share a line, unless their rows decide where packets go."""
+    kinds: dict[tuple[str, str], list[OtherRowChange]] = {}
+    for change in changes:
+        kinds.setdefault((change.row.table, change.sign), []).append(change)
+    for (table, sign), of_kind in sorted(kinds.items()):
+        if len(of_kind) <= MANY or table in RULES:
+            of_kind.sort(key=lambda change: natural_order(_row_text(change.row)))
+            yield from (_line(sign, _row_text(change.row), _details(change)) for change in of_kind)
+        else:
+            yield from _shared_lines(table, sign, of_kind)
+
+
+def _shared_lines(table: str, sign: str, changes: list[OtherRowChange]) -> Iterator[str]:
+    """Return a line for the rows in which the same columns change, with the values if these are the same too."""
+    by_columns: dict[tuple[str, ...], list[OtherRowChange]] = {}
+    for change in changes:
+        by_columns.setdefault(tuple(sorted({cell.cell.column for cell in change.cells})), []).append(change)
+    for columns, alike in sorted(by_columns.items()):
+        details = {_details(change) for change in alike}
+        subject = f"{len(alike):,} {table} rows {names_text(change.row.label for change in alike)}"
+        if len(alike) == 1:
+            subject = _row_text(alike[0].row)
+        yield _line(sign, subject, details.pop() if len(details) == 1 else f"various {', '.join(columns)}")
+
+
+def _line(sign: str, subject: str, details: str) -> str:
+    return f"{sign} {subject}: {details}" if details else f"{sign} {subject}"
+
+
+def _row_text(row: NetworkRow) -> str:
+    text = f"{row.table} {row.label}".strip()
+    return f"{text} in {row.parent.label}" if row.parent else text
+
+
+def _details(change: OtherRowChange) -> str:
+    cells = sorted(change.cells, key=lambda cell: cell.cell)
+    if change.sign == "~":
+        return few(map(_changed_cell, cells), MANY)
+    return few(map(_cell_of_whole_row, cells), MANY)
+
+
+def _is_reference_in_set(change: CellChange) -> bool:
+    return bool(change.cell.key) and (change.old is True or change.new is True)
+
+
+def _place(change: CellChange) -> str:
+    return ":".join(filter(None, change.cell))
+
+
+def _changed_cell(change: CellChange) -> str:
+    if _is_reference_in_set(change):
+        return f"{change.cell.column} {'with' if change.new else 'without'} {change.cell.key}"
+    return f"{_place(change)} {_value_text(change.new)} (was {_value_text(change.old)})"
+
+
+def _cell_of_whole_row(change: CellChange) -> str:
+    if _is_reference_in_set(change):
+        return f"{change.cell.column} {change.cell.key}"
+    return f"{_place(change)} {_value_text(change.old if change.new is None else change.new)}"
+
+
+def _value_text(value: Any) -> str:
+    if value is None:
+        return "unset"
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if isinstance(value, list):
+        return f"[{few(map(str, value), MANY)}]"
+    return str(value) or '""'

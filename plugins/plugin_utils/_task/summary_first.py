@@ -1,0 +1,35 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Show the summary of a network's change before the diff of its rows.
+
+A module returns the summary in `diff.prepared`, which Ansible prints after `diff.before` and `diff.after`.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible import constants
+from ansible.plugins.action.normal import ActionModule as NormalAction
+
+# These print text for people. In the output of another callback, such as json, a line of ours would be an error.
+_TEXT_CALLBACKS = ("default", "minimal", "debug", "yaml", "awx_display")
+_COLORS = {"+": "COLOR_DIFF_ADD", "-": "COLOR_DIFF_REMOVE", "~": "COLOR_CHANGED"}
+
+
+class SummaryFirstAction(NormalAction):
+    """Runs a module as Ansible does, and prints its summary."""
+
+    def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Run the module, and move the summary from its diff to the screen."""
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        is_text = constants.DEFAULT_STDOUT_CALLBACK.rpartition(".")[2] in _TEXT_CALLBACKS
+        if is_text and not self._task.no_log and "prepared" in result.get("diff", ()):
+            for line in result["diff"].pop("prepared").splitlines():
+                self._display.display(line, color=_color(line))
+        return result
+
+
+def _color(line: str) -> str | None:
+    return getattr(constants, _COLORS[line[0]]) if line[:1] in _COLORS else None
