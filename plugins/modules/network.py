@@ -44,6 +44,11 @@ options:
     type: str
     choices: [present, absent]
     default: present
+  port_prefix:
+    description:
+      - Begins the name of each workload's port, unless the workload has C(port). Port names are global, so each copy of
+        a network needs its own prefix.
+    type: str
   uplink:
     description:
       - The connection of the router to a physical (provider) network. Without it, the subnets reach only each other.
@@ -83,10 +88,17 @@ options:
         random one, such as dhcpcd and NetworkManager, but lets a workload claim that of the router or of a neighbor.
         V(eui64) permits only the one that follows from the MAC address. The default is V(any), and V(eui64) in a
         physical subnet.
+      - C(groups) lists security groups that each of its workloads has, beside its own.
+      - C(dhcp=false) turns off DHCP, DHCPv6 and router advertisements. As a dictionary, it takes C(router=false) for no
+        default route, C(lease_time) in seconds, by default 3600, and OVN's options for a network boot over IPv4, which
+        are C(bootfile_name), C(bootfile_name_alt), C(next_server), C(tftp_server), C(tftp_server_address) and
+        C(path_prefix).
     type: dict
   workloads:
     description:
       - The virtual machines and containers by name. One with several interfaces has an entry for each.
+      - A name with a range, such as V(web-[1:3]), V(node-[01:12]) or V(db-[a:c]), stands for several equal workloads.
+        It cannot have the keys that name an address, a port or a previous name.
       - C(subnet) is the name of its subnet. It is optional if there is only one.
       - C(groups) lists its security groups. A workload without a group is not filtered.
       - C(floating_ip) lists the addresses in the uplink at which it is reachable. V(auto) chooses one for each IP
@@ -98,6 +110,9 @@ options:
       - C(chassis) lists the only hosts that may run it. Omit it for a virtual machine that migrates.
       - C(port_security) lists additional IP addresses or subnets that it may use, as for VRRP or routing. V(false)
         permits all MAC and IP addresses.
+      - C(routes) lists the subnets that lie behind it, as behind a VPN server. The router leads there, port security
+        permits them, and the uplink passes none of their packets.
+      - C(names) lists further DNS names. One with a dot gets no domain, and several workloads can have the same.
       - C(on_demand=true) means that it runs only at times. The playbook C(health) does not report its port as unused.
       - C(was) is its previous name, whose addresses it takes over.
     type: dict
@@ -112,13 +127,38 @@ options:
         router's address in the uplink. Load balancers with different ports can share a pinned address.
       - C(health_check=false) sends connections also to backends that do not respond. Before OVN 23.03, only IPv4
         backends are checked. Before OVN 26.09, a backend that has never started gets connections too.
+      - C(names) lists further DNS names.
       - C(was) is its previous name, whose addresses it takes over.
     type: dict
   security_groups:
     description:
       - The list of rules of each group, as for the filter P(northbound.ovn.security_groups#filter). Traffic that no
         rule allows is dropped (default deny).
-      - "C(from) and C(to) can also be V({subnet: NAME})."
+      - "C(from) and C(to) can also have V({subnet: NAME}), V({workload: NAME}), V({group: PEER/NAME}) for a group of a
+        peer, and V(internet), which stands for all public addresses outside of the network and its peers."
+      - C(action) is V(allow), which is the default, V(drop) or V(reject). The last two win over each rule that allows,
+        and also hold for the floating IPs, forwards and load balancers that lead to a workload.
+      - C(except) takes addresses out of a rule, with the same words as C(from) and C(to).
+      - A rule with C(except), V(drop) or V(reject) cannot name an address set that O(document) does not fill. Neither
+        a refusal nor C(except) can name a group of a peer.
+    type: dict
+  unmatched:
+    description:
+      - What happens to the packets of workloads with a security group that no rule allows.
+      - C(action) is V(drop), which is the default, or V(reject). C(log=true) writes them to the log of ovn-controller.
+      - C(rate) limits the lines that each chassis logs in a second, by default 20. It also applies to each logged rule
+        that drops or rejects.
+    type: dict
+  peers:
+    description:
+      - The other networks to which this one consents to be connected, by name. A link carries packets once both
+        networks name each other, and never to a third network or an uplink.
+      - C(cidr) lists the addresses that the peer may use. Narrower subnets of this network and of other peers are
+        excluded from it.
+      - C(subnets) lists the own subnets that the link carries, by default all that are neither isolated nor physical.
+        The peer resolves the full DNS names of their workloads and load balancers.
+      - C(load_balancers) lists the load balancers of the peer that these subnets use. Their addresses and backends must
+        be in subnets that the peer lists.
     type: dict
   document:
     description:
@@ -183,6 +223,21 @@ EXAMPLES = r"""
       main: {cidr: [10.1.0.0/24, "fd00:1::/64"]}
     workloads:
       bastion: {forward: {2222: 22}}
+
+- name: Create a network whose jobs reach the internet and the directory of a peer, but no other private address
+  northbound.ovn.network:
+    name: ci
+    uplink: {network: public, gateway: 192.0.2.254/24, addresses: 192.0.2.10-192.0.2.99, dns: [192.0.2.53]}
+    subnets:
+      jobs: {cidr: 10.3.0.0/24, groups: [jobs]}
+    workloads:
+      job-[1:20]: {}
+    security_groups:
+      jobs:
+        - {direction: egress}
+        - {direction: egress, action: reject, to: [10.0.0.0/8, 192.168.0.0/16], except: [10.0.0.0/24]}
+    peers:
+      hub: {cidr: 10.0.0.0/16, load_balancers: [directory]}
 
 - name: Remove the network of the shop
   northbound.ovn.network:
@@ -272,6 +327,7 @@ def main() -> None:
     gc.disable()  # the process is short and keeps its objects to the end
     network: dict[str, dict[str, object]] = {key: {"type": "dict"} for key in KEYS}
     network["name"] = {"type": "str", "required": True}
+    network["port_prefix"] = {"type": "str"}
     module = start(
         {
             **NB_SPEC,

@@ -17,10 +17,20 @@ UPLINK = "northbound.ovn:uplink"  # of a router: the switch of the physical netw
 # Of a workload's port: its MAC address, then its IP addresses with prefix lengths. Of a switch: the sources of health
 # checks. Of a router: those in the uplink.
 ADDRESSES = "northbound.ovn:addresses"
-CIDR = "northbound.ovn:cidr"  # of a switch
+CIDR = "northbound.ovn:cidr"  # of a switch; of the router port for a peer: the addresses that this peer may use
 CHASSIS = "northbound.ovn:chassis"  # of a router: its gateways, the preferred one first
+NAMES = "northbound.ovn:names"  # of a workload's port or a load balancer: its further DNS names
+# Of an ACL whose match does not show its rule: this rule as JSON, with the key `group`. A rule can have several ACLs.
+RULE = "northbound.ovn:rule"
+
+# Of the router port for a peer.
+PEER = "northbound.ovn:peer"  # the name of the other network
+SUBNETS = "northbound.ovn:subnets"  # the own subnets that the link carries
+LOAD_BALANCERS = "northbound.ovn:load_balancers"  # those of the peer that the network wants to use
+OFFERED = "northbound.ovn:offered"  # the own load balancers that the peer can use
 
 # Of a workload's port.
+ROUTES = "northbound.ovn:routes"
 FLOATING_IPS = "northbound.ovn:floating_ips"
 GATEWAYS = "northbound.ovn:gateways"  # missing if it has no default route
 MTU = "northbound.ovn:mtu"
@@ -39,6 +49,13 @@ KEYS = frozenset(
         ADDRESSES,
         CIDR,
         CHASSIS,
+        NAMES,
+        RULE,
+        PEER,
+        SUBNETS,
+        LOAD_BALANCERS,
+        OFFERED,
+        ROUTES,
         FLOATING_IPS,
         GATEWAYS,
         MTU,

@@ -286,4 +286,5 @@ def test_playbook(nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
     assert "WARNING" not in output
     assert re.search(r"web-1 has 192\.0\.2\.\d+, and the website 192\.0\.2\.\d+", output)
     assert nb.row("Logical_Switch_Port", ["name", "==", "vm-2"])["addresses"].endswith(" 10.5.0.18")
-    assert nb.row("Logical_Router_Static_Route", ["ip_prefix", "==", "172.16.0.0/16"])["nexthop"] == "10.6.0.9"
+    assert nb.row("Logical_Switch_Port", ["name", "==", "blue-target-3"])
+    assert nb.row("QoS")["match"] == 'inport == "backup"'

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from ..._base.addresses import text_of
 from ..._base.errors import few
@@ -13,11 +13,13 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
 from ..._ovn.tables.releases import northd_version, older, parse_version
+from .address_ranges import PRIVATE, AddressRanges
 from .chassis import ChassisNetworks
 from .choices import Choices
 from .compile import SiteFacts
 from .model import DesiredNetwork, Segment
 from .own import Own
+from .raw import raw_routes
 
 
 def chassis_warnings(network: DesiredNetwork, site: SiteFacts, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
@@ -91,6 +93,26 @@ def dns_name_warnings(network: DesiredNetwork) -> Iterator[str]:
     for balancer in network.balancers:
         if not balancer.is_forward and balancer.name.lower() in workloads:
             yield f"{balancer.key}: gets no DNS name, because a workload has this name; rename one of them"
+
+
+def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> Iterator[str]:
+    """Warn about a new route of `document` to private addresses behind a workload. The uplink does not hide them.
+
+    :param existing: the prefixes of the routes that the network has.
+    """
+    if not network.uplink:
+        return
+    inside = AddressRanges()
+    for subnet in network.subnets.values():
+        if subnet.at_router:
+            inside |= AddressRanges.of_cidrs(subnet.cidrs.values())
+    for route in raw_routes(network.document, network.name):
+        prefix = str(route.get("ip_prefix"))
+        if prefix not in existing and PRIVATE.has(prefix) and inside.has(str(route.get("nexthop"))):
+            yield (
+                f"document: hosts of the physical network can send packets to {prefix}, and its packets can leave "
+                "without SNAT; use routes of the workload instead"
+            )
 
 
 def resolver_warnings(client: Client) -> Iterator[str]:

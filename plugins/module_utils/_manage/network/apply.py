@@ -23,7 +23,7 @@ from ..topology.elsewhere import ColumnKey, places
 from ..topology.journal import Journal
 from ..topology.options import Ownership, ownership_of
 from ..topology.record import Record
-from .advice import chassis_warnings, dns_name_warnings, renumbering_warnings, resolver_warnings
+from .advice import chassis_warnings, dns_name_warnings, open_route_warnings, renumbering_warnings, resolver_warnings
 from .chassis import ChassisNetworks, gateways_for, tunnel_mtu
 from .choices import choose, choose_gateways
 from .compile import Physical, SiteFacts, compile_network
@@ -34,9 +34,12 @@ from .model import DesiredNetwork
 from .neighbors import routed_twice, shared_segments
 from .others import Others
 from .own import PORTS, Own, new_names, read_own, repairs
+from .peer_advice import peer_warnings
+from .peering import Peering, read_peering
 from .raw import SourcedDocument
 from .results import network_results
 from .routes import RouterRows
+from .rule_advice import rule_warnings
 from .wording import NetworkWording
 
 INVENTED = ("gateway-1", "gateway-2")  # the gateways of a network that is tested without a site
@@ -95,6 +98,14 @@ def apply_network(
     return Applied(outcome, attempt.results, warnings, attempt.losses)
 
 
+def _groups_of_peers(network: DesiredNetwork) -> set[tuple[str, str]]:
+    """Return table and name of the port groups that rules name, and that may be missing until a peer has them."""
+    groups: set[tuple[str, str]] = set()
+    for rule in network.all_rules():
+        groups.update(("Port_Group", group.port_group) for group in rule.peer_groups)
+    return groups
+
+
 @dataclass
 class _Attempt:
     """Makes the document again for each attempt to write it, since another run can have taken an address.
@@ -122,7 +133,8 @@ class _Attempt:
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
         is_same_uplink = physical is None or own.holdings.switch in (None, physical.switch)
         choices = choose(network, own.holdings, others.taken, is_same_uplink)
-        site = self._site_facts(physical, own, others)
+        peering = read_peering(client, network, own)
+        site = self._site_facts(physical, own, others, peering)
 
         rows = compile_network(network, choices, site)
         matches = Matches()
@@ -139,15 +151,20 @@ class _Attempt:
         self.warnings += [
             *renumbering_warnings(network, own, choices),
             *dns_name_warnings(network),
+            *rule_warnings(network, choices),
+            *peer_warnings(network, peering.links),
+            *open_route_warnings(network, exposure.routes),
             *shared_segments(network, exposure, others),
             *routed_twice(client, network, physical, own, exposure),
-            *match_warnings(client, self.nodes, matches),
+            *match_warnings(client, self.nodes, matches, _groups_of_peers(network)),
         ]
         has_userspace = any(chassis.is_userspace for chassis in self.chassis or ())
         self.results = network_results(network, choices, site, rows.document, has_userspace)
-        return DocumentSource(self.nodes, self._ownership(rows, own, limit, problems), others.guards, journal)
+        ownership = self._ownership(rows, own, limit, problems)
+        ownership = replace(ownership, joint_references=peering.references, open_switches=peering.switches)
+        return DocumentSource(self.nodes, ownership, [*others.guards, *peering.guards], journal)
 
-    def _site_facts(self, physical: Optional[Physical], own: Own, others: Others) -> SiteFacts:
+    def _site_facts(self, physical: Optional[Physical], own: Own, others: Others, peering: Peering) -> SiteFacts:
         schema = self.client.schema
         foreign = others.in_router() if self.network.uplink else RouterRows()
         return SiteFacts(
@@ -156,6 +173,7 @@ class _Attempt:
             mtu=tunnel_mtu(self.chassis or ()),
             release=parse_version(release(schema.name, schema.version)),
             foreign=foreign,
+            links=peering.links,
         )
 
     def _gateways(self, physical: Optional[Physical], own: Own, others: Others) -> list[str]:

@@ -80,6 +80,8 @@ def _marks(balancer: Balancer, addresses: list[str]) -> dict[str, str]:
         ids[marks.ADDRESSES] = " ".join(addresses)
     if isinstance(balancer.link, Subnet):
         ids[marks.SUBNET] = balancer.link.name
+    if balancer.names:
+        ids[marks.NAMES] = " ".join(balancer.names)
     return ids
 
 

@@ -200,7 +200,7 @@ def _needs(network: DesiredNetwork) -> Iterator[tuple[Key, Need]]:
     if uplink:
         yield UPLINK, Need("uplink", "uplink.address", uplink, uplink.cidrs, uplink.pinned)
     for name, workload in network.workloads.items():
-        key = f"workloads.{name}"
+        key = f"workloads.{name}"  # also for one of a range, since the choice of its address depends on this text
         yield ("workloads", name), Need(key, f"{key}.address", workload.subnet, workload.subnet.cidrs, workload.pinned)
         if workload.floating and uplink:
             key = f"{key}.floating_ip"

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turn a network and its addresses into a document. Pure.
 
-This file has the switches, ports and routers. It calls `balancers`, `dhcp`, `dns`, `filters` and `policies` for the
-other rows. Each row is added with the key of the options that it is made from, by which messages then name it.
+This file has the switches, ports and routers. It calls `balancers`, `dhcp`, `dns`, `filters`, `peer_rows` and
+`policies` for the other rows. Each row is added with the key of the options that it is made from, by which messages
+then name it.
 """
 
 from __future__ import annotations
@@ -19,15 +20,18 @@ from ..._ovn.mtu import ETHERNET
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import only_safe
 from ..security_groups.text import Row
+from .address_ranges import EVERYTHING
 from .balancers import add_balancers
 from .choices import UPLINK, Choices, mac_of
 from .dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
 from .dns import records
 from .filters import add_filters
 from .model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload, version_of, version_of_text
+from .peer_rows import PeerLink, add_peers
 from .policies import add_anti_spoofing, policies
+from .rate_limits import add_rate_limits
 from .raw import PHYSICAL_SWITCH_KEY, SourcedDocument
-from .routes import EVERYTHING, RouterRows
+from .routes import RouterRows
 
 _ROUTER_OPTIONS = {
     "mac_binding_age_threshold": "300",
@@ -56,6 +60,7 @@ class SiteFacts(NamedTuple):
 
     :param mtu: that of workloads behind tunnels.
     :param foreign: what others have added to its router.
+    :param links: those to its peers.
     """
 
     physical: Optional[Physical]
@@ -63,6 +68,7 @@ class SiteFacts(NamedTuple):
     mtu: int
     release: Version
     foreign: RouterRows
+    links: Mapping[str, PeerLink]
 
 
 def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> SourcedDocument:
@@ -83,10 +89,14 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) 
         _add_subnet(rows, network, subnet, members[name], choices, site, router)
     if network.uplink and site.physical:
         _add_uplink(rows, network, network.uplink, choices, site, site.physical, router)
+    for route in _workload_routes(rows, network, choices):
+        router.setdefault("static_routes", []).append(route)
     add_balancers(rows, network, choices, site.release)
     if network.subnets:
         rows.add("dns", "workloads", _dns(network, choices, site))
+    add_peers(rows, network, choices, site.links, router, only_safe(_DNS_OPTIONS, site.release))
     add_filters(rows, network, choices, site.release)
+    add_rate_limits(rows, network)
     rows.merge(network.document)
     if network.uplink:
         add_anti_spoofing(router, network.router_port("uplink"), site.foreign)
@@ -99,6 +109,15 @@ def _dns(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> Row:
     if options := only_safe(_DNS_OPTIONS, site.release):
         row["options"] = options
     return row
+
+
+def _workload_routes(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
+    """Return the static routes of the key `routes`."""
+    for name, workload in network.workloads.items():
+        for cidr in workload.routes:
+            next_hops = dict(zip(workload.subnet.cidrs, choices.addresses["workloads", name]))
+            route = {"ip_prefix": cidr.text, "nexthop": next_hops[version_of(cidr.first)]}
+            yield rows.of(f"{workload.key}.routes", route)
 
 
 def _interfaces(addresses: Iterable[str], link: Link) -> list[str]:
@@ -168,7 +187,8 @@ def _add_subnet(
         if mtu < IPV6_MTU:
             problem = f"IPv6 needs an MTU of {IPV6_MTU}, and the tunnels leave {mtu}"
             raise InvalidValue(problem, option=subnet.key, remedy="raise the MTU of the underlay")
-        router_port["ipv6_ra_configs"] = router_advertisements(subnet, mtu, site.release)
+        if subnet.dhcp:
+            router_port["ipv6_ra_configs"] = router_advertisements(subnet, subnet.dhcp, mtu, site.release)
     # not the router's, whose packets would then pass for replies of DHCP
     server_mac = mac_of(network.name, "dhcp", gateways[0])
     dhcp_columns = _add_dhcp_options(rows, name, subnet, server_mac, mtu)
@@ -186,10 +206,15 @@ def _add_subnet(
 
 def _add_dhcp_options(rows: SourcedDocument, switch: str, subnet: Subnet, server_mac: str, mtu: int) -> dict[str, str]:
     """Add the DHCP options of a subnet, and return the columns with which a port refers to them."""
+    if subnet.dhcp is None:
+        return {}
     columns = {}
     for version, cidr in subnet.cidrs.items():
         name = f"{switch}-ipv{version}"
-        options = dhcpv4_options(subnet, server_mac, mtu) if version == 4 else dhcpv6_options(subnet, server_mac)
+        if version == 4:
+            options = dhcpv4_options(subnet, subnet.dhcp, server_mac, mtu)
+        else:
+            options = dhcpv6_options(subnet, server_mac)
         rows.add("dhcp_options", subnet.key, {"name": name, "cidr": cidr.text, "options": options})
         columns[f"dhcpv{version}_options"] = name
     return columns
@@ -218,12 +243,18 @@ def _workload_port(workload: Workload, choices: Choices, guest_settings: Mapping
         ids[marks.FLOATING_IPS] = " ".join(floating)
     if workload.on_demand:
         ids[marks.ON_DEMAND] = "true"
+    routes = [cidr.text for cidr in workload.routes]
+    if routes:
+        ids[marks.ROUTES] = " ".join(routes)
+    if workload.names:
+        ids[marks.NAMES] = " ".join(workload.names)
     entry = " ".join([mac, *addresses])
     port: Row = {"name": workload.port, "addresses": [entry], "external_ids": ids}
     if workload.permitted is None:
         port["addresses"].append("unknown")
     else:
         permitted = [entry, *workload.permitted]
+        permitted += [route for route in routes if route not in permitted]
         if workload.subnet.any_link_local and _LINK_LOCAL not in permitted:
             permitted.append(_LINK_LOCAL)
         port["port_security"] = [" ".join(permitted)]

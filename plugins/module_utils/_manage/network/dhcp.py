@@ -8,23 +8,21 @@ from __future__ import annotations
 from ..._base.addresses import text_of
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import only_safe
-from .model import Subnet, version_of
-
-LEASE = 3600  # seconds
+from .model import Dhcp, Subnet, version_of
 
 
-def dhcpv4_options(subnet: Subnet, server_mac: str, mtu: int) -> dict[str, str]:
+def dhcpv4_options(subnet: Subnet, dhcp: Dhcp, server_mac: str, mtu: int) -> dict[str, str]:
     """Return the options of the DHCP server."""
     options = {
         "server_id": text_of(subnet.gateways[4]),
         "server_mac": server_mac,
-        "lease_time": str(LEASE),
+        "lease_time": str(dhcp.lease_time),
         "mtu": str(mtu),
         "domain_name": f'"{subnet.domain}"',
     }
     if 4 in subnet.next_hops:
         options["router"] = text_of(subnet.next_hops[4])
-    return {**options, **_dns_option(subnet, 4)}
+    return {**options, **_dns_option(subnet, 4), **dict(dhcp.boot)}
 
 
 def dhcpv6_options(subnet: Subnet, server_mac: str) -> dict[str, str]:
@@ -35,12 +33,12 @@ def dhcpv6_options(subnet: Subnet, server_mac: str) -> dict[str, str]:
     return {**options, **_dns_option(subnet, 6)}
 
 
-def router_advertisements(subnet: Subnet, mtu: int, release: Version) -> dict[str, str]:
+def router_advertisements(subnet: Subnet, dhcp: Dhcp, mtu: int, release: Version) -> dict[str, str]:
     """Return `ipv6_ra_configs` of the router's port."""
     settings = {"address_mode": "dhcpv6_stateful", "send_periodic": "true", "mtu": str(mtu), "dnssl": subnet.domain}
     if servers := _dns_servers(subnet, 6):
         settings["rdnss"] = servers[0]  # without a server, dhcpcd ignores the domain
-    if subnet.isolated:
+    if subnet.isolated or not dhcp.has_default_route:  # OVN cannot advertise a prefix without a default route
         settings["router_preference"] = "LOW"
     return only_safe(settings, release)
 

@@ -5,10 +5,26 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Collection, Iterable
 from ipaddress import ip_address
+from typing import NamedTuple
 
 from .choices import Choices
-from .model import DesiredNetwork
+from .model import Balancer, DesiredNetwork, Peer, Workload, version_of, version_of_text
+from .values import looks_like_address
+
+
+class _Host(NamedTuple):
+    """A workload or load balancer.
+
+    :param domains: those in which its names are.
+    """
+
+    name: str
+    further_names: Collection[str]
+    domains: Collection[str]
+    addresses: list[str]
 
 
 def records(network: DesiredNetwork, choices: Choices) -> dict[str, str]:
@@ -16,36 +32,73 @@ def records(network: DesiredNetwork, choices: Choices) -> dict[str, str]:
 
     A workload has precedence over a load balancer of the same name.
     """
-    answers = {**_of_balancers(network, choices), **_of_workloads(network, choices)}
-    return {name: answer for name, answer in answers.items() if not _looks_like_address(name)}
+    balancers = [balancer for balancer in network.balancers if not balancer.is_forward]
+    return _records(network, choices, network.workloads.values(), balancers, (4, 6))
 
 
-def _of_balancers(network: DesiredNetwork, choices: Choices) -> dict[str, str]:
-    domains = sorted({subnet.domain for subnet in network.subnets.values()})
-    answers = {}
-    for balancer in network.balancers:
-        if balancer.is_forward:
-            continue
-        name = balancer.name.lower()
-        answers[name] = _answer(choices.of_balancer(balancer))
-        for domain in domains:
-            answers[f"{name}.{domain}"] = answers[name]
-    return answers
+def records_for_peer(
+    network: DesiredNetwork, choices: Choices, peer: Peer, balancers: Iterable[Balancer]
+) -> dict[str, str]:
+    """Return the records of what a peer can reach. Only names in the network's domains are its to give.
+
+    :param balancers: those that the peer may use.
+    """
+    subnets = {subnet.name for subnet in peer.subnets}
+    workloads = [workload for workload in network.workloads.values() if workload.subnet.name in subnets]
+    versions = {version_of(cidr.first) for cidr in peer.cidrs}
+    endings = (".arpa", *(f".{subnet.domain}" for subnet in peer.subnets))
+    reachable = _records(network, choices, workloads, balancers, versions)
+    return {name: answer for name, answer in reachable.items() if name.endswith(endings)}
 
 
-def _of_workloads(network: DesiredNetwork, choices: Choices) -> dict[str, str]:
-    answers = {}
-    for workload in network.workloads.values():
-        addresses = choices.addresses["workloads", workload.name]
-        name = workload.name.lower()
-        full_name = f"{name}.{workload.subnet.domain}"
-        answers[name] = answers[full_name] = _answer(addresses)
+def _records(
+    network: DesiredNetwork,
+    choices: Choices,
+    workloads: Collection[Workload],
+    balancers: Iterable[Balancer],
+    versions: Collection[int],
+) -> dict[str, str]:
+    all_domains = sorted({subnet.domain for subnet in network.subnets.values()})
+    hosts = []
+    for balancer in balancers:
+        addresses = _of_versions(choices.of_balancer(balancer), versions)
+        hosts.append(_Host(balancer.name.lower(), balancer.names, all_domains, addresses))
+    pointers: dict[str, str] = {}
+    for workload in workloads:
+        addresses = _of_versions(choices.addresses["workloads", workload.name], versions)
+        hosts.append(_Host(workload.name.lower(), workload.names, [workload.subnet.domain], addresses))
         for address in addresses:
             pointer = ip_address(address).reverse_pointer
             # an isolated subnet can have the addresses of another one
-            if not workload.subnet.isolated or pointer not in answers:
-                answers[pointer] = full_name
-    return answers
+            if not workload.subnet.isolated or pointer not in pointers:
+                pointers[pointer] = f"{workload.name.lower()}.{workload.subnet.domain}"
+    by_name = {**_by_further_name(hosts), **_by_name(hosts)}
+    answers = {name: _answer(addresses) for name, addresses in by_name.items() if addresses}
+    return {name: answer for name, answer in {**answers, **pointers}.items() if not looks_like_address(name)}
+
+
+def _of_versions(addresses: list[str], versions: Collection[int]) -> list[str]:
+    return [address for address in addresses if version_of_text(address) in versions]
+
+
+def _by_name(hosts: Iterable[_Host]) -> dict[str, list[str]]:
+    by_name = {}
+    for host in hosts:
+        by_name[host.name] = host.addresses
+        for domain in host.domains:
+            by_name[f"{host.name}.{domain}"] = host.addresses
+    return by_name
+
+
+def _by_further_name(hosts: Iterable[_Host]) -> dict[str, list[str]]:
+    """Return the addresses of all hosts that have each name. A name with a dot gets no domain."""
+    by_name: dict[str, dict[str, None]] = defaultdict(dict)
+    for host in hosts:
+        for name in host.further_names:
+            in_domains = [] if "." in name else [f"{name}.{domain}" for domain in host.domains]
+            for spelling in (name, *in_domains):
+                by_name[spelling].update(dict.fromkeys(host.addresses))
+    return {name: list(addresses) for name, addresses in by_name.items()}
 
 
 def _answer(addresses: list[str]) -> str:
@@ -59,8 +112,3 @@ def _answer(addresses: list[str]) -> str:
     if any(":" in address for address in addresses):
         return " ".join(addresses)
     return " ".join([*addresses, *(f"::ffff:{address}" for address in addresses)])
-
-
-def _looks_like_address(name: str) -> bool:
-    """Whether a resolver reads a name as an address."""
-    return name.rpartition(".")[2].isdigit()

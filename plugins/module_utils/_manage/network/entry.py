@@ -6,16 +6,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
-from typing import Any, Optional, TypeVar
+from typing import Any, NamedTuple, Optional, TypeVar
 
 from ..._ovn.mistakes import AlreadyReported, Mistakes
-from ..._ovn.values import expect, mapping
+from ..._ovn.values import excerpt, expect, mapping
 from . import values
+from .name_ranges import MOST_NAMES, expand, has_range
 
 T = TypeVar("T")
 Reader = Callable[[Any, str], T]  # gets a value and its place
-
-MOST_ENTRIES = 100_000  # workloads, or entries of another key
 
 
 class OptionMistakes(Mistakes):
@@ -48,6 +47,10 @@ class OptionReader:
         """Whether a key has a value."""
         return self._given.get(key) is not None
 
+    def lacks_value(self, key: str) -> bool:
+        """Whether a key is written without a value, as after an empty variable."""
+        return key in self._given and self._given[key] is None
+
     def raw(self, key: str, default: Any = None) -> Any:
         """Return a value as it was written."""
         return self._given[key] if self.has(key) else default
@@ -69,7 +72,7 @@ class OptionReader:
 
     def warn_without_value(self, key: str, effect: str, remedy: str) -> None:
         """Warn if a key that protects something has no value, as after an empty variable."""
-        if key in self._given and self._given[key] is None:
+        if self.lacks_value(key):
             self.mistakes.warnings.append(f"{self.place_of(key)}: has no value, so {effect}; {remedy}")
 
     @property
@@ -85,19 +88,34 @@ def readable(value: Optional[T]) -> T:
     return value
 
 
-def named_entries(given: Any, place: str, mistakes: OptionMistakes) -> dict[str, Any]:
-    """Return the entries of a key by their names, sorted, so that their order in the options decides nothing."""
+class NamedEntry(NamedTuple):
+    """An entry of a key such as `workloads`.
+
+    :param written: its name in the options, which can have a range.
+    """
+
+    written: str
+    options: Any
+
+
+def named_entries(given: Any, place: str, mistakes: OptionMistakes) -> dict[str, NamedEntry]:
+    """Return the entries of a key by their names, sorted, so that their order in the options decides nothing.
+
+    A workload with a range in its name becomes an entry for each name.
+    """
     expect(not isinstance(given, list), place, "must be a dictionary with the names as keys, not a list")
-    expect(
-        len(mapping(given, place)) <= MOST_ENTRIES,
-        place,
-        f"must have at most {MOST_ENTRIES:,} entries",
-        "divide the network",
-    )
-    entries = {}
-    for key, value in given.items():
+    _expect_few(len(mapping(given, place)), place)
+    entries: dict[str, NamedEntry] = {}
+    for key, options in given.items():
+        entry = NamedEntry(str(key), options)
         # An entry with an invalid name stays, so that a reference to it is no further mistake.
-        entries[mistakes.attempt(values.name, key, place) or str(key)] = value
+        names = mistakes.attempt(_names, key, place) or [entry.written]
+        repeated = next((name for name in names if name in entries), None)
+        if repeated is not None:
+            problem = f"{repeated} is also in {place}.{entries[repeated].written}"
+            mistakes.add(f"{place}.{entry.written}", problem, "list each name once, and divide a range around it")
+        entries.update(dict.fromkeys(names, entry))
+        _expect_few(len(entries), place)
     first_spelling: dict[str, str] = {}
     for name in sorted(entries):
         first = first_spelling.setdefault(name.lower(), name)
@@ -106,3 +124,14 @@ def named_entries(given: Any, place: str, mistakes: OptionMistakes) -> dict[str,
                 f"{place}.{name}", f"differs from {first} only in case, which DNS ignores", "rename one of them"
             )
     return {name: entries[name] for name in sorted(entries)}
+
+
+def _names(key: Any, place: str) -> list[str]:
+    if place == "workloads":
+        return expand(key, place)
+    expect(not has_range(key), place, f"{excerpt(key)} has a range, which only workloads can have", "list each entry")
+    return [values.name(key, place)]
+
+
+def _expect_few(count: int, place: str) -> None:
+    expect(count <= MOST_NAMES, place, f"must have at most {MOST_NAMES:,} entries", "divide the network")

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from itertools import product
 
 from ..._base.addresses import subnet_of, text_of
@@ -14,48 +13,47 @@ from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import is_safe
 from ..._ovn.values import InvalidPolicy
 from ..security_groups.notices import Notices
-from ..security_groups.security_groups import port_groups, traffic_of
+from ..security_groups.security_groups import port_groups
 from ..security_groups.text import ALLOW, DROP, Row, any_of, one_of
-from ..security_groups.tracking import Traffic
+from ..security_groups.tracking import Traffic, check_tracking
+from .acls import ABOVE_REFUSALS, ABOVE_RULES, MONITOR, acl, add_acl, after_balancers, among
+from .allowing import allowed_traffic, allowing_acls
 from .choices import Choices
-from .model import DesiredNetwork, version_of, version_of_text
+from .destinations import behind_router
+from .model import DesiredNetwork, version_of
 from .raw import SourcedDocument
+from .refusals import RefusingRule, refusals_of
+from .rule_addresses import RuleAddresses
 
 # the port groups of this file that have rules that drop
-DROPPING_GROUPS = ("uplink", "sg", "names", "unsecured", "all")
-_ABOVE_RULES = ALLOW + 1
-_MONITOR = "$svc_monitor_mac"  # the MAC address of health checks
+DROPPING_GROUPS = ("uplink", "sg", "names", "unsecured", "all", "senders")
+_LONGEST_NAME = 63  # of an ACL
 
 
 def add_filters(rows: SourcedDocument, network: DesiredNetwork, choices: Choices, release: Version) -> None:
     """Add the port groups."""
     _add_uplink_filter(rows, network)
+    addresses = RuleAddresses(network, choices)
+    refusals = refusals_of(network, choices)
+    allowed: list[Traffic] = []
+    for rule in network.all_rules():
+        if not rule.is_refusal:
+            allowed += allowed_traffic(rule, addresses)
     try:
-        _add_security_groups(rows, network)
+        _add_security_groups(rows, network, addresses, allowed, refusals)
     except InvalidPolicy as e:
         raise e.for_task() from None
     if any(workload.groups for workload in network.workloads.values()):
-        _add_name_lookups(rows, network)
-        _add_hairpins(rows, network, choices)
+        _add_refusals_at_senders(rows, network, refusals)
+        _add_name_lookups(rows, network, allowed)
+        _add_hairpins(rows, network, choices, ABOVE_REFUSALS if refusals else ALLOW)
         _add_impostor_filter(rows, network)
         if not is_safe("DNS records without a guard", release):
             _add_dns_guard(rows, network)
 
 
-def _acl(direction: str, priority: int, action: str, *terms: str) -> Row:
-    return {"direction": direction, "priority": priority, "match": " && ".join(terms), "action": action}
-
-
-def _among(end: str, addresses: Iterable[str]) -> str:
-    """Return the part of a match for addresses of both IP versions."""
-    by_version: dict[int, list[str]] = {}
-    for address in addresses:
-        by_version.setdefault(version_of_text(address), []).append(address)
-    return any_of([one_of(f"ip{version}.{end}", by_version[version]) for version in sorted(by_version)])
-
-
 def _add_uplink_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
-    """Keep inside addresses out of the physical network.
+    """Keep inside addresses out of the physical network, also those of routes and peers.
 
     A router with SNAT alone would deliver packets that a neighbor sends to them.
     """
@@ -63,28 +61,90 @@ def _add_uplink_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
     for subnet in network.subnets.values():
         if subnet.at_router:
             hidden += [cidr.text for version, cidr in subnet.cidrs.items() if subnet.outside[version] != "routed"]
+    hidden += behind_router(network).cidrs()
     if network.uplink and hidden:
         name = network.group("uplink")
         acls = [
-            _acl("to-lport", DROP, "drop", f"outport == @{name}", _among("dst", hidden)),
+            acl("to-lport", DROP, "drop", f"outport == @{name}", among("dst", hidden)),
             # this sender would pass the first rule
-            _acl("from-lport", DROP, "drop", f"eth.src == {_MONITOR}", _among("dst", hidden)),
-            _acl("from-lport", DROP, "drop", f"inport == @{name}", _among("src", hidden)),
+            acl("from-lport", DROP, "drop", f"eth.src == {MONITOR}", among("dst", hidden)),
+            acl("from-lport", DROP, "drop", f"inport == @{name}", among("src", hidden)),
         ]
         rows.add("port_groups", "uplink", {"name": name, "ports": [network.peer_port("uplink")], "acls": acls})
 
 
-def _add_security_groups(rows: SourcedDocument, network: DesiredNetwork) -> None:
-    groups: dict[str, Row] = {group: {"ports": [], "rules": rules} for group, rules in network.rules.items()}
+def _add_security_groups(
+    rows: SourcedDocument,
+    network: DesiredNetwork,
+    addresses: RuleAddresses,
+    allowed: list[Traffic],
+    refusals: list[RefusingRule],
+) -> None:
+    """Add a port group for each security group, and one with all their workloads for what no rule decides."""
+    ports: dict[str, list[str]] = {group: [] for group in network.rules}
     for workload in network.workloads.values():
         for group in workload.groups:
-            groups[group]["ports"].append(workload.port)
-    for row in port_groups(groups, network.group("sg"), Notices(), _needed(network)):
-        for acl in row["acls"]:
-            if acl["direction"] == "from-lport":  # so a rule for a group also allows the load balancer in front of it
-                acl["apply_after_lb"] = True
+            ports[group].append(workload.port)
+    check_tracking(ports, allowed, Notices())
+    plain = {}
+    for group, rules in network.rules.items():
+        plain[group] = {"ports": ports[group], "rules": [rule.plain_part() for rule in rules if rule.is_plain]}
+    for row in port_groups(plain, network.group("sg"), Notices(), _needed(network)):
         group = row.get("external_ids", {}).get(marks.SECURITY_GROUP)
-        rows.add("port_groups", f"security_groups.{group}" if group else "security_groups", row)
+        if group:
+            _add_rules(row, network, group, addresses, refusals)
+            rows.add("port_groups", f"security_groups.{group}", row)
+        else:
+            _complete_default_deny(row, network, has_refusals=bool(refusals))
+            rows.add("port_groups", "security_groups", row)
+
+
+def _add_rules(
+    port_group: Row, network: DesiredNetwork, group: str, addresses: RuleAddresses, refusals: list[RefusingRule]
+) -> None:
+    """Add the rules that the filter `security_groups` cannot express."""
+    for rule in network.rules[group]:
+        if not rule.is_plain and not rule.is_refusal:
+            for row in allowing_acls(network, rule, addresses):
+                add_acl(port_group, row)
+    _apply_after_balancers(port_group)
+    for refusal in refusals:
+        if refusal.rule.group == group:
+            for row in refusal.at_members():
+                add_acl(port_group, row)
+
+
+def _apply_after_balancers(port_group: Row) -> None:
+    """Let an egress rule for a group also allow the load balancer in front of it."""
+    for row in port_group["acls"]:
+        if row["direction"] == "from-lport":
+            row["apply_after_lb"] = True
+
+
+def _complete_default_deny(port_group: Row, network: DesiredNetwork, has_refusals: bool) -> None:
+    """Apply the option `unmatched`, and keep what each workload needs above the refusals."""
+    _apply_after_balancers(port_group)
+    for row in port_group["acls"]:
+        if row["action"] == "drop":
+            row["action"] = network.unmatched.action
+            if network.unmatched.log:
+                row.update(log=True, name=f"{network.name}-unmatched"[-_LONGEST_NAME:])
+        elif has_refusals:
+            row["priority"] = ABOVE_REFUSALS
+
+
+def _add_refusals_at_senders(rows: SourcedDocument, network: DesiredNetwork, refusals: list[RefusingRule]) -> None:
+    """Apply the ingress rules that drop or reject to the workloads that would arrive with an outside address."""
+    name = network.group("senders")
+    ports = [workload.port for workload in network.workloads.values() if workload.subnet.at_router]
+    port_group: Row = {"name": name, "ports": ports, "acls": []}
+    for refusal in refusals:
+        for row in refusal.at_senders(name):
+            add_acl(port_group, row)
+    if ports and port_group["acls"]:
+        # makes each switch track connections, so that replies pass
+        add_acl(port_group, acl("from-lport", 0, "allow-related", f"inport == @{name}", "ip"))
+        rows.add("port_groups", "security_groups", port_group)
 
 
 def _needed(network: DesiredNetwork) -> str:
@@ -95,10 +155,10 @@ def _needed(network: DesiredNetwork) -> str:
         targets.append(one_of("ip4.dst", servers))
     dhcpv4 = f"(udp.src == 68 && udp.dst == 67 && {any_of(targets)})"
     dhcpv6 = "(udp.src == 546 && udp.dst == 547 && ip6.dst == ff02::1:2)"
-    return any_of(["nd", "nd_rs", dhcpv4, dhcpv6, f"eth.dst == {_MONITOR}"])
+    return any_of(["nd", "nd_rs", dhcpv4, dhcpv6, f"eth.dst == {MONITOR}"])
 
 
-def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork) -> None:
+def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: list[Traffic]) -> None:
     """Let workloads whose rules allow no DNS server resolve the names of the network.
 
     OVN answers between the two ACLs, and other queries end at the second.
@@ -107,18 +167,15 @@ def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork) -> None:
     for subnet in network.subnets.values():
         servers.update(subnet.dns)
     inside = _servers_on_workloads(network, servers)
-    querying_groups = set()
-    for group, rules in network.rules.items():
-        if any(_may_query(traffic_of(rule, group), servers, inside) for rule in rules):
-            querying_groups.add(group)
+    querying_groups = {traffic.group for traffic in allowed if _may_query(traffic, servers, inside)}
     filtered = [workload for workload in network.workloads.values() if workload.groups]
     ports = [workload.port for workload in filtered if querying_groups.isdisjoint(workload.groups)]
     if ports:
         name = network.group("names")
-        query = [f"inport == @{name}", "udp.dst == 53", _among("dst", map(text_of, sorted(servers)))]
+        query = [f"inport == @{name}", "udp.dst == 53", among("dst", map(text_of, sorted(servers)))]
         acls = [
-            {**_acl("from-lport", ALLOW, "allow", *query), "apply_after_lb": True},
-            _acl("to-lport", _ABOVE_RULES, "drop", *query),
+            after_balancers(acl("from-lport", ALLOW, "allow", *query)),
+            acl("to-lport", ABOVE_RULES, "drop", *query),
         ]
         rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": acls})
 
@@ -153,7 +210,7 @@ def _may_query(traffic: Traffic, servers: set[int], inside: set[int]) -> bool:
     return any(cidr.has(server) for cidr, server in product(filter(None, cidrs), reachable))
 
 
-def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> None:
+def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choices, priority: int) -> None:
     """Let a backend reach itself through its load balancer.
 
     The packet then comes back from the address of the load balancer, which no rule names.
@@ -167,9 +224,9 @@ def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
             addresses += choices.of_balancer(balancer)
     if ports:
         name = network.group("backends")
-        from_balancers = _among("src", dict.fromkeys(addresses))
-        acl = _acl("to-lport", ALLOW, "allow", f"outport == @{name}", "flags.loopback == 1", from_balancers)
-        rows.add("port_groups", "security_groups", {"name": name, "ports": sorted(ports), "acls": [acl]})
+        from_balancers = among("src", dict.fromkeys(addresses))
+        hairpin = acl("to-lport", priority, "allow", f"outport == @{name}", "flags.loopback == 1", from_balancers)
+        rows.add("port_groups", "security_groups", {"name": name, "ports": sorted(ports), "acls": [hairpin]})
 
 
 def _add_impostor_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
@@ -181,11 +238,13 @@ def _add_impostor_filter(rows: SourcedDocument, network: DesiredNetwork) -> None
     ports += [workload.port for workload in network.workloads.values() if workload.permitted is None]
     if ports:
         name = network.group("unsecured")
-        dhcp_options = [row["options"] for row in rows.document["dhcp_options"]]
+        dhcp_options = [row["options"] for row in rows.document.get("dhcp_options", ())]
         server_macs = sorted({options.get("server_mac") or options["server_id"] for options in dhcp_options})
-        senders = any_of([f"eth.src == {_MONITOR}", one_of("eth.src", server_macs)])
-        acl = _acl("from-lport", _ABOVE_RULES, "drop", f"inport == @{name}", senders)
-        rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": [acl]})
+        senders = [f"eth.src == {MONITOR}"]
+        if server_macs:
+            senders.append(one_of("eth.src", server_macs))
+        guard = acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", any_of(senders))
+        rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": [guard]})
 
 
 def _add_dns_guard(rows: SourcedDocument, network: DesiredNetwork) -> None:
@@ -198,10 +257,10 @@ def _add_dns_guard(rows: SourcedDocument, network: DesiredNetwork) -> None:
     filtered = network.group("sg")
     targets = f"(ip4.dst == ${filtered}_ip4 || ip6.dst == ${filtered}_ip6)"
     acls = [
-        _acl("from-lport", _ABOVE_RULES, "drop", f"inport == @{name}", "udp.src == 53"),
-        _acl("from-lport", _ABOVE_RULES, "drop", "udp.src == 53", "udp.dst < 32768", targets),
+        acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", "udp.src == 53"),
+        acl("from-lport", ABOVE_RULES, "drop", "udp.src == 53", "udp.dst < 32768", targets),
         # makes each switch track connections, so that replies pass
-        _acl("from-lport", 0, "allow-related", f"inport == @{name}", "udp.dst == 53"),
+        acl("from-lport", 0, "allow-related", f"inport == @{name}", "udp.dst == 53"),
     ]
     ports = [workload.port for workload in network.workloads.values()]
     rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": acls})

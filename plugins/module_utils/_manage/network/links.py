@@ -14,8 +14,9 @@ from ..._ovn.mistakes import AlreadyReported
 from ..._ovn.mtu import ETHERNET
 from ..._ovn.values import InvalidPolicy, expect, flag, listed, number, text
 from . import values
+from .dhcp_option import read_dhcp
 from .entry import OptionMistakes, OptionReader, readable
-from .model import IPV6_MTU, Link, Segment, Subnet, Uplink, version_of
+from .model import IPV6_MTU, Dhcp, Link, Segment, Subnet, Uplink, version_of
 
 UPLINK_KEYS = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis", "mtu")
 SUBNET_KEYS = (
@@ -30,6 +31,8 @@ SUBNET_KEYS = (
     "physical",
     "vlan",
     "link_local",
+    "groups",
+    "dhcp",
 )
 _LINK_LOCAL = ("any", "eui64")
 _OUTSIDE = ("nat", "routed", "none")
@@ -99,7 +102,14 @@ def _first_ipv6_subnet(ranges: list[SubnetRange]) -> Optional[SubnetRange]:
     return None
 
 
-def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink], mistakes: OptionMistakes) -> Subnet:
+def read_subnet(
+    name: str,
+    options: Any,
+    network: str,
+    uplink: Optional[Uplink],
+    known_groups: Collection[str],
+    mistakes: OptionMistakes,
+) -> Subnet:
     """Return one subnet. All keys are read first, then they are compared, and then omitted ones get defaults."""
     place = f"subnets.{name}"
     expect(name != "uplink", place, "this name is reserved", "use another one")
@@ -115,6 +125,8 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink],
     domain = entry.read("domain", _domain)
     mtu = entry.read("mtu", partial(_mtu, cidrs))
     link_local = entry.read("link_local", _link_local)
+    groups = entry.read("groups", lambda given, key: values.references(given, known_groups, key, "security_groups"))
+    dhcp = entry.read("dhcp", partial(read_dhcp, cidrs, mistakes)) if entry.has("dhcp") else Dhcp()
     _warn_of_missing_values(entry)
     if entry.has_mistakes:
         raise AlreadyReported
@@ -122,6 +134,9 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink],
     segment = _segment(physical, vlan, place)
     outside = _outside(entry, cidrs, modes, is_behind_router=not segment and not isolated)
     gateways = _router_addresses(cidrs, named_gateways, isolated, _physical_routers(uplink, segment))
+    next_hops = named_gateways if isolated else gateways
+    if dhcp and not dhcp.has_default_route:
+        next_hops = {}
     if servers is None:
         servers = _inherited_servers(uplink, outside, is_physical=bool(segment) and not isolated)
     return Subnet(
@@ -134,10 +149,12 @@ def read_subnet(name: str, options: Any, network: str, uplink: Optional[Uplink],
         name=name,
         isolated=isolated,
         outside=outside,
-        next_hops=named_gateways if isolated else gateways,
+        next_hops=next_hops,
         domain=domain or _domain(f"{network}.internal", f"{place}.domain"),
         mtu=mtu,
         any_link_local=6 in cidrs and _permits_any_link_local(link_local, segment),
+        groups=groups or [],
+        dhcp=dhcp,
     )
 
 
@@ -189,6 +206,8 @@ def _outside(
 
 def _warn_of_missing_values(entry: OptionReader) -> None:
     entry.warn_without_value("isolated", "the subnet is not isolated", "write true or false")
+    entry.warn_without_value("groups", "only workloads with groups of their own are filtered", "name them, or write []")
+    entry.warn_without_value("dhcp", "OVN answers DHCP requests", "write true or false")
     if entry.has("physical"):
         entry.warn_without_value("vlan", "the subnet is in the untagged network", "set the VLAN, or omit the key")
     else:
@@ -257,10 +276,8 @@ def _mtu(versions: Collection[int], given: Any, place: str) -> int:
     return number(given, smallest, 65000, place)
 
 
-def check_overlaps(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> None:
+def check_overlaps(links: Iterable[Link]) -> None:
     """Refuse subnets that the router, or a workload behind it, could not tell apart."""
-    links: list[Link] = [uplink] if uplink else []
-    links += [subnet for subnet in subnets if not subnet.isolated]
     cidrs: list[tuple[SubnetRange, Link]] = []
     for link in links:
         cidrs += [(cidr, link) for cidr in link.cidrs.values()]

@@ -9,6 +9,7 @@ Addresses are the numbers of `number_of`, and `version` is 4 or 6.
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Optional
 
@@ -31,6 +32,21 @@ def version_of_text(address: str) -> int:
 def group_name(network: str, purpose: str) -> str:
     """Return the name of a port group or address set of a network. In a match, it cannot begin with a digit."""
     return re.sub(r"^(?=\d)", "_", f"{port_group_name(network)}_{purpose}")
+
+
+def security_group_name(network: str, group: str) -> str:
+    """Return the name of the port group of a security group."""
+    return group_name(network, f"sg_{port_group_name(group)}")
+
+
+def peer_link(network: str, peer: str) -> str:
+    """Return the name of a network's router port for a peer. No name has a colon, so it is never that of a subnet."""
+    return f"{network}-to-peer:{peer}"
+
+
+def names_for_peer(network: str, peer: str) -> str:
+    """Return the name of the DNS row that a network offers to a peer."""
+    return f"{network}-for-peer:{peer}"
 
 
 class Segment(NamedTuple):
@@ -67,6 +83,18 @@ class Uplink(Link):
     mtu: int
 
 
+class Dhcp(NamedTuple):
+    """What the DHCP server of a subnet tells beside addresses, names and the MTU.
+
+    :param lease_time: in seconds.
+    :param boot: the options for a network boot, as OVN writes them.
+    """
+
+    has_default_route: bool = True
+    lease_time: int = 3600
+    boot: tuple[tuple[str, str], ...] = ()
+
+
 @dataclass(frozen=True)
 class Subnet(Link):
     """A subnet.
@@ -76,6 +104,8 @@ class Subnet(Link):
         DHCP and DNS server.
     :param any_link_local: port security permits all link-local IPv6 addresses, not only the one that follows from the
         MAC address.
+    :param groups: the security groups of all its workloads.
+    :param dhcp: `None` if OVN configures no guest.
     """
 
     name: str
@@ -85,6 +115,8 @@ class Subnet(Link):
     domain: str
     mtu: Optional[int]
     any_link_local: bool
+    groups: list[str]
+    dhcp: Optional[Dhcp]
 
     @property
     def at_router(self) -> bool:
@@ -95,11 +127,16 @@ class Subnet(Link):
 class Workload(NamedTuple):
     """A virtual machine or container, or one of its interfaces.
 
+    :param key: its place in the options, which it shares with the others of a range.
+    :param groups: with those of its subnet.
     :param floating: the IP versions of its floating IPs.
     :param permitted: further sender addresses; `None` without port security.
+    :param routes: the subnets that lie behind it.
+    :param names: its further DNS names.
     """
 
     name: str
+    key: str
     subnet: Subnet
     port: str
     groups: list[str]
@@ -111,6 +148,8 @@ class Workload(NamedTuple):
     chassis: Optional[str]
     on_demand: bool
     was: Optional[str]
+    routes: list[SubnetRange]
+    names: list[str]
 
 
 class Balancer(NamedTuple):
@@ -118,6 +157,7 @@ class Balancer(NamedTuple):
 
     :param ports: the port of the backends for each of its own.
     :param link: where its addresses are; `None` if it uses those of the router.
+    :param names: its further DNS names.
     """
 
     name: str
@@ -131,13 +171,115 @@ class Balancer(NamedTuple):
     health_check: bool = False
     is_forward: bool = False
     was: Optional[str] = None
+    names: tuple[str, ...] = ()
+
+
+class Peer(NamedTuple):
+    """Another network to which this one consents to be connected.
+
+    :param cidrs: the addresses that the peer may use. Narrower subnets of this network and of other peers are not its.
+    :param subnets: the own ones that the link carries.
+    :param balancers: the load balancers of the peer that these subnets use.
+    """
+
+    name: str
+    key: str
+    cidrs: list[SubnetRange]
+    subnets: list[Subnet]
+    balancers: list[str]
+
+
+class PeerGroup(NamedTuple):
+    """A security group of a peer."""
+
+    peer: str
+    group: str
+
+    @property
+    def port_group(self) -> str:
+        """The name of its row."""
+        return security_group_name(self.peer, self.group)
+
+
+class Remote(NamedTuple):
+    """The other end of a rule's connections, as `from`, `to` or `except` names it.
+
+    :param plain: addresses, own groups and address sets, as the filter `security_groups` takes them.
+    """
+
+    plain: list[Any]
+    workloads: list[str]
+    peer_groups: list[PeerGroup]
+    internet: bool
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether the filter `security_groups` knows all of its words."""
+        return not self.workloads and not self.peer_groups and not self.internet
+
+
+class Rule(NamedTuple):
+    """A rule of a security group.
+
+    :param action: allow, drop or reject.
+    :param options: its other keys, as the filter `security_groups` takes them.
+    :param remote: `None` for all addresses.
+    :param written: all its keys as the user has written them.
+    """
+
+    key: str
+    group: str
+    action: str
+    options: Mapping[str, Any]
+    remote: Optional[Remote]
+    excepted: Optional[Remote]
+    written: Mapping[str, Any]
+
+    @property
+    def is_ingress(self) -> bool:
+        """Whether it is about connections to the members of its group."""
+        return bool(self.options["direction"] == "ingress")
+
+    @property
+    def is_refusal(self) -> bool:
+        """Whether it drops or rejects."""
+        return self.action != "allow"
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether the filter `security_groups` can express it."""
+        if self.is_refusal or self.excepted:
+            return False
+        return self.remote is None or self.remote.is_plain
+
+    @property
+    def peer_groups(self) -> list[PeerGroup]:
+        """The groups of peers in `from` or `to`."""
+        return self.remote.peer_groups if self.remote else []
+
+    def plain_part(self) -> dict[str, Any]:
+        """Return the rule for the filter `security_groups`, with only those addresses that this filter knows."""
+        if self.remote is None or not self.remote.plain:
+            return dict(self.options)
+        return {**self.options, "from" if self.is_ingress else "to": self.remote.plain}
+
+
+class Unmatched(NamedTuple):
+    """What happens to the packets of filtered workloads that no rule allows.
+
+    :param rate: the lines that a chassis logs in a second, for these packets and for each refusal.
+    """
+
+    action: str = "drop"
+    log: bool = False
+    rate: int = 20
 
 
 @dataclass(frozen=True)
 class DesiredNetwork:
     """A whole network. With nothing but a name, it has no rows.
 
-    :param rules: those of each security group, as for the filter `security_groups`.
+    :param rules: those of each security group.
     :param saved: the option `addresses`.
     :param keys: those that the options have.
     :param warnings: about values that are probably a mistake.
@@ -148,11 +290,24 @@ class DesiredNetwork:
     subnets: dict[str, Subnet]
     workloads: dict[str, Workload]
     balancers: list[Balancer]
-    rules: dict[str, list[Any]]
+    rules: dict[str, list[Rule]]
+    unmatched: Unmatched
+    peers: dict[str, Peer]
     document: dict[str, Any]
     saved: dict[tuple[str, str], list[str]]
     keys: frozenset[str]
     warnings: list[str]
+
+    def all_rules(self) -> list[Rule]:
+        """Return the rules of all security groups."""
+        rules = []
+        for of_group in self.rules.values():
+            rules += of_group
+        return rules
+
+    def members(self, group: str) -> list[Workload]:
+        """Return the workloads of a security group."""
+        return [workload for workload in self.workloads.values() if group in workload.groups]
 
     def row(self, name: str) -> str:
         """Return the name of the switch of a subnet, or that of a load balancer."""
@@ -173,3 +328,7 @@ class DesiredNetwork:
     def group(self, purpose: str) -> str:
         """Return the name of a port group or address set."""
         return group_name(self.name, purpose)
+
+    def security_group(self, group: str) -> str:
+        """Return the name of the port group of a security group."""
+        return security_group_name(self.name, group)

@@ -5,29 +5,34 @@
 
 A key goes through three files on its way to the database:
 
-1. It is listed and read with an `OptionReader`: here at the top level, in `links` for the uplink and the subnets, and
-   in `workloads` for workloads and load balancers. `values` has the readers of names and addresses.
+1. It is listed and read with an `OptionReader`: here at the top level, in `links` for the uplink and the subnets, in
+   `workloads` for workloads and load balancers, and in `rules` and `peers`. `values` reads names and addresses.
 2. Its value is a field of a class in `model`.
 3. `compile` turns this field into columns of rows.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
-from typing import Any, Optional
+import re
+from collections.abc import Collection, Iterable, Mapping
+from functools import partial
+from typing import Any, Optional, Union
 
-from ..._ovn.values import InvalidPolicy, listed, mapping, text
-from ..security_groups.security_groups import RulePlace, check_rule, group_names
+from ..._ovn.values import InvalidPolicy, excerpt, expect, listed, mapping, text
 from . import values
-from .entry import OptionMistakes, OptionReader, named_entries, readable
+from .entry import NamedEntry, OptionMistakes, OptionReader, named_entries, readable
 from .links import check_overlaps, read_subnet, read_uplink
-from .model import Balancer, DesiredNetwork, Subnet, Workload
-from .workloads import Surroundings, read_balancer, read_workload
+from .model import Balancer, DesiredNetwork, Link, Subnet, Unmatched, Uplink, Workload
+from .name_ranges import has_range
+from .peers import check_destinations, read_peer
+from .rules import RuleNames, read_rules, read_unmatched
+from .workloads import Surroundings, one_of_range, read_balancer, read_workload
 
-KEYS = ("name", "uplink", "subnets", "workloads", "load_balancers", "security_groups", "document", "addresses")
+_SECTIONS = ("subnets", "security_groups", "workloads", "load_balancers", "peers")  # the keys with entries by name
+KEYS = ("name", "port_prefix", "uplink", *_SECTIONS, "unmatched", "document", "addresses")
 # the keys of the option and the result `addresses`
 SAVED = ("uplink", "subnets", "workloads", "floating_ips", "load_balancers")
-_SECTIONS = ("subnets", "security_groups", "workloads", "load_balancers")  # the keys with entries by name
+_PORT_PREFIX = re.compile(r"([A-Za-z0-9][A-Za-z0-9_.-]{0,62})?")
 
 
 def is_network(document: Any) -> bool:
@@ -51,20 +56,37 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
     top = OptionReader(given, KEYS, "", mistakes)
     sections = _sections(given, top)
     name = top.read("name", values.name) or "unnamed"
+    groups = {group: entry.options for group, entry in sections["security_groups"].items()}
+    document = top.read("document", mapping) or {}
+
     has_uplink = bool(top.raw("uplink"))
     uplink = mistakes.attempt(read_uplink, given["uplink"], mistakes) if has_uplink else None
     subnets = {}
-    for key, options in sections["subnets"].items():
-        subnets[key] = mistakes.attempt(read_subnet, key, options, name, uplink, mistakes)
+    for key, entry in sections["subnets"].items():
+        subnets[key] = mistakes.attempt(read_subnet, key, entry.options, name, uplink, groups, mistakes)
     valid_subnets = {key: subnet for key, subnet in subnets.items() if subnet}
-    mistakes.attempt(check_overlaps, uplink, valid_subnets.values())
-    rules = _rules(sections["security_groups"], name, subnets, mistakes)
-    surroundings = Surroundings(has_uplink, uplink, subnets, rules.keys(), mistakes)
+    links = _links(uplink, valid_subnets.values())
+    mistakes.attempt(check_overlaps, links)
+
+    known = RuleNames(groups, subnets, sections["workloads"], sections["peers"], document)
+    rules = read_rules(groups, name, known, mistakes)
+    unmatched = top.read("unmatched", partial(read_unmatched, mistakes))
+
+    port_prefix = top.read("port_prefix", _port_prefix) or ""
+    surroundings = Surroundings(has_uplink, uplink, subnets, groups, port_prefix, mistakes)
     workloads, balancers = _workloads(sections["workloads"], surroundings)
-    for key, options in sections["load_balancers"].items():
-        if balancer := mistakes.attempt(read_balancer, key, options, workloads, surroundings):
+    for key, entry in sections["load_balancers"].items():
+        if balancer := mistakes.attempt(read_balancer, key, entry.options, workloads, surroundings):
             balancers.append(balancer)
-    document = top.read("document", mapping)
+    valid_workloads = [workload for workload in workloads.values() if workload]
+    _check_dns_names(valid_workloads, balancers, mistakes)
+
+    peers = {}
+    for key, entry in sections["peers"].items():
+        if peer := mistakes.attempt(read_peer, key, entry.options, name, subnets, mistakes):
+            peers[key] = peer
+    mistakes.attempt(check_destinations, links, valid_workloads, peers.values())
+
     saved = top.read("addresses", lambda addresses, _place: _saved(addresses, mistakes))
     mistakes.raise_if_any()
     return DesiredNetwork(
@@ -74,102 +96,83 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
         workloads={key: readable(workload) for key, workload in workloads.items()},
         balancers=balancers,
         rules=rules,
-        document=dict(document or {}),
+        unmatched=unmatched or Unmatched(),
+        peers=peers,
+        document=dict(document),
         saved=saved or {},
         keys=frozenset(given),
         warnings=mistakes.warnings,
     )
 
 
-def _sections(given: Mapping[str, Any], top: OptionReader) -> dict[str, dict[str, Any]]:
+def _sections(given: Mapping[str, Any], top: OptionReader) -> dict[str, dict[str, NamedEntry]]:
     """Return the entries of each key in `_SECTIONS` by name.
 
     Stop if one cannot be read, since each reference to it would be another mistake.
     """
     mistakes = top.mistakes
     for key in KEYS:
-        if key in given and not top.has(key) and key != "addresses":
-            mistakes.add(key, "has no value, as in a file that was cut off", "restore the rest, or write {} for none")
+        if top.lacks_value(key) and key != "addresses":
+            nothing = '""' if key == "port_prefix" else "{}"
+            remedy = f"restore the rest, or write {nothing} for none"
+            mistakes.add(key, "has no value, as in a file that was cut off", remedy)
     sections = {key: top.read(key, lambda entries, place: named_entries(entries, place, mistakes)) for key in _SECTIONS}
     if any(key in given and sections[key] is None for key in _SECTIONS):
         mistakes.raise_if_any()
     return {key: entries or {} for key, entries in sections.items()}
 
 
+def _port_prefix(given: Any, place: str) -> str:
+    prefix = text(given, place)
+    remedy = "use letters, digits, hyphens, underscores and dots, as in red-"
+    expect(bool(_PORT_PREFIX.fullmatch(prefix)), place, f"{excerpt(given)} cannot begin a name", remedy)
+    return prefix
+
+
+def _links(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> list[Link]:
+    """Return the uplink and the subnets whose addresses the router must tell apart."""
+    links: list[Link] = [uplink] if uplink else []
+    return links + [subnet for subnet in subnets if not subnet.isolated]
+
+
 def _workloads(
-    entries: Mapping[str, Any], surroundings: Surroundings
+    entries: Mapping[str, NamedEntry], surroundings: Surroundings
 ) -> tuple[dict[str, Optional[Workload]], list[Balancer]]:
     """Return the workloads, with `None` for those that have a mistake, and their forwards."""
     mistakes = surroundings.mistakes
-    workloads: dict[str, Optional[Workload]] = dict.fromkeys(entries)
+    as_written: dict[str, Workload] = {}
     all_forwards: list[Balancer] = []
+    for written, options in {entry.written: entry.options for entry in entries.values()}.items():
+        result = mistakes.attempt(read_workload, written, options, surroundings)
+        if result:
+            as_written[written], forwards = result
+            all_forwards += forwards
+    workloads: dict[str, Optional[Workload]] = dict.fromkeys(entries)
     holder_of_port: dict[str, str] = {}
-    for name, options in entries.items():
-        result = mistakes.attempt(read_workload, name, options, surroundings)
-        if result is None:
+    for name, entry in entries.items():
+        workload = as_written.get(entry.written)
+        if workload is None:
             continue
-        workload, forwards = result
+        if has_range(entry.written):
+            workload = one_of_range(name, workload, surroundings)
         workloads[name] = workload
-        all_forwards += forwards
         holder = holder_of_port.setdefault(workload.port, name)
         if holder != name:
-            mistakes.add(
-                f"workloads.{name}", f"workloads.{holder} has the port {workload.port} too", "give each its own port"
-            )
+            mistakes.add(workload.key, f"workloads.{holder} has the port {workload.port} too", "give each its own port")
     return workloads, all_forwards
 
 
-def _rules(
-    groups: Mapping[str, Any], network: str, subnets: Mapping[str, Optional[Subnet]], mistakes: OptionMistakes
-) -> dict[str, list[Any]]:
-    """Return the rules of each security group, with addresses instead of the names of subnets."""
-    names = mistakes.attempt(group_names, groups, f"{network}_sg") or dict.fromkeys(groups, "")
-    rules: dict[str, list[Any]] = {group: [] for group in groups}
-    for group, given in groups.items():
-        for number, written in enumerate(listed(given)):
-            rule = _with_subnets(written, subnets, f"security_groups.{group}", mistakes)
-            check_rule(rule, names, RulePlace(f"security_groups.{group}[{number}]", separator="."), mistakes)
-            rules[group].append(rule)
-    if not mistakes.errors:
-        for group, checked in rules.items():
-            mistakes.warnings += _rules_without_effect(checked, f"security_groups.{group}")
-    return rules
-
-
-def _rules_without_effect(rules: list[Mapping[str, Any]], place: str) -> Iterator[str]:
-    """Warn if a group has a rule for some ports twice, once for all addresses, as after a file was copied."""
-    unlimited = [rule for rule in rules if "ports" in rule and "from" not in rule and "to" not in rule]
-    for number, rule in enumerate(rules):
-        for key in rule.keys() & {"from", "to"}:
-            if {name: value for name, value in rule.items() if name != key} in unlimited:
-                yield (
-                    f"{place}[{number}].{key}: has no effect, since the group has the same rule for all addresses; "
-                    "remove one of them"
-                )
-
-
-def _with_subnets(rule: Any, subnets: Mapping[str, Optional[Subnet]], place: str, mistakes: OptionMistakes) -> Any:
-    if not isinstance(rule, Mapping):
-        return rule
-    resolved = dict(rule)
-    for key in rule.keys() & {"from", "to"}:
-        peers = mistakes.attempt(_peers, rule[key], subnets, f"{place}: {key}")
-        if peers is None:
-            del resolved[key]
-        else:
-            resolved[key] = peers
-    return resolved
-
-
-def _peers(given: Any, subnets: Mapping[str, Optional[Subnet]], place: str) -> list[Any]:
-    peers = []
-    for peer in listed(given):
-        if isinstance(peer, Mapping) and [*peer] == ["subnet"]:
-            subnet = readable(subnets[values.reference(peer["subnet"], subnets, place, "subnets")])
-            peers += [cidr.text for cidr in subnet.cidrs.values()]
-        else:
-            peers.append(peer)
-    return peers
+def _check_dns_names(workloads: Iterable[Workload], balancers: Iterable[Balancer], mistakes: OptionMistakes) -> None:
+    """Refuse a further name that is the first one of another workload or load balancer."""
+    hosts: list[Union[Workload, Balancer]] = [
+        *workloads,
+        *(balancer for balancer in balancers if not balancer.is_forward),
+    ]
+    key_of_name = {host.name.lower(): host.key for host in hosts}
+    for host in hosts:
+        for name in host.names:
+            if name in key_of_name and name != host.name.lower():
+                mistakes.add(f"{host.key}.names", f"{name} is the name of {key_of_name[name]}", "use another one")
 
 
 def _saved(given: Any, mistakes: OptionMistakes) -> dict[tuple[str, str], list[str]]:

@@ -21,14 +21,17 @@ from .raw import PHYSICAL_SWITCH_KEY, SourcedDocument
 PORTS = "Logical_Switch_Port"
 SWITCHES = "Logical_Switch"
 ROUTERS = "Logical_Router"
+ROUTER_PORTS = "Logical_Router_Port"
 _COLUMNS = {
     PORTS: ("name", "type", "addresses", "up"),
     SWITCHES: ("name",),
     ROUTERS: ("name",),
-    "Logical_Router_Port": ("name",),
+    ROUTER_PORTS: ("name",),
     "Load_Balancer": ("name",),
     "Port_Group": ("name",),
     "Address_Set": ("name",),
+    "Meter": ("name",),
+    "Copp": ("name",),
     "DHCP_Options": (),
     "DNS": (),
 }
@@ -42,6 +45,7 @@ class Own(NamedTuple):
     :param running: the names of the ports that are up.
     :param unsecured: the names of the ports that may use any address.
     :param subnets: the address ranges of each subnet.
+    :param peers: the networks for which its router has a port.
     :param is_network: the module `network` has made them, not `topology`.
     """
 
@@ -51,6 +55,7 @@ class Own(NamedTuple):
     running: set[str]
     unsecured: set[str]
     subnets: dict[str, list[str]]
+    peers: set[str]
     is_network: bool
 
 
@@ -86,6 +91,7 @@ def read_own(client: Client, owner: str) -> Own:
         running={port["name"] for port in ports if port["up"] is True},
         unsecured={port["name"] for port in ports if "unknown" in addresses.to_native(port["addresses"])},
         subnets=_subnets(wires[SWITCHES]),
+        peers=_peers(wires[ROUTER_PORTS]),
         is_network=is_network,
     )
 
@@ -97,6 +103,11 @@ def _subnets(switches: list[dict[str, Any]]) -> dict[str, list[str]]:
         if marks.SUBNET in ids:
             subnets[ids[marks.SUBNET]] = ids.get(marks.CIDR, "").split()
     return subnets
+
+
+def _peers(router_ports: list[dict[str, Any]]) -> set[str]:
+    marks_of_ports = [dict(wire["external_ids"][1]) for wire in router_ports]
+    return {ids[marks.PEER] for ids in marks_of_ports if marks.PEER in ids}
 
 
 def _note(holdings: Holdings, table: str, name: str, ids: Mapping[str, str]) -> None:
@@ -126,7 +137,7 @@ def new_names(rows: SourcedDocument, own: Own) -> dict[tuple[str, str], str]:
         if row["name"] in own.names[table]:
             continue
         if table == PORTS and marks.WORKLOAD in _marks_of(row):
-            remedies[table, row["name"]] = f"set {rows.key_of(row)}.port to another name"
+            remedies[table, row["name"]] = f"set port_prefix, or set {rows.key_of(row)}.port to another name"
         else:
             remedies[table, row["name"]] = "rename the entry or the network"
     return remedies

@@ -11,9 +11,12 @@ from collections.abc import Iterator
 from ..._base.addresses import SubnetRange
 from ..._ovn.values import listed
 from ..security_groups.text import Row, one_of
+from .acls import among
+from .address_ranges import EVERYTHING, AddressRanges
 from .choices import Choices
-from .model import DesiredNetwork, Workload, version_of, version_of_text
-from .routes import EVERYTHING, Route, RouterRows, routes_of, size_of, without
+from .destinations import behind_peer
+from .model import DesiredNetwork, Peer, Workload, peer_link, version_of, version_of_text
+from .routes import Route, RouterRows, is_default_route, routes_of, size_of, without
 
 _GUARD = 1000
 # These two priorities are below the policies that a user adds.
@@ -21,7 +24,6 @@ _EXCEPTION = 2
 _CLOSED = 1
 # groups always allow these DHCP packets
 _FOR_OVN = "(udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547)"
-_INTERNET = 64  # a route to this fraction of all addresses, or more, is a default route, such as 0.0.0.0/1 of a VPN
 
 
 def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
@@ -31,6 +33,40 @@ def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
     if network.uplink:
         for version in (4, 6):
             yield from _closed_subnets(network, choices, version)
+    for peer in network.peers.values():
+        yield from _link_filter(network, choices, peer)
+
+
+def _link_filter(network: DesiredNetwork, choices: Choices, peer: Peer) -> Iterator[Row]:
+    """Let the link to a peer carry only packets between its addresses and the listed subnets.
+
+    The peer's switches translate the addresses of the load balancers that it may use, so no packet has one here.
+    """
+    link = json.dumps(peer_link(network.name, peer.name))
+    theirs = behind_peer(network, peer)
+    own = AddressRanges()
+    for subnet in peer.subnets:
+        own |= AddressRanges.of_cidrs(subnet.cidrs.values())
+    balanced: list[str] = []
+    for balancer in network.balancers:
+        balanced += choices.of_balancer(balancer)
+    for version in (4, 6):
+        if not theirs.of_version(version):
+            yield _policy(_GUARD, "drop", f"inport == {link}", f"ip{version}")
+            continue
+        yield _policy(_GUARD, "drop", f"inport == {link}", _outside_of(theirs, version, "src"))
+        yield _policy(_GUARD, "drop", f"inport == {link}", _outside_of(own, version, "dst"))
+        yield _policy(_GUARD, "drop", f"outport == {link}", _outside_of(own, version, "src"))
+    if addresses := (AddressRanges.of_texts(balanced) & own).texts():
+        yield _policy(_GUARD, "drop", f"inport == {link}", among("dst", addresses))
+
+
+def _outside_of(addresses: AddressRanges, version: int, end: str) -> str:
+    """Return the term for all other addresses of an IP version."""
+    cidrs = addresses.of_version(version).cidrs()
+    if len(cidrs) == 1:
+        return f"ip{version}.{end} != {cidrs[0]}"
+    return one_of(f"ip{version}.{end}", (AddressRanges.of_versions([version]) - addresses).cidrs())
 
 
 def _closed_subnets(network: DesiredNetwork, choices: Choices, version: int) -> Iterator[Row]:
@@ -82,7 +118,7 @@ def _inward(uplink: str, version: int, routes: list[Route], outside: set[str]) -
     leaving = [route.cidr for route in routes if route.port in outside]
     behind: list[str] = []
     for cidr, port in routes:
-        if port not in outside and size_of(cidr) * _INTERNET < size_of(EVERYTHING[version]):
+        if port not in outside and not is_default_route(cidr):
             # the longest prefix wins
             behind += without(cidr, [other for other in leaving if size_of(other) <= size_of(cidr)])
     if behind:
@@ -103,14 +139,14 @@ def _outward(uplink: str, version: int, routes: list[Route], inside: list[str]) 
         forged = without(EVERYTHING[version], cidrs)
         if not forged:
             continue
-        # OVN multiplies the flows of several negations, so a list of their complement is cheaper.
         term = f"ip{version}.src != {min(cidrs).text}" if len(cidrs) == 1 else one_of(f"ip{version}.src", forged)
         yield _policy(_GUARD, "drop", f"inport == {json.dumps(port)}", f"outport == {json.dumps(uplink)}", term)
 
 
 def is_generated(network: DesiredNetwork, match: str) -> bool:
     """Whether a policy that drops is one of this file, and not of `document`."""
-    return match == _FOR_OVN or json.dumps(network.router_port("uplink")) in match
+    any_link = json.dumps(peer_link(network.name, "")).removesuffix('"')
+    return match == _FOR_OVN or json.dumps(network.router_port("uplink")) in match or any_link in match
 
 
 def _policy(priority: int, action: str, *terms: str) -> Row:

@@ -95,6 +95,13 @@ def _merged_value(old: Any, raw: Any) -> Any:
     return raw
 
 
+def raw_routes(raw: Mapping[str, Any], router: str) -> Iterator[Mapping[str, Any]]:
+    """Return the static routes that raw rows add to a router."""
+    for row in listed(raw.get("logical_routers")):
+        if isinstance(row, Mapping) and row.get("name") == router:
+            yield from (route for route in listed(row.get("static_routes")) if isinstance(route, Mapping))
+
+
 def raw_addresses(raw: Any) -> Iterator[int]:
     """Return the IP addresses that raw rows give to ports, routers and load balancers."""
     if isinstance(raw, list):

@@ -6,14 +6,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from ipaddress import ip_address, summarize_address_range
 from typing import Any, NamedTuple, Optional
 
-from ..._base.addresses import IPV6, SubnetRange, number_of, subnet_of, text_of
+from ..._base.addresses import SubnetRange, number_of, subnet_of
 from ..._ovn.values import listed
 from ..security_groups.text import Row
+from .address_ranges import EVERYTHING, AddressRanges
+from .model import version_of
 
-EVERYTHING = {4: SubnetRange(0, (1 << 32) - 1, "0.0.0.0/0"), 6: SubnetRange(IPV6, 2 * IPV6 - 1, "::/0")}
+_INTERNET = 64  # a route to this fraction of all addresses, or more, is a default route, such as 0.0.0.0/1 of a VPN
 
 
 class RouterRows(NamedTuple):
@@ -58,18 +59,11 @@ def size_of(cidr: SubnetRange) -> int:
     return cidr.last - cidr.first + 1
 
 
+def is_default_route(cidr: SubnetRange) -> bool:
+    """Whether a subnet is so large that it stands for the internet."""
+    return size_of(cidr) * _INTERNET >= size_of(EVERYTHING[version_of(cidr.first)])
+
+
 def without(whole: SubnetRange, parts: Iterable[SubnetRange]) -> list[str]:
     """Return the subnets that remain of one if parts are taken out."""
-    remaining: list[str] = []
-    first = whole.first
-    for part in sorted(part for part in parts if part.overlaps(whole)):
-        remaining += _covering(first, part.first - 1)
-        first = max(first, part.last + 1)
-    return [*remaining, *_covering(first, whole.last)]
-
-
-def _covering(first: int, last: int) -> list[str]:
-    """Return the fewest subnets with exactly the addresses of a range."""
-    if first > last:
-        return []
-    return [*map(str, summarize_address_range(ip_address(text_of(first)), ip_address(text_of(last))))]
+    return (AddressRanges.of_cidrs([whole]) - AddressRanges.of_cidrs(parts)).cidrs()

@@ -13,6 +13,7 @@ from typing import Any
 from ..._base.addresses import IPV6, SubnetRange, number_of, parse_entry, subnet_of, text_of
 from ..._ovn.values import InvalidPolicy, each_port, excerpt, expect, listed, number, text
 from .model import version_of
+from .routes import is_default_route
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(\.[A-Za-z0-9_-]{1,63}){0,8}")
 _NEVER = [*filter(None, map(subnet_of, ("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3", "::/80", "fe80::/10", "ff00::/8")))]
@@ -38,6 +39,22 @@ def name(value: Any, place: str) -> str:
             remedy="use letters, digits, hyphens, underscores and dots, as in a host name",
         )
     return written
+
+
+def dns_names(given: Any, place: str) -> list[str]:
+    """Return further DNS names, sorted."""
+    names = set()
+    for value in listed(given):
+        written = text(value, place).removesuffix(".").lower()
+        expect("*" not in written, place, f"{written} is a wildcard, which OVN's DNS does not have", "list each name")
+        expect(not looks_like_address(written), place, f"a resolver reads {written} as an address", "use another name")
+        names.add(name(written, place))
+    return sorted(names)
+
+
+def looks_like_address(dns_name: str) -> bool:
+    """Whether a resolver reads a name as an address."""
+    return dns_name.rpartition(".")[2].isdigit()
 
 
 def reference(value: Any, known: Collection[str], place: str, section: str) -> str:
@@ -109,6 +126,30 @@ def interfaces(given: Any, place: str, example: str) -> dict[int, tuple[int, Sub
         expect(version_of(cidr.first) not in by_version, place, "must have at most one IPv4 and one IPv6 subnet")
         by_version[version_of(cidr.first)] = address(value, place), cidr
     return dict(sorted(by_version.items()))
+
+
+def cidrs(given: Any, place: str) -> list[SubnetRange]:
+    """Return the subnets or single addresses of a route, sorted."""
+    parsed = set()
+    for value in listed(given):
+        cidr = subnet_of(value) if isinstance(value, str) else None
+        if cidr is None:
+            raise InvalidPolicy(f"{excerpt(value)} is not a valid subnet, such as 172.16.0.0/16", option=place)
+        expect(cidr.first == number_of(value), place, f"{value} is a host of {cidr.text}", f"write {cidr.text}")
+        expect(
+            not is_default_route(cidr),
+            place,
+            f"{value} would take the place of the default route",
+            "list the subnets that are really there",
+        )
+        expect(
+            not any(map(cidr.overlaps, _NEVER)),
+            place,
+            f"{value} has addresses that a host cannot use",
+            "use another subnet",
+        )
+        parsed.add(cidr)
+    return sorted(parsed)
 
 
 def hosts(cidr: SubnetRange) -> SubnetRange:

@@ -9,13 +9,14 @@ from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import Any, NamedTuple, Optional
 
-from ..._base.addresses import subnet_of, text_of
+from ..._base.addresses import SubnetRange, subnet_of, text_of
 from ..._ovn.mistakes import AlreadyReported
 from ..._ovn.tables.forms import BOOLEANS
 from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, text
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
 from .model import Balancer, Link, Subnet, Uplink, Workload, version_of
+from .name_ranges import has_range, workloads_named
 
 WORKLOAD_KEYS = (
     "subnet",
@@ -29,8 +30,11 @@ WORKLOAD_KEYS = (
     "port_security",
     "on_demand",
     "was",
+    "routes",
+    "names",
 )
-BALANCER_KEYS = ("port", "to", "protocol", "address", "subnet", "health_check", "was")
+BALANCER_KEYS = ("port", "to", "protocol", "address", "subnet", "health_check", "was", "names")
+_OF_ONE_WORKLOAD = ("address", "mac", "port", "forward", "was", "routes")  # the keys that a range cannot have
 _PROTOCOLS = ("tcp", "udp", "sctp")
 
 
@@ -41,6 +45,7 @@ class Surroundings(NamedTuple):
     uplink: Optional[Uplink]
     subnets: Mapping[str, Optional[Subnet]]
     groups: Collection[str]
+    port_prefix: str
     mistakes: OptionMistakes
 
     def subnet(self, given: Any, place: str) -> Subnet:
@@ -74,14 +79,20 @@ class _Floating(NamedTuple):
 
 
 def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[Workload, list[Balancer]]:
-    """Return a workload, and its forwards."""
+    """Return a workload, and its forwards.
+
+    :param name: as it is written. For one with a range, `one_of_range` then makes each workload.
+    """
     entry = OptionReader({} if options is None else options, WORKLOAD_KEYS, f"workloads.{name}", surroundings.mistakes)
     if len(surroundings.subnets) == 1 and not entry.has("subnet"):
         (subnet,) = surroundings.subnets.values()
     else:
         subnet = entry.require("subnet", partial(_single_subnet, surroundings), "web, a key of subnets")
     groups = entry.read("groups", surroundings.named_groups)
-    entry.warn_without_value("groups", "the workload is not filtered", "name its security groups, or write []")
+    if subnet and subnet.groups:
+        entry.warn_without_value("groups", "the workload has only those of its subnet", "name its own, or write []")
+    else:
+        entry.warn_without_value("groups", "the workload is not filtered", "name its security groups, or write []")
     floating = entry.read("floating_ip", partial(_floating, subnet, surroundings)) or _Floating([], [])
     forwarded = entry.read("forward", _forwarded_ports)
     pinned = entry.read("address", partial(_pinned_in_subnet, subnet))
@@ -91,13 +102,18 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
     permitted = entry.read("port_security", _permitted) if entry.has("port_security") else []
     on_demand = entry.read("on_demand", flag)
     was = entry.read("was", values.name)
+    routes = entry.read("routes", partial(_routes, subnet))
+    names = entry.read("names", values.dns_names)
+    if has_range(name):
+        _refuse_keys_of_one_workload(entry, floating)
     if entry.has_mistakes or subnet is None:
         raise AlreadyReported
     workload = Workload(
         name=name,
+        key=entry.place,
         subnet=subnet,
-        port=port or name,
-        groups=groups or [],
+        port=port or f"{surroundings.port_prefix}{name}",
+        groups=sorted({*(groups or ()), *subnet.groups}),
         mac=mac,
         pinned=pinned or [],
         floating=floating.versions,
@@ -106,10 +122,41 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
         chassis=chassis or None,
         on_demand=on_demand or False,
         was=was,
+        routes=routes or [],
+        names=names or [],
     )
     if not forwarded:
         return workload, []
     return workload, _forwards(workload, forwarded, surroundings, entry.place_of("forward"))
+
+
+def one_of_range(name: str, pattern: Workload, surroundings: Surroundings) -> Workload:
+    """Return one of the workloads for which a name with a range stands."""
+    return pattern._replace(name=name, port=f"{surroundings.port_prefix}{name}")
+
+
+def _refuse_keys_of_one_workload(entry: OptionReader, floating: _Floating) -> None:
+    keys = [key for key in _OF_ONE_WORKLOAD if entry.raw(key) not in (None, "auto", [], {})]
+    if floating.pinned:
+        keys.append("floating_ip")
+    for key in keys:
+        remedy = "remove it, or give each workload its own entry"
+        entry.mistakes.add(entry.place_of(key), "all workloads of the range would have the same value", remedy)
+
+
+def _routes(own_subnet: Optional[Subnet], given: Any, place: str) -> list[SubnetRange]:
+    routes = values.cidrs(given, place)
+    subnet = readable(own_subnet)
+    for route in routes:
+        expect(
+            subnet.at_router,
+            place,
+            f"{subnet.key} is {'isolated' if subnet.isolated else 'physical'}, so the router does not reach it",
+            "use port_security for further addresses of the workload",
+        )
+        version = version_of(route.first)
+        expect(version in subnet.cidrs, place, f"{route.text} needs IPv{version} in {subnet.key}")
+    return routes
 
 
 def _forwards(
@@ -239,6 +286,7 @@ def read_balancer(
     is_checked = entry.read("health_check", flag)
     subnet = entry.read("subnet", surroundings.subnet)
     was = entry.read("was", values.name)
+    names = entry.read("names", values.dns_names)
     address = entry.raw("address", "auto")
     if entry.has_mistakes or backends is None or outer_ports is None:
         raise AlreadyReported
@@ -282,6 +330,7 @@ def read_balancer(
         pinned=tuple(pinned),
         health_check=is_checked,
         was=was,
+        names=tuple(names or ()),
     )
 
 
@@ -290,7 +339,7 @@ def _backends(
 ) -> _Backends:
     entry = OptionReader(given, ("group", "workloads", "port"), place, surroundings.mistakes)
     groups = set(entry.read("group", surroundings.named_groups) or ())
-    names = set(entry.read("workloads", lambda named, key: values.references(named, workloads, key, "workloads")) or ())
+    names = set(entry.read("workloads", lambda named, key: workloads_named(named, workloads, key)) or ())
     ports = entry.read("port", values.ports)
     if entry.has_mistakes:
         raise AlreadyReported

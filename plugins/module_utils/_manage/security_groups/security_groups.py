@@ -97,7 +97,7 @@ def port_groups(groups: Mapping[str, Any], prefix: str, notices: Notices, always
         acls: dict[tuple[str, str], Row] = {}
         for number, rule in enumerate(listed(content.get("rules"))):
             if check_rule(rule, names, RulePlace(f"{place}: rules[{number}]"), mistakes):
-                acl = _acl(rule, names[group], names)
+                acl = acl_of(rule, names[group], names)
                 acls.setdefault((acl["direction"], acl["match"]), acl)  # a repeated rule allows nothing more
                 traffic.append(traffic_of(rule, group))
         rows.append(
@@ -147,17 +147,20 @@ def group_names(groups: Iterable[str], prefix: str) -> dict[str, str]:
     return names
 
 
-def check_rule(rule: Any, names: Mapping[str, str], place: RulePlace, mistakes: Mistakes) -> bool:
+def check_rule(
+    rule: Any, names: Mapping[str, str], place: RulePlace, mistakes: Mistakes, more_keys: Iterable[str] = ()
+) -> bool:
     """Record the mistakes of a rule, and return whether it has none.
 
     :param names: the port group of each security group.
+    :param more_keys: those that the caller reads itself.
     """
     if not isinstance(rule, Mapping):
         example = "{direction: ingress, protocol: tcp, ports: [80]}"
         mistakes.add(place.rule, f"must be a rule such as {example}, but is {rule!r}")
         return False
     earlier = len(mistakes.errors)
-    mistakes.attempt(known, rule, _RULE, place.rule)
+    mistakes.attempt(known, rule, _RULE.union(more_keys), place.rule)
     mistakes.attempt(_check_direction, rule, place)
     mistakes.attempt(_protocol, rule, place)
     mistakes.attempt(_is_stateful, rule, place)
@@ -181,7 +184,7 @@ def _is_stateful(rule: Mapping[str, Any], place: RulePlace) -> bool:
     return flag(rule.get("stateful", True), place.of("stateful"))
 
 
-def _acl(rule: Mapping[str, Any], port_group: str, names: Mapping[str, str]) -> Row:
+def acl_of(rule: Mapping[str, Any], port_group: str, names: Mapping[str, str]) -> Row:
     """Return the ACL of a valid rule."""
     place = RulePlace(port_group)
     direction = "to-lport" if rule["direction"] == "ingress" else "from-lport"
@@ -208,6 +211,11 @@ def traffic_of(rule: Mapping[str, Any], group: str) -> Traffic:
         ports=tuple(port_ranges(rule.get("ports"), group, least=0)),
         peers=tuple(listed(rule.get(_key_of_peers(rule)))),
     )
+
+
+def service_of(rule: Mapping[str, Any]) -> str:
+    """Return the part of a valid rule's match about protocol and ports; it is empty for all."""
+    return _protocol(rule, RulePlace(""))
 
 
 def _has_icmp_fields(rule: Mapping[str, Any]) -> bool:

@@ -36,11 +36,16 @@ def document_advice(roots: Iterable[Node], schema: Schema) -> list[str]:
     return warnings
 
 
-def match_warnings(client: Client, roots: list[Node], matches: Matches) -> list[str]:
-    """Check the match expressions against the server's release, and return warnings about the rows that they name."""
+def match_warnings(
+    client: Client, roots: list[Node], matches: Matches, awaited: Iterable[tuple[str, str]] = ()
+) -> list[str]:
+    """Check the match expressions against the server's release, and return warnings about the rows that they name.
+
+    :param awaited: table and name of the rows that need not exist yet.
+    """
     for error in matches.unsupported(client.schema):
         _suspect_matches_with_field(roots, error)
-    names = set()
+    names = set(awaited)
     for node in walk(roots):
         for name in node.names:
             names.add((node.kind.entity.table, name))

@@ -122,9 +122,14 @@ def _additions(owner: str, kinds: Kinds, plan: TreePlan) -> Iterator[BorderCross
             if not _stays_at_own_ports(added, parent, own_ports, own_groups):
                 effect = f"adds the {added.kind.entity.table} {added.label} to {_named(parent)}"
                 yield BorderCrossing(added.path, effect)
-        if parent.row and parent.row.uuid in changes:
+        if parent.row and parent.row.uuid in changes and not _is_open(parent, plan):
             for column in _longer_lists(parent, changes[parent.row.uuid]):
                 yield BorderCrossing(parent.path, f"adds to {column} of {_named(parent)}")
+
+
+def _is_open(node: Node, plan: TreePlan) -> bool:
+    """Whether a row is the switch of a peer, who has agreed to the owner's load balancers and DNS names there."""
+    return node.kind.entity.table == "Logical_Switch" and node.label in plan.ownership.open_switches
 
 
 def _stays_at_own_ports(added: Node, parent: Node, own_ports: Container[str], own_groups: Mapping[str, Node]) -> bool:

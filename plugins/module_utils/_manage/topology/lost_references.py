@@ -74,7 +74,7 @@ def lost_names(client: Client, owner: str, removed: Mapping[str, PrunedRow], kin
             continue
         for table, text in _texts_that_name(client.schema, target):
             users = {}
-            for user, values in _rows_of_others(client, owner, table, text.name, *filter(None, text.only[:1])):
+            for user, values in _rows_of_others(client, owner, table, text.name, *text.further_columns):
                 if lost := gone.intersection(text.found(values)):
                     users[user] = sorted(lost)
             if users:

@@ -61,6 +61,9 @@ class Ownership:
     :param new_names: table and name of the rows that the owner must create itself, each with the remedy if another one
         has the name.
     :param repairs: the names of the shared rows that a program has made, without a value of the user.
+    :param joint_references: references between the rows of the owner and of its peers. Each side removes those that
+        its document lacks, whichever has set them.
+    :param open_switches: the names of the peers' switches that may get such references.
     :param wording: how messages name the rows and the task.
     """
 
@@ -80,6 +83,8 @@ class Ownership:
     checks_borders: bool = False
     new_names: Mapping[tuple[str, str], str] = field(default_factory=dict)
     repairs: frozenset[str] = frozenset()
+    joint_references: Claims = frozenset()
+    open_switches: frozenset[str] = frozenset()
     wording: Wording = field(default_factory=Wording)
 
     @property

@@ -73,7 +73,9 @@ class _Planning:
         self._problems = Problems(wording=ownership.wording)
         self._current = Current()
         self._plan = TreePlan(self._current, Journal(client), ownership, nodes)
-        self._old_claims = self._plan.journal.claims(ownership.owner) if ownership.owner else frozenset()
+        self._old_claims = ownership.joint_references
+        if ownership.owner:
+            self._old_claims |= self._plan.journal.claims(ownership.owner)
         for node in nodes:
             node.reset()
         # The guards for what was read are only sent if there is something to write.

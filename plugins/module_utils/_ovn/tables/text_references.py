@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Callable
 
+from .. import marks
 from .declare import Ref
 
 
@@ -35,6 +36,7 @@ class TextReference:
     :param target: the rows that are named.
     :param names: returns the names in a text.
     :param only: the reference has a meaning only if this column has this value.
+    :param unless_marked: a row with this key in `external_ids` waits for the named row, which need not exist.
     :param vital_since: the first release whose `ovn-northd` crashes, also after each restart, if the row does not
         exist.
     :param vital_until: the first release whose `ovn-northd` still applies changes after the row was removed.
@@ -44,6 +46,7 @@ class TextReference:
     target: Ref
     names: Callable[[str], list[str]] = _whole
     only: tuple[str, str] = ("", "")
+    unless_marked: str = ""
     vital_since: str = ""
     vital_until: str = ""
 
@@ -51,6 +54,14 @@ class TextReference:
     def name(self) -> str:
         """The name of the column."""
         return self.column.partition(":")[0]
+
+    @property
+    def further_columns(self) -> list[str]:
+        """The other columns that `found` needs."""
+        columns = [self.only[0]] if self.only[0] else []
+        if self.unless_marked:
+            columns.append("external_ids")
+        return columns
 
     def found(self, columns: Mapping[str, Any]) -> Iterator[str]:
         """Return the names in the columns of a row."""
@@ -65,6 +76,8 @@ class TextReference:
                     yield name
 
     def _applies_to(self, columns: Mapping[str, Any]) -> bool:
+        if self.unless_marked in (columns.get("external_ids") or ()):
+            return False
         column, needed = self.only
         return not column or columns.get(column, needed) == needed
 
@@ -90,7 +103,7 @@ TEXT_REFERENCES: Mapping[str, tuple[TextReference, ...]] = {
     "Load_Balancer": (TextReference("ip_port_mappings", _SWITCH_PORT, _before_colon),),
     "Logical_Router_Policy": (TextReference("jump_chain", Ref("Logical_Router_Policy", "chain")),),
     "Logical_Router_Port": (
-        TextReference("peer", _ROUTER_PORT),
+        TextReference("peer", _ROUTER_PORT, unless_marked=marks.PEER),
         TextReference("options:routing-protocol-redirect", _SWITCH_PORT),
     ),
     "Logical_Router_Static_Route": (

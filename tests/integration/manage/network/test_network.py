@@ -540,7 +540,7 @@ WRONG = [
     (shop(security_groups={"db": [{"direction": "in"}]}), "security_groups.db[0].direction: must be ingress or egress"),
     (
         shop(security_groups={"db": [{"direction": "egress", "to": {"subnet": "x"}}]}),
-        "security_groups.db: to: 'x' is not in subnets",
+        "security_groups.db[0].to: 'x' is not in subnets",
     ),
     (shop(security_groups={"db": [{"direction": "egress", "severity": "loud"}]}), "security_groups.db.severity"),
     (

@@ -9,14 +9,23 @@ import re
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import links, workloads
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import (
+    dhcp_option,
+    links,
+    peers,
+    rules,
+    workloads,
+)
 from ansible_collections.northbound.ovn.tests.support.runner import load
 
 KEYS = {
     "uplink": links.UPLINK_KEYS,
-    "subnets": links.SUBNET_KEYS,
+    "subnets": (*links.SUBNET_KEYS, *dhcp_option.DHCP_KEYS),
     "workloads": workloads.WORKLOAD_KEYS,
     "load_balancers": workloads.BALANCER_KEYS,
+    "security_groups": rules.RULE_KEYS,
+    "unmatched": rules.UNMATCHED_KEYS,
+    "peers": peers.PEER_KEYS,
 }
 
 

@@ -22,7 +22,7 @@ SHOP = {"name": "shop", "subnets": {"web": {"cidr": "10.1.0.0/24"}}, "workloads"
 
 def _problems(document: dict[str, Any]) -> Problems:
     network = read_network({**SHOP, "document": document})
-    site = SiteFacts(None, [], 1442, parse_version("25.03"), RouterRows())
+    site = SiteFacts(None, [], 1442, parse_version("25.03"), RouterRows(), {})
     rows = compile_network(network, choose(network, Holdings(), lambda _domain: {}), site)
     problems = Problems(wording=NetworkWording(network, rows))
     nodes(rows.document, problems)

@@ -1,0 +1,157 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rows of the links to peers. Pure.
+
+Each network writes its own router port, and OVN connects the two once each names the other. A load balancer or DNS row
+of one network must also be in the switches of the other. Both sides write these references alike, from the marks of the
+two ports, so it does not matter which one comes second.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from ipaddress import IPv6Address
+from typing import NamedTuple, Optional
+
+from ..._base.addresses import SubnetRange, text_of
+from ..._ovn import marks
+from ..security_groups.text import Row
+from .choices import Choices, mac_of
+from .dns import records_for_peer
+from .model import Balancer, DesiredNetwork, Peer, Subnet, names_for_peer, peer_link, version_of
+from .raw import SourcedDocument
+
+LINK_SIZE = 4  # addresses
+_LINK_LOCAL = IPv6Address("fe80::")
+
+
+class PeerSide(NamedTuple):
+    """What a peer has written for this network.
+
+    :param cidrs: the addresses that it lets this network use.
+    :param subnets: those that it lets the link carry, by the name of their switch.
+    :param wanted: the load balancers of this network that it wants to use.
+    :param offered: its own that this network may use.
+    :param groups: all its security groups.
+    """
+
+    cidrs: list[SubnetRange]
+    subnets: dict[str, list[SubnetRange]]
+    wanted: list[str]
+    offered: list[str]
+    groups: set[str]
+    has_names: bool
+
+
+class PeerLink(NamedTuple):
+    """The link to a peer.
+
+    :param first_address: that of its IPv4 subnet.
+    :param other_side: `None` while the peer does not name this network.
+    """
+
+    first_address: int
+    other_side: Optional[PeerSide]
+
+
+def add_peers(
+    rows: SourcedDocument,
+    network: DesiredNetwork,
+    choices: Choices,
+    links: Mapping[str, PeerLink],
+    router: Row,
+    dns_options: Mapping[str, str],
+) -> None:
+    """Add the ports, routes and DNS rows for the peers. The switches and load balancers must exist."""
+    for name, peer in network.peers.items():
+        link = links[name]
+        offered = offered_balancers(network, peer)
+        router["ports"].append(rows.of(peer.key, _port(network, peer, link, offered)))
+        routes = [rows.of(peer.key, _route(network, peer, link, cidr)) for cidr in peer.cidrs]
+        router.setdefault("static_routes", []).extend(routes)
+        names: Row = {"name": names_for_peer(network.name, name), "switches": []}
+        names["records"] = records_for_peer(network, choices, peer, offered)
+        if dns_options:
+            names["options"] = dict(dns_options)
+        rows.add("dns", peer.key, names)
+        if link.other_side:
+            names["switches"] += link.other_side.subnets
+            _offer_balancers(rows, network, offered, link.other_side)
+            _use_rows_of_peer(rows, network, peer, link.other_side)
+
+
+def offered_balancers(network: DesiredNetwork, peer: Peer) -> list[Balancer]:
+    """Return the load balancers whose address and backends are all in the subnets that the link to a peer carries."""
+    carried = {subnet.name for subnet in peer.subnets}
+    offered = []
+    for balancer in network.balancers:
+        is_inside = isinstance(balancer.link, Subnet) and balancer.link.name in carried
+        if is_inside and all(backend.subnet.name in carried for backend in balancer.backends):
+            offered.append(balancer)
+    return offered
+
+
+def _address(first_address: int, network: str, other: str) -> str:
+    """Return the address of one network on its link to another one."""
+    return text_of(first_address + (1 if network < other else 2))
+
+
+def _mac(network: str, other: str) -> str:
+    return mac_of(network, "peer", other)
+
+
+def _link_local_address(mac: str) -> str:
+    """Return the IPv6 address that OVN gives to a router port."""
+    octets = bytes.fromhex(mac.replace(":", ""))
+    identifier = bytes([octets[0] ^ 2, *octets[1:3], 0xFF, 0xFE, *octets[3:]])
+    return str(_LINK_LOCAL + int.from_bytes(identifier, "big"))
+
+
+def _port(network: DesiredNetwork, peer: Peer, link: PeerLink, offered: list[Balancer]) -> Row:
+    ids = {
+        marks.PEER: peer.name,
+        marks.CIDR: " ".join(cidr.text for cidr in peer.cidrs),
+        marks.SUBNETS: " ".join(subnet.name for subnet in peer.subnets),
+    }
+    if peer.balancers:
+        ids[marks.LOAD_BALANCERS] = " ".join(peer.balancers)
+    if offered:
+        ids[marks.OFFERED] = " ".join(balancer.name for balancer in offered)
+    return {
+        "name": peer_link(network.name, peer.name),
+        "mac": _mac(network.name, peer.name),
+        "networks": [f"{_address(link.first_address, network.name, peer.name)}/30"],
+        "peer": peer_link(peer.name, network.name),
+        "external_ids": ids,
+    }
+
+
+def _route(network: DesiredNetwork, peer: Peer, link: PeerLink, cidr: SubnetRange) -> Row:
+    """Return a route to a peer. While the peer is missing, its packets end here instead of leaving by the uplink."""
+    if version_of(cidr.first) == 4:
+        next_hop = _address(link.first_address, peer.name, network.name)
+    else:
+        next_hop = _link_local_address(_mac(peer.name, network.name))
+    return {"ip_prefix": cidr.text, "nexthop": next_hop, "output_port": peer_link(network.name, peer.name)}
+
+
+def _offer_balancers(rows: SourcedDocument, network: DesiredNetwork, offered: list[Balancer], side: PeerSide) -> None:
+    """Put own load balancers into the switches of a peer. Only the switch of the client translates the replies."""
+    names = {network.row(balancer.name) for balancer in offered if balancer.name in side.wanted}
+    for row in rows.document.get("load_balancers", ()):
+        if row["name"] in names:
+            row["switches"] = [*row["switches"], *side.subnets]
+
+
+def _use_rows_of_peer(rows: SourcedDocument, network: DesiredNetwork, peer: Peer, side: PeerSide) -> None:
+    """Put the names and load balancers of a peer into the switches that its link carries."""
+    carried = {network.row(subnet.name) for subnet in peer.subnets}
+    balancers = [f"{peer.name}-{name}" for name in peer.balancers if name in side.offered]
+    for switch in rows.document["logical_switches"]:
+        if switch["name"] not in carried:
+            continue
+        if side.has_names:
+            switch.setdefault("dns_records", []).append(names_for_peer(peer.name, network.name))
+        if balancers:
+            switch.setdefault("load_balancer", []).extend(balancers)

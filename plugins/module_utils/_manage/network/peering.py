@@ -1,0 +1,194 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read what the peers of a network have written for it, and choose the addresses of the links."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from typing import NamedTuple, Optional
+
+from ..._base.addresses import SubnetRange, number_of, subnet_of, text_of
+from ..._base.errors import Conflict
+from ..._base.ovsdb.client import Client, Select, guard
+from ..._ovn import marks
+from ..._ovn.southbound.read import Row, native_of, native_rows, with_external_id
+from ..._ovn.tables.columns import OWNER_KEY
+from ..._ovn.tables.named import NAME_KEY
+from ..rows.operations import Operation
+from ..topology.claims import Claim, Claims
+from .model import DesiredNetwork, Peer, names_for_peer, peer_link
+from .own import ROUTER_PORTS, SWITCHES, Own, marked_by
+from .peer_rows import LINK_SIZE, PeerLink, PeerSide
+from .pool import digest
+
+_PORT = Select(ROUTER_PORTS, (), ("name", "networks", "external_ids"))
+# Links have addresses from 169.254.1.0 to 169.254.168.255, which is below that of metadata services.
+_FIRST_LINK = 0xA9FE0100
+_LINKS = 168 * 256 // LINK_SIZE
+
+
+class Peering(NamedTuple):
+    """What a task needs to know about the present and former peers of its network.
+
+    :param references: those between the switches of one side and the load balancers and DNS rows of the other.
+    :param switches: the names of the peers' switches that may get such references.
+    :param guards: fail if a peer gives, changes or withdraws its consent in the meantime.
+    """
+
+    links: dict[str, PeerLink]
+    references: Claims
+    switches: frozenset[str]
+    guards: list[Operation]
+
+
+class _NetworkRows(NamedTuple):
+    """The rows of one network that a peering concerns.
+
+    :param shared: the names of its load balancers and DNS rows, by uuid.
+    """
+
+    switches: list[Row]
+    shared: dict[str, str]
+    groups: set[str]
+
+
+def read_peering(client: Client, network: DesiredNetwork, own: Own) -> Peering:
+    """Return the peering of a network. One that has no peers, and had none, reads nothing."""
+    names = sorted({*network.peers, *own.peers})
+    if not names:
+        return Peering({}, frozenset(), frozenset(), [])
+    towards_network = with_external_id(_PORT, marks.PEER, network.name)
+    with_peer = _PORT._replace(where=(("peer", "!=", ["set", []]),))
+    consenting, linked = client.select(towards_network, with_peer)
+    ports = {port["name"]: port for port in native_of(client.schema, with_peer, linked)}
+    consents = {}
+    for port in native_of(client.schema, towards_network, consenting):
+        owner = port["external_ids"].get(OWNER_KEY, "")
+        if port["name"] == peer_link(owner, network.name):
+            consents[owner] = port
+    rows = _read_rows(client, [network.name, *names])
+
+    addresses = _link_addresses(network, ports)
+    links = {}
+    switches: set[str] = set()
+    for name in network.peers:
+        side = _side(network.name, name, consents[name], rows[name]) if name in consents else None
+        links[name] = PeerLink(addresses[name], side)
+        switches.update(side.subnets if side else ())
+    references: set[Claim] = set()
+    for name in names:
+        references.update(_references(rows[network.name], rows[name]), _references(rows[name], rows[network.name]))
+    return Peering(links, frozenset(references), frozenset(switches), [guard(towards_network, consenting)])
+
+
+def _read_rows(client: Client, networks: list[str]) -> dict[str, _NetworkRows]:
+    selects = []
+    for name in networks:
+        own = marked_by(name)
+        selects += [
+            Select(SWITCHES, own, ("name", "load_balancer", "dns_records", "external_ids")),
+            Select("Load_Balancer", own, ("_uuid", "name")),
+            Select("DNS", own, ("_uuid", "external_ids")),
+            Select("Port_Group", own, ("external_ids",)),
+        ]
+    results = iter(native_rows(client, *selects))
+    rows = {}
+    for name in networks:
+        switches, balancers, dns_rows, port_groups = (next(results) for _table in range(4))
+        shared = {row["_uuid"]: row["name"] for row in balancers}
+        shared.update({row["_uuid"]: row["external_ids"].get(NAME_KEY, "") for row in dns_rows})
+        groups = {row["external_ids"].get(marks.SECURITY_GROUP, "") for row in port_groups}
+        rows[name] = _NetworkRows(switches, shared, groups)
+    return rows
+
+
+def _side(network: str, peer: str, port: Row, rows: _NetworkRows) -> PeerSide:
+    """Return what the port of a peer says, as far as the peer has these rows."""
+    ids = port["external_ids"]
+    carried = ids.get(marks.SUBNETS, "").split()
+    subnets = {}
+    for switch in sorted(rows.switches, key=lambda row: str(row["name"])):
+        if switch["external_ids"].get(marks.SUBNET) in carried:
+            subnets[switch["name"]] = _cidrs(switch["external_ids"])
+    names = set(rows.shared.values())
+    return PeerSide(
+        cidrs=_cidrs(ids),
+        subnets=subnets,
+        wanted=ids.get(marks.LOAD_BALANCERS, "").split(),
+        offered=[name for name in ids.get(marks.OFFERED, "").split() if f"{peer}-{name}" in names],
+        groups=rows.groups - {""},
+        has_names=names_for_peer(peer, network) in names,
+    )
+
+
+def _cidrs(ids: Mapping[str, str]) -> list[SubnetRange]:
+    return [*filter(None, map(subnet_of, ids.get(marks.CIDR, "").split()))]
+
+
+def _references(holder: _NetworkRows, target: _NetworkRows) -> Iterator[Claim]:
+    """Return the references from the switches of one network to the rows of another."""
+    for switch in holder.switches:
+        for column in ("load_balancer", "dns_records"):
+            for uuid in switch[column]:
+                if uuid in target.shared:
+                    yield Claim(SWITCHES, switch["name"], column, target.shared[uuid])
+
+
+def _link_addresses(network: DesiredNetwork, ports: Mapping[str, Row]) -> dict[str, int]:
+    """Return the first address of each link: the one that a side has already, or else a free one.
+
+    :param ports: all router ports that have a peer, by name.
+    """
+    addresses: dict[str, int] = {}
+    for name, peer in network.peers.items():
+        existing = _link_address(ports.get(peer_link(name, network.name)))
+        existing = existing or _link_address(ports.get(peer_link(network.name, name)))
+        if existing:
+            _refuse_second_use(peer, existing, addresses)
+            addresses[name] = existing
+    for name, peer in network.peers.items():
+        if name not in addresses:
+            used = {*addresses.values(), *_addresses_around((network.name, name), ports)}
+            addresses[name] = _free_link(network.name, peer, used)
+    return addresses
+
+
+def _link_address(port: Optional[Row]) -> Optional[int]:
+    """Return the first address of a port's subnet, if it is that of a link."""
+    if port is None:
+        return None
+    for text in port["networks"]:
+        address = number_of(text)
+        if address and _FIRST_LINK <= address < _FIRST_LINK + _LINKS * LINK_SIZE:
+            return address - address % LINK_SIZE
+    return None
+
+
+def _addresses_around(networks: Collection[str], ports: Mapping[str, Row]) -> Iterator[int]:
+    """Return the addresses of the links that some networks have, or that wait for them."""
+    for port in ports.values():
+        ids = port["external_ids"]
+        address = _link_address(port)
+        if address and (ids.get(OWNER_KEY) in networks or ids.get(marks.PEER) in networks):
+            yield address
+
+
+def _free_link(network: str, peer: Peer, used: Collection[int]) -> int:
+    """Return a free address. Both sides start at the same one, so that they agree if they run at once."""
+    start = int.from_bytes(digest(*sorted([network, peer.name]))[:4], "big")
+    for step in range(_LINKS):
+        address = _FIRST_LINK + (start + step) % _LINKS * LINK_SIZE
+        if address not in used:
+            return address
+    raise Conflict(f"the two networks have {_LINKS:,} links already", option=peer.key, remedy="remove some peers")
+
+
+def _refuse_second_use(peer: Peer, address: int, addresses: Mapping[str, int]) -> None:
+    for other, its_address in addresses.items():
+        if its_address == address:
+            raise Conflict(
+                f"its link has the addresses {text_of(address)}/30, like that to {other}",
+                option=peer.key,
+                remedy="remove this peering from both networks, and add it again",
+            )

@@ -1,0 +1,39 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Limit the packets that a network's rules send to ovn-controller, which logs and rejects for all networks. Pure."""
+
+from __future__ import annotations
+
+from ..._ovn.tables.forms import BOOLEANS
+from ..security_groups.text import Row
+from .model import DesiredNetwork
+from .raw import SourcedDocument
+
+REJECTS = 1000  # in a second, on each chassis; further packets are dropped
+
+
+def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork) -> None:
+    """Add the meters for the ACLs that drop or reject. Call it before the rows of `document` are merged."""
+    refusing: list[Row] = []
+    for port_group in rows.document.get("port_groups", ()):
+        refusing += [acl for acl in port_group["acls"] if acl["action"] in ("drop", "reject")]
+    logging = [acl for acl in refusing if BOOLEANS.get(str(acl.get("log")).lower()) and "meter" not in acl]
+    if logging:
+        name = f"{network.name}-log"
+        # With `fair`, each ACL has the whole rate, so that one flood hides no other rule's packets.
+        rows.add("meters", "unmatched", {**_meter(name, network.unmatched.rate), "fair": True})
+        for acl in logging:
+            acl["meter"] = name
+    if any(acl["action"] == "reject" for acl in refusing):
+        name = f"{network.name}-reject"
+        rows.add("meters", "security_groups", _meter(name, REJECTS))
+        rows.add("copps", "security_groups", {"name": name, "meters": {"reject": name}})
+        subnets = {network.row(subnet) for subnet in network.subnets}
+        for switch in rows.document.get("logical_switches", ()):
+            if switch["name"] in subnets:
+                switch["copp"] = name
+
+
+def _meter(name: str, rate: int) -> Row:
+    return {"name": name, "unit": "pktps", "bands": [{"rate": rate, "burst_size": rate}]}
