@@ -15,6 +15,7 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import network_copy
 from ansible_collections.northbound.ovn.tests.support import copies
+from ansible_collections.northbound.ovn.tests.support.network_guides import INTERNET, check, networks_of, rule, tasks_of
 from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, Networks, add_gateways, shop
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -22,13 +23,8 @@ from ansible_collections.northbound.ovn.tests.support.playbooks import run_playb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
-TASKS = [
-    task
-    for text in re.findall(r"^```yaml\n(.*?)^```", (ROOT / "docs/network.md").read_text(), re.MULTILINE | re.DOTALL)
-    for task in yaml.safe_load(text)
-]
-NETWORKS = {options["name"]: options for options in (task.get("northbound.ovn.network") for task in TASKS) if options}
-INTERNET = {"internet": True}
+TASKS = tasks_of("docs/network.md")
+NETWORKS = networks_of("docs/network.md")
 
 
 @pytest.fixture(params=list(suites()))
@@ -38,20 +34,6 @@ def site(request: pytest.FixtureRequest, directory: Path, monkeypatch: pytest.Mo
     add_gateways(started.sb, "gw1")
     yield Networks(started.nb, started.sb)
     started.stop()
-
-
-def rule(expect: str, sender: Any, receiver: Any, port: int | None = None, **more: Any) -> dict[str, Any]:
-    ends = {
-        key: {"workloads": [end]} if isinstance(end, str) else end for key, end in (("from", sender), ("to", receiver))
-    }
-    return {"expect": expect, **ends, **({"protocol": "tcp", "destination_ports": [port]} if port else {}), **more}
-
-
-def check(
-    site: Networks, *expectations: dict[str, Any], answer_by: str = "packets", fails: bool = False
-) -> dict[str, Any]:
-    options = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "answer_by": answer_by, "timeout": 600}
-    return run_module("reachability", {**options, "expectations": expectations}, fails=fails)
 
 
 def prove_closed(site: Networks, workload: str) -> None:
@@ -157,6 +139,24 @@ def test_kinds_of_subnets(site: Networks) -> None:
     )
     check(site, rule("deny", "db", INTERNET, 443), rule("deny", "db", INTERNET, packets="any"), answer_by="simulation")
     assert site.sb.row("Port_Binding", ["logical_port", "==", "lab-printers-localnet"])["tag"] == 200
+
+
+@pytest.mark.slow
+def test_copies_and_routes(site: Networks) -> None:
+    for team in ("red", "blue"):
+        site.apply({**NETWORKS["{{ item }}"], "name": team, "port_prefix": f"{team}-"})
+    site.apply({**NETWORKS["depot"], "wait": "sb"})
+    check(
+        site,
+        rule("allow", "red/attacker", "red/target-3", 445),
+        rule("allow", "red/target-1", INTERNET, 443),
+        rule("deny", "red/target-1", {"addresses": ["192.168.1.10"]}, 443),
+        rule("allow", "red/attacker", {"floating_ips": ["blue/attacker"]}, 22),
+        rule("deny", "red/attacker", {"floating_ips": ["blue/attacker"]}, 445),
+        rule("allow", "stock", {"addresses": ["172.16.0.5"]}, 22),
+        rule("allow", "wireguard", "stock", 22, source="172.16.0.5"),
+        rule("deny", "wireguard", INTERNET, 443, source="172.16.0.5"),
+    )
 
 
 @pytest.mark.slow

@@ -16,7 +16,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Mapping
 from functools import partial
-from typing import Any, Optional, Union
+from typing import Any, Optional
 
 from ..._ovn.values import InvalidPolicy, excerpt, expect, listed, mapping, text
 from . import values
@@ -164,7 +164,7 @@ def _workloads(
 
 def _check_dns_names(workloads: Iterable[Workload], balancers: Iterable[Balancer], mistakes: OptionMistakes) -> None:
     """Refuse a further name that is the first one of another workload or load balancer."""
-    hosts: list[Union[Workload, Balancer]] = [
+    hosts: list[Workload | Balancer] = [
         *workloads,
         *(balancer for balancer in balancers if not balancer.is_forward),
     ]

@@ -23,6 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.guest_lab import (
     shop,
 )
 from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, Guest, System
+from ansible_collections.northbound.ovn.tests.support.network_guides import networks_of
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
@@ -204,3 +205,55 @@ def test_ipv6_only_guest_gets_its_domain(lab: Lab) -> None:
     )
     (address,) = made["workloads"]["web-2"]["addresses"]
     guest.until(lambda: address in guest.run("getent", "ahostsv6", "web-2", check=False), "resolves web-2")
+
+
+def lease(lab: Lab, name: str, mac: str) -> dict[str, str]:
+    """Return what the DHCP client of a new guest is told within some tries; nothing without a server."""
+    guest = lab.boot(name, System("ip link set eth0 up; sleep infinity", {"etc/show": "#!/bin/sh\nenv\n"}), mac)
+    client = "chmod +x /etc/show; busybox udhcpc -f -n -q -t 3 -T 1 -O bootfile -s /etc/show"
+    lines = guest.run("sh", "-c", client, check=False).splitlines()
+    told = dict(line.split("=", 1) for line in lines if "=" in line)
+    return told if "ip" in told else {}
+
+
+@pytest.mark.slow
+def test_dhcp_settings(lab: Lab) -> None:
+    metal = networks_of("docs/network.md")["metal"]
+    made = lab.apply({**metal, "workloads": {**metal["workloads"], "static": {"subnet": "cluster"}}})
+    told = {}
+    for name in ("node-1", "node-1-storage", "static"):
+        told[name] = lease(lab, name, made["workloads"][name]["mac"])
+    boot = {"bootfile": "undionly.kpxe", "siaddr": "10.7.0.5", "lease": "86400", "router": "10.7.0.1"}
+    assert told["node-1"].items() >= boot.items()
+    assert told["node-1-storage"]["lease"] == "3600"
+    assert "router" not in told["node-1-storage"]
+    assert told["static"] == {}
+
+
+@pytest.mark.slow
+def test_guest_that_may_reach_no_private_address(lab: Lab) -> None:
+    """Its lease, the names of the network, and the health checks of its load balancer keep working."""
+    network = shop(2, ["vm"])
+    network["workloads"]["web-2"]["names"] = ["mirror"]
+    network["document"] = {"dhcp_options": [{"name": "shop-web-ipv4", "options": {"T1": "5"}}]}
+    workloads = lab.apply(network)["workloads"]
+    lab.boot_world()
+    guest = lab.boot("vm", SYSTEMS["dhcpcd"], workloads["vm"]["mac"])
+    guest.until(lambda: guest.addresses() == {*workloads["vm"]["addresses"]}, "has its addresses")
+    guest.run("sh", "-c", f"ping -n -w 600 {WORLD[0]} >/run/ping 2>&1 &")
+    guest.until(lambda: "bytes from" in guest.run("cat", "/run/ping"), "has an open connection")
+
+    private = {"action": "reject", "to": ["172.16.0.0/12", "fc00::/7", "fe80::/10"], "except": {"workload": "web-2"}}
+    network["security_groups"]["web"].append({"direction": "egress", **private})
+    assert any("also refuses the DNS server" in text for text in warning_texts(lab.apply(network)))
+    guest.until(lambda: "From " in guest.run("cat", "/run/ping"), "gets an ICMP error for it")
+    lab.boot("web-2", System(f"{SERVE}; {SYSTEMS['dhcpcd'].command}", {}), workloads["web-2"]["mac"])
+    check_name(guest, "mirror", workloads["web-2"]["addresses"])
+    check_download(guest, "website")
+    wait_for(
+        lambda: [row["status"] for row in lab.site.sb.rows("Service_Monitor")] == ["online"] * 2, "the checks pass", 120
+    )
+    assert glibc_lookup(guest, OUTSIDE_NAME) == []
+    for address in WORLD:
+        assert "Connection refused" in guest.run("sh", "-c", f"busybox nc -w 60 {address} 80 2>&1", check=False)
+    check_renewal(guest)
