@@ -279,6 +279,17 @@ document:
     P(northbound.ovn.diagram#filter).
   returned: success
   type: dict
+changes:
+  description:
+    - The change in the words of the options, one line for each entry that the task adds (C(+)), changes (C(~)) or
+      removes (C(-)). It is empty without a change. With C(--diff), these lines come before the rows.
+    - Manual changes that the task resets are included. A row that follows from no entry, such as one of O(document),
+      has a line with its table. More than ten workloads with the same change share a line.
+    - The lines are for people, and their wording can change.
+  returned: success
+  type: list
+  elements: str
+  sample: ["+ workload web-3, 10.1.0.7, groups web", "- floating IP 192.0.2.20 of web-1"]
 counts:
   description: Number of rows by table, in the keys C(created), C(changed) and C(removed).
   returned: success

@@ -12,8 +12,9 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn import marks
 from ..._ovn.southbound.read import Row, native_rows
 from .changes.matches import addresses_in
+from .changes.records import PeerRecord, peers_in
 from .model import Segment, Subnet, group_name
-from .own import PORTS, ROUTERS, marked_by
+from .own import PORTS, ROUTER_PORTS, ROUTERS, marked_by
 
 
 class Reach(IntEnum):
@@ -41,6 +42,7 @@ class Exposure(NamedTuple):
     :param balancers: its load balancers and forwards.
     :param routes: the prefixes of its static routes.
     :param pinned: the names of the ports that only some chassis may have.
+    :param peers: its side of the link to each peer.
     """
 
     network: str
@@ -53,6 +55,7 @@ class Exposure(NamedTuple):
     balancers: list[Row]
     routes: set[str]
     pinned: set[str]
+    peers: dict[str, PeerRecord]
 
     def reach(self, subnet: str, cidr: str) -> Reach:
         """Return how far one address range of a subnet is connected, in a network with an uplink."""
@@ -80,16 +83,17 @@ class Exposure(NamedTuple):
 def read_exposure(client: Client, network: str) -> Exposure:
     """Read the rows of a network in one consistent view."""
     own = marked_by(network)
-    groups, acls, routers, snat, with_options, dropping, balancers, routes = native_rows(
+    groups, acls, routers, snat, with_options, dropping, balancers, routes, linked = native_rows(
         client,
         Select("Port_Group", own, ("name", "ports", "acls", "external_ids")),
-        Select("ACL", own, ("_uuid", "direction", "priority", "match", "action")),
+        Select("ACL", own, ("_uuid", "direction", "priority", "match", "action", "external_ids")),
         Select(ROUTERS, own, ("name",)),
         Select("NAT", (*own, ("type", "==", "snat")), ("logical_ip", "allowed_ext_ips")),
         Select(PORTS, (("options", "!=", ["map", []]), *own), ("name", "type", "options", "tag_request")),
         Select("Logical_Router_Policy", (*own, ("action", "==", "drop")), ("priority", "match")),
         Select("Load_Balancer", own, ("name", "protocol", "vips", "external_ids")),
         Select("Logical_Router_Static_Route", own, ("ip_prefix",)),
+        Select(ROUTER_PORTS, (("peer", "!=", ["set", []]), *own), ("external_ids",)),
     )
     localnets = [port for port in with_options if port["type"] == "localnet"]
     return Exposure(
@@ -105,4 +109,5 @@ def read_exposure(client: Client, network: str) -> Exposure:
         balancers=balancers,
         routes={row["ip_prefix"] for row in routes},
         pinned={port["name"] for port in with_options if "requested-chassis" in port["options"]},
+        peers=peers_in(port["external_ids"] for port in linked),
     )

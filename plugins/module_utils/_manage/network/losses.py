@@ -9,6 +9,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
 from functools import cached_property
+from itertools import chain
 from typing import Any
 
 from ..._base.addresses import subnet_of, text_of
@@ -16,15 +17,20 @@ from ..._base.errors import few
 from ..._ovn import marks
 from ..._ovn.values import listed
 from ..security_groups.text import Row
+from .address_ranges import AddressRanges
+from .changes.marked_rules import any_rule_of, mark_of
+from .changes.phrases import rule_text
+from .changes.rules import RuleRecord
 from .choices import Choices
 from .compile import SiteFacts
 from .exposure import Exposure, Reach, reach_of
 from .filters import DROPPING_GROUPS
 from .guard import removed_workloads
-from .model import DesiredNetwork, Subnet, Workload
+from .model import Balancer, DesiredNetwork, Subnet, Workload
 from .own import Own
 from .policies import is_generated
 from .raw import SourcedDocument
+from .refusal_changes import RefusalComparison
 from .rule_changes import replaced_rules, widenings
 
 _DROPPING = ("drop", "reject")  # actions
@@ -43,15 +49,21 @@ class Loss(Enum):
     BACKENDS = "takes all backends from load balancers"
     ROUTED = "takes the outside addresses from routed subnets"
     ROUTES = "removes routes"
+    PEERS = "disconnects peers"
+    DHCP = "turns off DHCP in subnets"
+    NAMES = "removes DNS names"
     GROUPS = "removes all rules of security groups"
     PORTS = "renames the ports of workloads, which then need a new attachment"
     FILTERING = "takes the last security group from workloads, so that nothing filters them"
     PORT_SECURITY = "turns off the port security of workloads"
     PLACEMENT = "lets any chassis run workloads"
     RULE_LIMITS = "widens rules of security groups"
+    REFUSALS = "removes or narrows rules that drop or reject"
+    REFUSING_GROUPS = "takes workloads out of groups that drop or reject"
     DROP_RULES = "removes rules of document that drop"
     INSIDE_ONLY = "moves internal load balancers to the uplink, where outside hosts reach them"
     SEPARATION = "opens subnets"
+    PEER_LIMITS = "widens the links to peers"
     SEGMENTS = "moves subnets to another physical network or VLAN"
 
 
@@ -87,15 +99,21 @@ class NetworkComparison:
             Loss.BACKENDS: self._emptied_balancers(),
             Loss.ROUTED: [name for name, old, _new in reach if old is Reach.ROUTED],
             Loss.ROUTES: self._removed_routes(),
+            Loss.PEERS: self.exposure.peers.keys() - self.network.peers.keys(),
+            Loss.DHCP: self._subnets_without_dhcp(),
+            Loss.NAMES: self._removed_names(),
             Loss.GROUPS: self._emptied_groups(),
             Loss.PORTS: self._renamed_ports(),
             Loss.FILTERING: self._unfiltered_workloads(),
             Loss.PORT_SECURITY: self._unsecured_workloads(),
             Loss.PLACEMENT: self._unpinned_workloads(),
             Loss.RULE_LIMITS: self._widened_rules(),
+            Loss.REFUSALS: self._lost_refusals(),
+            Loss.REFUSING_GROUPS: self._workloads_without_refusals(),
             Loss.DROP_RULES: self._removed_drop_rules(),
             Loss.INSIDE_ONLY: self._published_balancers(),
             Loss.SEPARATION: opened,
+            Loss.PEER_LIMITS: self._widened_links(),
             Loss.SEGMENTS: self._moved_subnets(),
         }
         losses = {loss: sorted(set(lost)) for loss, lost in names.items()}
@@ -170,9 +188,34 @@ class NetworkComparison:
 
     def _removed_routes(self) -> Iterator[str]:
         kept = {subnet_of(str(route.get("ip_prefix"))) for route in self._new_below("logical_routers", "static_routes")}
-        for prefix in self.exposure.routes:
+        to_peers = set(chain.from_iterable(peer.cidr for peer in self.exposure.peers.values()))
+        for prefix in self.exposure.routes - to_peers:
             if subnet_of(prefix) not in kept and not prefix.endswith("/0"):
                 yield prefix
+
+    def _subnets_without_dhcp(self) -> Iterator[str]:
+        for name, subnet in self.network.subnets.items():
+            rows = {f"{self.network.row(name)}-ipv{version}" for version in (4, 6)}
+            if subnet.dhcp is None and rows & self.own.names["DHCP_Options"]:
+                yield name
+
+    def _removed_names(self) -> set[str]:
+        removed = set(self.own.dns_names)
+        hosts: list[Workload | Balancer] = [*self.network.workloads.values(), *self.network.balancers]
+        for host in hosts:
+            removed -= {host.name.lower(), *host.names}
+        return removed
+
+    def _widened_links(self) -> Iterator[str]:
+        for name, old in self.exposure.peers.items():
+            if name not in self.network.peers:
+                continue
+            new = self.network.peers[name]
+            addresses = AddressRanges.of_texts(old.cidr)
+            added = [f"its addresses {cidr.text}" for cidr in new.cidrs if not addresses.has(cidr.text)]
+            added += [f"subnet {subnet.name}" for subnet in new.subnets if subnet.name not in old.subnets]
+            if added:
+                yield f"{name} (now also {', '.join(added)})"
 
     @cached_property
     def _successors(self) -> dict[str, str]:
@@ -200,6 +243,8 @@ class NetworkComparison:
 
     def _emptied_groups(self) -> Iterator[str]:
         for group, port_group in self.exposure.security_groups().items():
+            if self.network.rules.get(group):  # a rule about an empty group has no ACL
+                continue
             if self.exposure.rules_of(port_group) and not self._new_acls(self._successors.get(group, port_group)):
                 yield group
 
@@ -244,6 +289,35 @@ class NetworkComparison:
             for how in widenings(removed, replaced_rules(new_acls, old_acls, port_group, groups)):
                 yield f"{group} ({how})"
 
+    @cached_property
+    def _old_refusals(self) -> set[RuleRecord]:
+        rules = [any_rule_of(acl, "", {}) for acl in self.exposure.acls.values()]
+        return {rule for rule in rules if rule and rule.is_refusal}
+
+    def _new_name_of(self, group: str) -> str:
+        """Return the name that an existing security group has afterwards."""
+        successor = self._successors.get(group)
+        return next((name for name in self.network.rules if self.network.security_group(name) == successor), group)
+
+    def _lost_refusals(self) -> Iterator[str]:
+        comparison = RefusalComparison(self.network)
+        for rule in self._old_refusals:
+            if not comparison.is_kept(rule, [self._new_name_of(rule.group)]):
+                yield f"{rule.group} ({rule_text(rule.without_remarks(), {})})"
+
+    def _workloads_without_refusals(self) -> Iterator[str]:
+        """Find the workloads that leave a group with a refusal, and have no other group with this refusal."""
+        comparison = RefusalComparison(self.network)
+        port_groups = self.exposure.security_groups()
+        for rule in self._old_refusals:
+            if rule.group not in port_groups or rule.group not in self.network.rules:
+                continue
+            members = {self.own.ports.get(uuid) for uuid in self.exposure.groups[port_groups[rule.group]]["ports"]}
+            for workload, port in self._old_ports():
+                leaves = port in members and rule.group not in workload.groups
+                if leaves and not comparison.is_kept(rule, workload.groups):
+                    yield f"{workload.name} ({rule.group})"
+
     def _removed_drop_rules(self) -> list[str]:
         old_matches = self._raw_drop_matches()
         if not old_matches:
@@ -258,7 +332,7 @@ class NetworkComparison:
 
     def _raw_drop_matches(self) -> list[str]:
         """Return the matches of the existing ACLs and policies that drop, and that come from `document`."""
-        generated: set[str] = set()
+        generated = {uuid for uuid, acl in self.exposure.acls.items() if mark_of(acl)}
         for purpose in DROPPING_GROUPS:
             generated.update(acl["_uuid"] for acl in self.exposure.rules_of(self.network.group(purpose)))
         acls = [acl for uuid, acl in self.exposure.acls.items() if acl["action"] in _DROPPING and uuid not in generated]

@@ -45,6 +45,7 @@ class Own(NamedTuple):
     :param running: the names of the ports that are up.
     :param unsecured: the names of the ports that may use any address.
     :param subnets: the address ranges of each subnet.
+    :param dns_names: the further names of its workloads and load balancers.
     :param peers: the networks for which its router has a port.
     :param is_network: the module `network` has made them, not `topology`.
     """
@@ -55,6 +56,7 @@ class Own(NamedTuple):
     running: set[str]
     unsecured: set[str]
     subnets: dict[str, list[str]]
+    dns_names: set[str]
     peers: set[str]
     is_network: bool
 
@@ -71,11 +73,13 @@ def read_own(client: Client, owner: str) -> Own:
     addresses = client.schema.column(PORTS, "addresses")
     holdings = Holdings()
     names: dict[str, set[str]] = {table: set() for table in _COLUMNS}
+    dns_names: set[str] = set()
     is_network = False
     for table in _COLUMNS:
         for wire in wires[table]:
             ids = dict(wire["external_ids"][1])
             names[table].add(wire.get("name") or ids.get(NAME_KEY, ""))
+            dns_names.update(ids.get(marks.NAMES, "").split())
             if marks.SUBNET in ids or marks.UPLINK in ids:
                 is_network = True
             # a port that `topology` has made keeps its addresses too
@@ -91,6 +95,7 @@ def read_own(client: Client, owner: str) -> Own:
         running={port["name"] for port in ports if port["up"] is True},
         unsecured={port["name"] for port in ports if "unknown" in addresses.to_native(port["addresses"])},
         subnets=_subnets(wires[SWITCHES]),
+        dns_names=dns_names,
         peers=_peers(wires[ROUTER_PORTS]),
         is_network=is_network,
     )

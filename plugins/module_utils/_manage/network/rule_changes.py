@@ -9,26 +9,29 @@ A further rule, port or address is what people add on purpose, so it does not co
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import product
 
 from ..._base.addresses import SubnetRange, subnet_of
 from ..security_groups.text import Row
-from .changes.rules import EndKind, RuleEnd, RuleRecord, rule_of
+from .changes.marked_rules import any_rule_of, mark_of
+from .changes.rules import EndKind, RuleEnd, RuleRecord
 
 
 def replaced_rules(
     acls: Sequence[Row], others: Sequence[Row], port_group: str, groups: Mapping[str, str]
 ) -> set[RuleRecord]:
-    """Return the rules in some ACLs of a port group that its other version lacks, with only what decides about packets.
+    """Return the allowing rules in some ACLs of a port group that its other version lacks, with only what decides about
+    packets.
 
     :param groups: the security group of each port group.
     """
     kept = set(map(_identity, others))
-    rules = [rule_of(acl, port_group, groups) for acl in acls if _identity(acl) not in kept]
-    return {rule.without_remarks() for rule in rules if rule}
+    rules = [any_rule_of(acl, port_group, groups) for acl in acls if _identity(acl) not in kept]
+    return {rule.without_remarks() for rule in rules if rule and not rule.is_refusal}
 
 
 def _identity(acl: Row) -> tuple[str, str]:
-    return str(acl.get("direction")), str(acl.get("match"))
+    return str(acl.get("direction")), mark_of(acl) or str(acl.get("match"))
 
 
 def widenings(old: set[RuleRecord], new: set[RuleRecord]) -> Iterator[str]:
@@ -54,6 +57,16 @@ def _differences(old: RuleRecord, new: RuleRecord) -> Iterator[str]:
     elif old.family and not new.family and not new.ends:
         yield "now both IP versions"
     yield from _wider_subnets(old.ends, new.ends)
+    if old.ends == new.ends:
+        yield from _lost_exceptions(old.excepted, new.excepted)
+
+
+def _lost_exceptions(old: frozenset[RuleEnd], new: frozenset[RuleEnd]) -> Iterator[str]:
+    """Name the exceptions that go without a replacement, and the subnets among them that shrink."""
+    if new < old:
+        yield f"now without the exception {', '.join(end.name for end in sorted(old - new))}"
+    for narrow, wide in _nested(new - old, old - new):
+        yield f"now except {narrow.text} instead of {wide.text}"
 
 
 def _has_ports(rule: RuleRecord) -> bool:
@@ -61,10 +74,15 @@ def _has_ports(rule: RuleRecord) -> bool:
 
 
 def _wider_subnets(old: frozenset[RuleEnd], new: frozenset[RuleEnd]) -> Iterator[str]:
-    for wide in _cidrs(new - old):
-        for narrow in _cidrs(old - new):
-            if wide.has(narrow.first) and wide.has(narrow.last):
-                yield f"now {wide.text} instead of {narrow.text}"
+    for narrow, wide in _nested(old - new, new - old):
+        yield f"now {wide.text} instead of {narrow.text}"
+
+
+def _nested(inner: Iterable[RuleEnd], outer: Iterable[RuleEnd]) -> Iterator[tuple[SubnetRange, SubnetRange]]:
+    """Return each inner subnet with each outer one that contains it."""
+    for narrow, wide in product(_cidrs(inner), _cidrs(outer)):
+        if wide.has(narrow.first) and wide.has(narrow.last):
+            yield narrow, wide
 
 
 def _cidrs(ends: Iterable[RuleEnd]) -> list[SubnetRange]:

@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support import network_changes
 from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, Networks, add_site, shop, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 
 DROP = {"direction": "to-lport", "priority": 1003, "match": "tcp.dst == 23", "action": "drop"}
@@ -58,10 +58,10 @@ EDITS: list[tuple[dict[str, Any], list[str]]] = [
         {"workloads/ssh/groups": ["web"]},
         ["~ workload ssh: groups web (was none)", "~ load balancer website: backends ssh, web-1 (was web-1)"],
     ),
-    ({"workloads/db-1/port_security": False}, ["~ workload db-1: port_security off (was none)"]),
+    ({"workloads/db-1/port_security": False}, ["~ workload db-1: port_security false (was default)"]),
     (
         {"workloads/ssh/port_security": ["10.1.0.99"], "workloads/ssh/chassis": "gw1", "workloads/ssh/on_demand": True},
-        ["~ workload ssh: port_security 10.1.0.99 (was none); chassis gw1 (was none); on_demand true (was false)"],
+        ["~ workload ssh: port_security 10.1.0.99 (was default); chassis gw1 (was none); on_demand true (was false)"],
     ),
     (
         {"workloads/web-1": None, "workloads/www": {**BANK["workloads"]["web-1"], "was": "web-1"}},
@@ -123,7 +123,7 @@ EDITS: list[tuple[dict[str, Any], list[str]]] = [
     ({"uplink/gateway": "192.0.2.1/24"}, ["~ uplink: gateway 192.0.2.1 (was 192.0.2.254)"]),
     ({"uplink/chassis": ["gw2", "gw1"]}, ["~ uplink: chassis gw2, gw1 (was gw1, gw2)"]),
     ({"uplink/vlan": 100}, ["~ uplink: switch public-100 (was public)"]),
-    ({"uplink/mtu": 1400}, ["~ uplink: mtu 1400 (was none)"]),
+    ({"uplink/mtu": 1400}, ["~ uplink: mtu 1400 (was default)"]),
     (
         {
             "document": {
@@ -162,11 +162,121 @@ EDITS: list[tuple[dict[str, Any], list[str]]] = [
         ],
     ),
 ]
+# Rules of `document` that resemble generated ones.
+LOOKALIKES = {
+    "port_groups": [
+        {
+            "name": "shop_sg",
+            "acls": [{**DROP, "priority": 1002, "match": "outport == @shop_sg && ip", "action": "allow"}],
+        }
+    ],
+    "logical_routers": [
+        {
+            "name": "shop",
+            "policies": [
+                {"priority": 1000, "action": "drop", "match": 'inport == "shop-to-uplink" && ip4.src == 172.30.0.0/16'},
+                {"priority": 1000, "action": "drop", "match": 'inport == "shop-to-peer:hub" && ip4.dst == 10.1.0.5'},
+            ],
+        }
+    ],
+}
+REFUSAL = {"direction": "egress", "action": "reject", "to": ["10.0.0.0/8", {"workload": "db-1"}], "except": "10.2.0.9"}
+HUB = {
+    "name": "hub",
+    "subnets": {"main": {"cidr": "10.50.0.0/24"}},
+    "workloads": {"ldap": {}},
+    "load_balancers": {"dir": {"port": 389, "subnet": "main", "to": {"workloads": ["ldap"]}}},
+    "peers": {"shop": {"cidr": "10.0.0.0/14", "load_balancers": ["cache"]}},
+}
+CACHE = {"port": 6379, "subnet": "web", "address": "10.1.0.80", "to": {"group": "web"}}
+# BANK with refusals, routes, names and a peer.
+GUARDED = {
+    "security_groups/guard": [
+        {**REFUSAL, "log": True},
+        {"direction": "ingress", "action": "drop", "protocol": "tcp", "ports": [80], "from": {"group": "db"}},
+        {"direction": "egress", "to": "internet", "except": "203.0.113.0/24"},
+    ],
+    "workloads/web-1/groups": ["web", "guard"],
+    "workloads/ssh/routes": ["172.16.0.0/16"],
+    "workloads/ssh/names": ["jump"],
+    "load_balancers/cache": CACHE,
+    "peers": {"hub": {"cidr": "10.50.0.0/16", "subnets": ["web"], "load_balancers": ["dir"]}},
+}
+REJECTS = "rejects everything to workload db-1, 10.0.0.0/8 except 10.2.0.9"
+# Edits of that network, their lines, and the warning about their losses.
+GUARDED_EDITS: list[tuple[dict[str, Any], list[str], str]] = [
+    (
+        {"workloads/db-2": {"subnet": "db", "groups": ["db"], "address": ["10.2.0.6", "fd00:2::6"], "names": ["pg"]}},
+        ["+ workload db-2, 10.2.0.6, fd00:2::6, groups db, names pg"],
+        "",
+    ),
+    ({"workloads/web-3": WEB_3}, ["+ workload web-3, 10.1.0.7, groups web, backend of cache, website"], ""),
+    ({"workloads/db-1/floating_ip": "192.0.2.22"}, ["+ floating IP 192.0.2.22 of db-1"], ""),
+    (
+        {"security_groups/guard/0/action": "drop"},
+        [f"~ group guard: {REJECTS.replace('rejects', 'drops')}, logged (was: {REJECTS}, logged)"],
+        "",
+    ),
+    (
+        {"security_groups/guard/0/except": "10.2.0.0/24"},
+        [f"~ group guard: {REJECTS.replace('10.2.0.9', '10.2.0.0/24')}, logged (was: {REJECTS}, logged)"],
+        f"removes or narrows rules that drop or reject: guard ({REJECTS})",
+    ),
+    (
+        {"security_groups/guard/1/ports": ["80-90"]},
+        ["~ group guard: drops tcp 80-90 from group db (was: drops tcp 80 from group db)"],
+        "",
+    ),
+    (
+        {"security_groups/guard/1": None, "security_groups/guard/0": None},
+        ["- group guard: drops tcp 80 from group db", f"- group guard: {REJECTS}, logged"],
+        f"removes or narrows rules that drop or reject: guard (drops tcp 80 from group db), guard ({REJECTS})",
+    ),
+    (
+        {"security_groups/guard/2/except": None},
+        [
+            (
+                "~ group guard: allows everything to internet (was: "
+                "allows everything to internet except subnet open (203.0.113.0/24))"
+            )
+        ],
+        "widens rules of security groups: guard (now without the exception 203.0.113.0/24)",
+    ),
+    (
+        {"workloads/web-1/groups": ["web"]},
+        ["~ workload web-1: groups web (was guard, web)"],
+        "takes workloads out of groups that drop or reject: web-1 (guard)",
+    ),
+    ({"unmatched": {"action": "reject", "log": True, "rate": 5}}, ["+ unmatched, action reject, log, rate 5"], ""),
+    (
+        {"workloads/ssh/routes": None, "workloads/ssh/names": None},
+        ["~ workload ssh: routes none (was 172.16.0.0/16); names none (was jump)"],
+        "removes routes: 172.16.0.0/16; it removes DNS names: jump",
+    ),
+    ({"load_balancers/cache/names": ["redis"]}, ["~ load balancer cache: names redis (was none)"], ""),
+    ({"subnets/db/dhcp": False}, ["~ subnet db: dhcp false (was default)"], "turns off DHCP in subnets: db"),
+    (
+        {"subnets/db/dhcp": {"router": False, "lease_time": 600, "bootfile_name": "pxe"}},
+        ['~ subnet db: dhcp bootfile_name "pxe", lease_time 600, router false (was default)'],
+        "",
+    ),
+    ({"peers": None}, ["- peer hub, 10.50.0.0/16, subnets web, load_balancers dir"], "disconnects peers: hub"),
+    (
+        {"peers/hub/cidr": "10.50.0.0/15", "peers/hub/subnets": ["db", "web"]},
+        ["~ peer hub: cidr 10.50.0.0/15 (was 10.50.0.0/16); subnets db, web (was web)"],
+        "widens the links to peers: hub (now also its addresses 10.50.0.0/15, subnet db)",
+    ),
+    (
+        {"peers/hub/cidr": "10.50.0.0/24", "peers/hub/load_balancers": None},
+        ["~ peer hub: cidr 10.50.0.0/24 (was 10.50.0.0/16); load_balancers none (was dir)"],
+        "",
+    ),
+]
 # Commands of ovn-nbctl, and the lines of the task that resets them.
 MANUAL_CHANGES = [
     ("lsp-set-enabled web-1 disabled", "~ Logical_Switch_Port web-1 in shop-web: enabled unset (was false)"),
     ("lr-nat-del shop dnat_and_snat", "+ floating IP 192.0.2.20 of web-1"),
-    ("lsp-set-port-security web-1", "~ workload web-1: port_security none (was off)"),
+    ("lsp-set-port-security web-1", "~ workload web-1: port_security default (was false)"),
     ("clear Port_Group shop_sg_db ports", "~ workload db-1: groups db (was none)"),
     ("pg-set-ports shop_sg web-1", "~ Port_Group shop_sg: ports with db-1"),
     ("acl-del shop_sg_db", "+ group db: allows tcp 5432 from group web"),
@@ -204,6 +314,11 @@ def run(site: Networks, options: dict[str, Any], check: bool = False) -> dict[st
     return run_module("network", {**site.remotes, **options, "backup": True}, check=check, warnings=True)
 
 
+def lines_of_undo(site: Networks, owner: str) -> list[str]:
+    undo = {**site.remotes, "owner": owner, "undo": True}
+    return list(run_module("topology", undo, check=True, warnings=True)["changes"])
+
+
 def assert_inverse(lines: list[str], undone: list[str]) -> None:
     """What one adds, the other removes; and they have the same words about what they change."""
     opposite = {"+": "-", "-": "+"}
@@ -226,6 +341,30 @@ def test_edits_and_their_rollbacks(site: Networks) -> None:
             wrong.append((edits, result["changes"]))
         assert_inverse(result["changes"], site.undo("shop")["changes"])
     assert not wrong, "\n".join(map(str, wrong))
+
+
+def test_edits_of_refusals_routes_and_peers(site: Networks) -> None:
+    guarded = edited(BANK, GUARDED)
+    run(site, HUB)
+    created = run(site, guarded)["changes"]
+    assert list(filter(ROW_LINE.match, created)) == []
+    assert_inverse(created, lines_of_undo(site, "shop"))
+    wrong = []
+    for edits, lines, losses in GUARDED_EDITS:
+        result = run(site, edited(guarded, edits), check=True)
+        warnings = list(filter(LOSSES.match, warning_texts(result)))
+        if (result["changes"], warnings) != (lines, [f"network shop: the task {losses}."] * bool(losses)):
+            wrong.append((edits, result["changes"], warnings))
+    assert not wrong, "\n".join(map(str, wrong))
+
+
+def test_rules_of_document_in_a_new_network(site: Networks) -> None:
+    lines = run(site, edited(BANK, {**GUARDED, "document": LOOKALIKES}), check=True)["changes"]
+    assert list(filter(ROW_LINE.match, lines)) == [
+        "+ ACL to-lport 1002 outport == @shop_sg && ip in shop_sg: action allow",
+        '+ Logical_Router_Policy 1000 inport == "shop-to-peer:hub" && ip4.dst == 10.1.0.5 in shop: action drop',
+        '+ Logical_Router_Policy 1000 inport == "shop-to-uplink" && ip4.src == 172.30.0.0/16 in shop: action drop',
+    ]
 
 
 def test_manual_changes(site: Networks) -> None:
@@ -302,5 +441,4 @@ def test_random_changes(site: Networks, seed: int) -> None:
         for new, old in renamed.items():
             assert f"~ workload {new}: renamed from {old}" in lines
         if lines:
-            undo = {**site.remotes, "owner": "a", "undo": True}
-            assert_inverse(lines, run_module("topology", undo, check=True, warnings=True)["changes"])
+            assert_inverse(lines, lines_of_undo(site, "a"))

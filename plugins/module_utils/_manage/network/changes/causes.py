@@ -27,7 +27,10 @@ class RowCause(NamedTuple):
 
 
 Causes = tuple[RowCause, ...]
-ROUTING = (RowCause(Topic.UPLINK, None, "routing"),)  # a route or router port of `document` has changed
+REFUSALS = (RowCause(Topic.GROUP, None, "refusals"),)  # a rule that drops or rejects comes or goes
+# Generated rules follow these rows of `document` too, which no record has.
+ROUTING = (RowCause(Topic.UPLINK, None, "routing"),)
+ADDRESS_SETS = (RowCause(Topic.GROUP, None, "address sets"),)
 
 
 def of_record(topic: Topic, name: Optional[str], *fields: str) -> Causes:
@@ -54,6 +57,8 @@ def causes_in(changes: Iterable[RecordChange]) -> set[RowCause]:
             causes.update(of_record(change.topic, name, *fields))
         for rule in rules_of(change.old) ^ rules_of(change.new):
             causes.update(of_rule(rule))
+            if rule.is_refusal:
+                causes.update(REFUSALS)
     return causes
 
 

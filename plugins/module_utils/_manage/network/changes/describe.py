@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Describe a network from its rows: here its workloads, load balancers and security groups. Pure."""
+"""Describe a network from its rows: here its workloads, load balancers and rules. Pure."""
 
 from __future__ import annotations
 
@@ -11,10 +11,23 @@ from typing import NamedTuple, Optional
 
 from ...._base.addresses import ips_of, macs_of, split_endpoint
 from ...._ovn import marks
+from ...security_groups.text import DROP
+from ..model import Unmatched, group_name
 from .links import ANY_LINK_LOCAL, describe_subnets, describe_uplink, in_order
-from .records import BalancerRecord, GroupRecord, NetworkRecords, PortForward, Texts, WorkloadRecord
+from .marked_rules import any_rule_of
+from .matches import fields_in
+from .records import (
+    BalancerRecord,
+    GroupRecord,
+    NetworkRecords,
+    PortForward,
+    Texts,
+    UnmatchedRecord,
+    WorkloadRecord,
+    peers_in,
+)
 from .rows import NetworkRow, NetworkRows
-from .rules import RuleRecord, rule_of
+from .rules import RuleRecord
 
 
 class _Listener(NamedTuple):
@@ -42,8 +55,15 @@ class DescribedNetwork:
             for address in ips_of(port.values["addresses"]):
                 self._holders[self._scope(_subnet_of(port)), address] = port.ids[marks.WORKLOAD]
         balancers = self._balancers()
-        uplinks = describe_uplink(rows, self._subnets)
-        self.records = NetworkRecords(uplinks, self._subnets, self._workloads(balancers), balancers, self._groups())
+        self.records = NetworkRecords(
+            uplinks=describe_uplink(rows, self._subnets),
+            subnets=self._subnets,
+            peers=peers_in(port.ids for port in rows.own("Logical_Router_Port")),
+            workloads=self._workloads(balancers),
+            balancers=balancers,
+            groups=self._groups(),
+            unmatched=self._unmatched(),
+        )
 
     def workload_at(self, address: str, subnet: str = "") -> Optional[str]:
         """Return the workload that has an address, as seen from a subnet or else from the router."""
@@ -72,6 +92,8 @@ class DescribedNetwork:
                 port=port.label,
                 groups=tuple(sorted(groups[port.uuid])),
                 port_security=_port_security(port),
+                routes=port.marked(marks.ROUTES),
+                names=port.marked(marks.NAMES),
                 chassis=port.values["options"].get("requested-chassis", ""),
                 on_demand=marks.ON_DEMAND in port.ids,
                 floating_ip=in_order(floating_ips[name]),
@@ -127,19 +149,39 @@ class DescribedNetwork:
             backends=tuple(sorted({self.workload_at(address, subnet) or address for address in addresses})),
             backend_port=tuple(sorted(backend_ports)) if addresses else None,
             health_check=bool(row.children) if addresses else None,
+            names=row.marked(marks.NAMES),
         )
 
     def _groups(self) -> dict[str, GroupRecord]:
-        port_groups = self._security_groups()
-        names = {row.label: row.ids[marks.SECURITY_GROUP] for row in port_groups}
-        for row in port_groups:
+        names = {row.label: row.ids[marks.SECURITY_GROUP] for row in self._security_groups()}
+        for row in self.rows.own("Port_Group"):
             for acl in filter(self.rows.is_own, row.below("ACL")):
-                if rule := rule_of(acl.values, row.label, names):
+                rule = any_rule_of(acl.values, row.label, names)
+                if rule and rule.group in names.values():
                     self.rule_of_acl[acl.uuid] = rule
         rules = defaultdict(set)
         for rule in self.rule_of_acl.values():
             rules[rule.group].add(rule)
         return {group: GroupRecord(frozenset(rules[group])) for group in names.values()}
+
+    def _unmatched(self) -> dict[str, UnmatchedRecord]:
+        default = UnmatchedRecord(**Unmatched()._asdict())
+        unmatched = default
+        group = self.rows.named("Port_Group", group_name(self.rows.network, "sg"))
+        if group:
+            acls = [acl.values for acl in group.below("ACL") if _is_default_deny(acl)]
+            settings = {(acl["action"], acl["log"]) for acl in acls}
+            if len(settings) == 1:
+                ((action, log),) = settings
+                unmatched = unmatched._replace(action=action, log=log)
+        meter = self.rows.named("Meter", f"{self.rows.network}-log")
+        if meter and meter.children:
+            unmatched = unmatched._replace(rate=meter.children[0].values["rate"])
+        return {} if unmatched == default else {"": unmatched}
+
+
+def _is_default_deny(acl: NetworkRow) -> bool:
+    return acl.values["priority"] == DROP and fields_in(acl.values["match"]) in ({"inport", "ip"}, {"outport", "ip"})
 
 
 def _subnet_of(port: NetworkRow) -> str:
@@ -148,9 +190,9 @@ def _subnet_of(port: NetworkRow) -> str:
 
 def _port_security(port: NetworkRow) -> Texts:
     if not port.values["port_security"]:
-        return ("off",)
-    own = [*port.values["addresses"], port.ids.get(marks.ADDRESSES, "")]
-    derived = {*macs_of(own), *ips_of(own), ANY_LINK_LOCAL}
+        return ("false",)
+    derived = {*" ".join(port.values["addresses"]).split(), *port.marked(marks.ROUTES), ANY_LINK_LOCAL}
+    derived.update(word.partition("/")[0] for word in port.marked(marks.ADDRESSES))
     return in_order(word for word in " ".join(port.values["port_security"]).split() if word not in derived)
 
 

@@ -3,22 +3,33 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Recognize the ACLs and policies that a network makes for its defaults, and name what they follow from. Pure.
 
-The fields in a match tell them from those of `document`.
+Their priorities, actions and the fields in their matches tell them from those of `document`.
 """
 
 from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
-from .causes import EXISTS, ROUTING, Causes, of_any
-from .matches import constants_in, fields_in
-from .records import Topic
+from ...._base.addresses import subnet_of
+from ...security_groups.text import ALLOW, DROP
+from ..acls import ABOVE_REFUSALS, ABOVE_RULES
+from ..address_ranges import AddressRanges
+from ..model import peer_link
+from .causes import ADDRESS_SETS, EXISTS, REFUSALS, ROUTING, Causes, of_any
+from .describe import DescribedNetwork
+from .matches import addresses_in, constants_in, fields_in, parsed
+from .records import BalancerRecord, PeerRecord, Topic
 from .rows import NetworkRow
 
 _FILTERING = of_any(Topic.WORKLOAD, "groups")
 _SUBNETS = of_any(Topic.SUBNET, "cidr", "outside", "isolated", "physical") + of_any(Topic.UPLINK, EXISTS, "address")
+_BEHIND_ROUTER = _SUBNETS + of_any(Topic.WORKLOAD, "routes") + of_any(Topic.PEER, "cidr")
 _DHCP_SERVERS = of_any(Topic.SUBNET, "gateway", "cidr", "dhcp")
-_LOOKUPS = of_any(Topic.GROUP, "rules") + of_any(Topic.SUBNET, "dns", "cidr", "gateway")
+_LOOKUPS = (
+    of_any(Topic.GROUP, "rules")
+    + of_any(Topic.SUBNET, "dns", "cidr", "gateway")
+    + of_any(Topic.WORKLOAD, "address", "groups")
+)
 _BACKENDS = of_any(Topic.BALANCER, "backends", "address")
 _UNSECURED = of_any(Topic.WORKLOAD, "port_security") + of_any(Topic.SUBNET, "physical")
 _TRANSLATED = (
@@ -26,7 +37,17 @@ _TRANSLATED = (
     + of_any(Topic.BALANCER, "backends", "backend_port", "port", "protocol", "subnet")
     + _SUBNETS
 )
-_ADDRESSES = frozenset({"ip4.src", "ip6.src", "ip4.dst", "ip6.dst"})
+# A rule with a mark has the addresses of all that it names, and of all that leads there.
+NAMED_ADDRESSES = (
+    of_any(Topic.WORKLOAD, "address", "mac", "subnet", "groups", "floating_ip", "forward", "port_security")
+    + of_any(Topic.BALANCER, *BalancerRecord._fields)
+    + of_any(Topic.PEER, *PeerRecord._fields)
+    + of_any(Topic.SUBNET, "dns")
+    + _BEHIND_ROUTER
+    + ADDRESS_SETS
+)
+_SOURCES = frozenset({"ip4.src", "ip6.src"})
+_ADDRESSES = _SOURCES | {"ip4.dst", "ip6.dst"}
 _PORTS = frozenset({"inport", "outport"})
 _DHCP = frozenset({"udp.src", "udp.dst"})
 
@@ -34,11 +55,13 @@ _DHCP = frozenset({"udp.src", "udp.dst"})
 class GeneratedAcl(NamedTuple):
     """One kind of ACL in a port group.
 
-    :param fields: those in its match, without ports and IP addresses.
+    :param fields: those in its match, without ports; `address` stands for all fields with IP addresses.
     :param causes: those of its match. It also comes and goes with its port group.
     """
 
-    fields: frozenset[str]
+    priorities: tuple[int, ...]
+    actions: tuple[str, ...]
+    fields: str
     causes: Causes = ()
 
 
@@ -56,49 +79,126 @@ class FilterGroup(NamedTuple):
     members: Causes = ()
 
 
-def _acl(fields: str, causes: Causes = ()) -> GeneratedAcl:
-    return GeneratedAcl(frozenset(fields.split()), causes)
-
+_DROPS = ("drop",)
+_ALLOWS = ("allow",)
+_TRACKS = ("allow-related",)
+_NEEDED = (ALLOW, ABOVE_REFUSALS)
+_HAIRPINS = _FILTERING + _BACKENDS + of_any(Topic.WORKLOAD, "forward")
 
 # By the end of their names.
 FILTER_GROUPS = {
-    "uplink": FilterGroup(_SUBNETS, (_acl("", _SUBNETS), _acl("eth.src", _SUBNETS))),
+    "uplink": FilterGroup(
+        _BEHIND_ROUTER,
+        (
+            GeneratedAcl((DROP,), _DROPS, "address", _BEHIND_ROUTER),
+            GeneratedAcl((DROP,), _DROPS, "eth.src address", _BEHIND_ROUTER),
+        ),
+    ),
     "sg": FilterGroup(
         of_any(Topic.GROUP, EXISTS),
-        (_acl("ip"), _acl("nd nd_ra"), _acl("nd nd_rs udp.src udp.dst eth.bcast eth.dst", _DHCP_SERVERS)),
+        (
+            GeneratedAcl((DROP,), ("drop", "reject"), "ip"),
+            GeneratedAcl(_NEEDED, _ALLOWS, "nd nd_ra", REFUSALS),
+            GeneratedAcl(
+                _NEEDED, _ALLOWS, "nd nd_rs udp.src udp.dst eth.bcast eth.dst address", _DHCP_SERVERS + REFUSALS
+            ),
+        ),
         joins_by=("groups",),
     ),
-    "names": FilterGroup(_FILTERING + _LOOKUPS, (_acl("udp.dst", _LOOKUPS),), ("groups",), _LOOKUPS),
+    "names": FilterGroup(
+        _FILTERING + _LOOKUPS,
+        (
+            GeneratedAcl((ALLOW,), _ALLOWS, "udp.dst address", _LOOKUPS),
+            GeneratedAcl((ABOVE_RULES,), _DROPS, "udp.dst address", _LOOKUPS),
+        ),
+        joins_by=("groups",),
+        members=_LOOKUPS,
+    ),
     "backends": FilterGroup(
-        _FILTERING + _BACKENDS + of_any(Topic.WORKLOAD, "forward"),
-        (_acl("flags.loopback", _FILTERING + _BACKENDS + _SUBNETS + of_any(Topic.WORKLOAD, "forward")),),
+        _HAIRPINS,
+        (GeneratedAcl(_NEEDED, _ALLOWS, "flags.loopback address", _HAIRPINS + _SUBNETS + REFUSALS),),
         joins_by=("groups", "backend_of", "forward"),
     ),
-    "unsecured": FilterGroup(_FILTERING + _UNSECURED, (_acl("eth.src", _DHCP_SERVERS),), ("port_security",)),
-    "all": FilterGroup(_FILTERING, (_acl("udp.src"), _acl("udp.src udp.dst"), _acl("udp.dst"))),
+    "unsecured": FilterGroup(
+        _FILTERING + _UNSECURED,
+        (GeneratedAcl((ABOVE_RULES,), _DROPS, "eth.src", _DHCP_SERVERS),),
+        joins_by=("port_security",),
+    ),
+    "all": FilterGroup(
+        _FILTERING,
+        (
+            GeneratedAcl((ABOVE_RULES,), _DROPS, "udp.src"),
+            GeneratedAcl((ABOVE_RULES,), _DROPS, "udp.src udp.dst address"),
+            GeneratedAcl((0,), _TRACKS, "udp.dst"),
+        ),
+    ),
+    "senders": FilterGroup(
+        REFUSALS + NAMED_ADDRESSES, (GeneratedAcl((0,), _TRACKS, "ip"),), joins_by=("subnet",), members=_SUBNETS
+    ),
 }
-_ACL_PRIORITIES = (0, 1001, 1002, 1003)
 
 
 def causes_of_filter(purpose: str, acl: NetworkRow) -> Optional[Causes]:
     """Return the causes of an ACL in one of `FILTER_GROUPS`; `None` if the network has not generated it."""
-    if acl.values["priority"] not in _ACL_PRIORITIES:
-        return None
-    group = FILTER_GROUPS[purpose]
-    fields = fields_in(acl.values["match"]) - _PORTS - _ADDRESSES
-    return next((kind.causes for kind in group.acls if kind.fields == fields), None)
+    fields = {"address" if field in _ADDRESSES else field for field in fields_in(acl.values["match"]) - _PORTS}
+    for kind in FILTER_GROUPS[purpose].acls:
+        is_alike = acl.values["priority"] in kind.priorities and acl.values["action"] in kind.actions
+        if is_alike and fields == set(kind.fields.split()):
+            return kind.causes
+    return None
 
 
-def causes_of_policy(network: str, policy: NetworkRow) -> Optional[Causes]:
+def causes_of_policy(network: DescribedNetwork, policy: NetworkRow) -> Optional[Causes]:
     """Return the causes of a policy in the network's router; `None` if the network has not generated it."""
     match = policy.values["match"]
     fields = fields_in(match)
     kind = (policy.values["priority"], policy.values["action"])
-    if kind == (1000, "drop") and fields == _DHCP:
-        return _FILTERING
-    is_at_uplink = f"{network}-to-uplink" in constants_in(match)
-    if kind in ((1000, "drop"), (1, "drop")) and is_at_uplink and fields <= _PORTS | _ADDRESSES:
-        return _SUBNETS + of_any(Topic.UPLINK, "gateway") + ROUTING
+    at_uplink = f"{network.rows.network}-to-uplink" in constants_in(match)
     if kind == (2, "allow") and all(field.endswith(".src") for field in fields):
         return _TRANSLATED
+    if kind == (1, "drop") and at_uplink and fields - _SOURCES == {"outport"}:
+        return _SUBNETS
+    if kind != (1000, "drop"):
+        return None
+    if fields == _DHCP:
+        return _FILTERING
+    if at_uplink and _is_anti_spoofing(policy):
+        return _BEHIND_ROUTER + of_any(Topic.UPLINK, "gateway") + ROUTING
+    if _is_filter_of_a_link(network, match):
+        return _BEHIND_ROUTER + of_any(Topic.PEER, "subnets") + of_any(Topic.BALANCER, "address")
     return None
+
+
+def _is_anti_spoofing(policy: NetworkRow) -> bool:
+    """Whether a policy at the uplink drops all other sources of a port, or the router's own subnets from outside."""
+    match = policy.values["match"]
+    ports = fields_in(match) - _SOURCES
+    if ports == _PORTS:
+        return _is_about_all_others(match)
+    if ports != {"inport"} or policy.parent is None:
+        return False
+    networks: list[str] = []
+    for port in policy.parent.below("Logical_Router_Port"):
+        networks += port.values["networks"]
+    return any(cidr.text in addresses_in(match) for cidr in filter(None, map(subnet_of, networks)))
+
+
+def _is_filter_of_a_link(network: DescribedNetwork, match: str) -> bool:
+    """Whether a match at a peer's port names all other addresses, or only those of load balancers."""
+    links = {peer_link(network.rows.network, peer) for peer in network.records.peers}
+    if links.isdisjoint(constants_in(match)) or not fields_in(match) <= _PORTS | _ADDRESSES | {"ip4", "ip6"}:
+        return False
+    of_balancers: list[str] = []
+    for balancer in network.records.balancers.values():
+        of_balancers += balancer.address
+    return _is_about_all_others(match) or not AddressRanges.of_texts(addresses_in(match)) - AddressRanges.of_texts(
+        of_balancers
+    )
+
+
+def _is_about_all_others(match: str) -> bool:
+    """Whether a match negates addresses, or lists their complement, which begins with the address 0."""
+    expression = parsed(match)
+    if expression and any(term.relation == "!=" and term.field.name in _ADDRESSES for term in expression.comparisons):
+        return True
+    return any(address.startswith(("0.0.0.0/", "::/")) for address in addresses_in(match))

@@ -9,10 +9,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import ip_network
 from typing import Any, NamedTuple, Optional
 
+from ..model import Unmatched
 from .causes import rules_of
 from .compare import RecordChange
 from .phrases import MANY, forward_texts, names_text, natural_order, ports_text, rule_text
-from .records import AnyRecord, BalancerRecord, NetworkRecords, SubnetRecord, Topic, WorkloadRecord
+from .records import AnyRecord, BalancerRecord, NetworkRecords, SubnetRecord, Topic, UnmatchedRecord, WorkloadRecord
 from .rules import RuleRecord
 
 _SIGNS = "+~-"  # in the order of their lines
@@ -23,6 +24,7 @@ _WORDS = {
     "mac": "MAC address",
 }
 _WITHOUT_WORD = ("address", "cidr")  # in the line of an added or removed record
+_DEFAULT_IF_EMPTY = ("dhcp", "mtu", "port_security")
 _INDIVIDUAL = ("name", "address", "mac", "port", "floating_ip")  # no two workloads have the same value
 
 
@@ -163,6 +165,8 @@ def _is_worth_telling(field: str, record: AnyRecord) -> bool:
         return False
     if isinstance(record, WorkloadRecord):
         return field not in ("subnet", "mac") and (field, value) != ("port", record.name)
+    if isinstance(record, UnmatchedRecord):
+        return bool(value != getattr(Unmatched(), field))
     if isinstance(record, SubnetRecord) and field == "gateway":
         return not set(value) <= set(map(_first_address, record.cidr))
     return (field, value) != ("link_local", "any")
@@ -179,7 +183,7 @@ def _value_text(field: str, value: Any) -> str:
     if isinstance(value, bool):
         return "true" if value else "false"
     if not value:
-        return "none"
+        return "default" if field in _DEFAULT_IF_EMPTY else "none"
     if not isinstance(value, tuple):
         return str(value)
     if field == "forward":
@@ -203,8 +207,8 @@ def _changed_value(field: str, old: Any, new: Any) -> str:
     if field == "name":
         return f"renamed from {old}"
     if field == "backends" and max(len(old), len(new)) > MANY:
-        parts = [f"with {names_text(set(new) - set(old))}", f"without {names_text(set(old) - set(new))}"]
-        return f"backends {', '.join(part for part in parts if not part.endswith(' '))}"
+        differences = {"with": set(new) - set(old), "without": set(old) - set(new)}
+        return "backends " + ", ".join(f"{word} {names_text(names)}" for word, names in differences.items() if names)
     return f"{_WORDS.get(field, field)} {_value_text(field, new)} (was {_value_text(field, old)})"
 
 

@@ -10,13 +10,13 @@ from typing import Optional
 
 from ...._base.addresses import ips_of, number_of
 from ...._ovn import marks
-from ..model import group_name, version_of_text
+from ..model import Dhcp, group_name, version_of_text
 from .matches import addresses_in
 from .records import SubnetRecord, Texts, UplinkRecord
 from .rows import NetworkRow, NetworkRows
 
 ANY_LINK_LOCAL = "fe80::/64"
-_DEFAULT_LEASE = ("lease_time", "3600")
+_DEFAULT_LEASE = ("lease_time", str(Dhcp().lease_time))
 DEFAULT_ROUTES = ("0.0.0.0/0", "::/0")
 # The DHCP options that follow from other keys of a subnet than `dhcp`, with their fields.
 DHCP_FIELDS = {
@@ -49,16 +49,23 @@ def describe_uplink(rows: NetworkRows, subnets: Mapping[str, SubnetRecord]) -> d
     router = port.parent
     routes = filter(is_default_route, router.below("Logical_Router_Static_Route"))
     gateways = sorted(port.below("Gateway_Chassis"), key=lambda row: (-row.values["priority"], row.label))
-    mtu = _number(port.values["options"].get("gateway_mtu")) or 0
-    inside_mtus = [subnet.mtu or 0 for subnet in subnets.values() if not subnet.isolated and not subnet.physical]
     uplink = UplinkRecord(
         switch=router.ids.get(marks.UPLINK, ""),
         address=in_order(port.values["networks"]),
         gateway=in_order(route.values["nexthop"] for route in routes),
         chassis=tuple(row.label for row in gateways),
-        mtu=0 if mtu == min(inside_mtus, default=0) else mtu,
+        mtu=_mtu_of_uplink(port, subnets),
     )
     return {"": uplink}
+
+
+def _mtu_of_uplink(port: NetworkRow, subnets: Mapping[str, SubnetRecord]) -> Optional[int]:
+    """Return the MTU of the uplink if it is below those of the subnets. The port has the smallest of them."""
+    mtu = _number(port.values["options"].get("gateway_mtu"))
+    inside = [subnet.mtu for subnet in subnets.values() if not subnet.isolated and not subnet.physical]
+    if mtu is None or mtu == min(filter(None, inside), default=0):
+        return 0
+    return None if None in inside else mtu
 
 
 def describe_subnets(rows: NetworkRows) -> dict[str, SubnetRecord]:
@@ -72,8 +79,9 @@ class _SubnetRows:
 
     def __init__(self, rows: NetworkRows, switch: NetworkRow) -> None:
         self._rows = rows
-        self._cidrs = tuple(switch.ids.get(marks.CIDR, "").split())
+        self._cidrs = switch.marked(marks.CIDR)
         self._router_port = rows.named("Logical_Router_Port", f"{rows.network}-to-{switch.ids[marks.SUBNET]}")
+        self._advertised: Mapping[str, str] = self._router_port.values["ipv6_ra_configs"] if self._router_port else {}
         self._is_isolated = rows.named("Logical_Router", switch.label) is not None
         ports = switch.below("Logical_Switch_Port")
         self._localnet = next((port for port in ports if port.label == f"{switch.label}-localnet"), None)
@@ -106,7 +114,7 @@ class _SubnetRows:
         if server := self._dhcp.get(4, {}).get("server_id"):
             return (server,)
         gateways = self._mark_of_workloads(marks.GATEWAYS)
-        return None if gateways is None else in_order(gateways.split())
+        return None if gateways is None else in_order(gateways.split())[:1]  # as many as DHCP has
 
     def _outside(self) -> Texts:
         uplink = self._rows.named("Logical_Router_Port", f"{self._rows.network}-to-uplink")
@@ -141,18 +149,25 @@ class _SubnetRows:
         """Return a value that guests get: by DHCP, by router advertisements, or from a driver."""
         if 4 in self._dhcp:
             return self._dhcp[4].get(dhcp_option, "").strip('"')
-        if self._router_port and self._router_port.values["ipv6_ra_configs"]:
-            return str(self._router_port.values["ipv6_ra_configs"].get(advertised, ""))
+        if self._advertised:
+            return self._advertised.get(advertised, "")
         return self._mark_of_workloads(mark)
 
     def _dns_servers(self) -> Optional[Texts]:
         if not self._dhcp:
             marked = self._mark_of_workloads(marks.DNS)
-            return None if marked is None else tuple(marked.split())
+            return None if marked is None else self._offered_by_dhcp(marked.split())
         servers = []
         for options in self._dhcp.values():
             servers += options.get("dns_server", "").strip("{}").replace(",", " ").split()
         return tuple(servers)
+
+    def _offered_by_dhcp(self, servers: list[str]) -> Texts:
+        """Return the DNS servers that DHCP would offer, so that turning it off does not change them."""
+        offered = []
+        for version in map(version_of_text, self._cidrs):
+            offered += [server for server in servers if version_of_text(server) == version]
+        return tuple(offered)
 
     def _link_local(self) -> Optional[str]:
         secured = [port.values["port_security"] for port in self._workloads if port.values["port_security"]]
@@ -163,7 +178,7 @@ class _SubnetRows:
 
     def _dhcp_settings(self) -> Iterator[str]:
         if not self._dhcp:
-            yield "off"
+            yield "false"
         for options in self._dhcp.values():
             for key, value in sorted(options.items()):
                 if key not in DHCP_FIELDS and (key, value) != _DEFAULT_LEASE:
@@ -172,7 +187,9 @@ class _SubnetRows:
             router = self._dhcp[4].get("router")
             usual_router = None if self._is_isolated else self._dhcp[4].get("server_id")
             if router != usual_router:
-                yield f"router {router or 'off'}"
+                yield f"router {router or 'false'}"
+        elif self._advertised.get("router_preference") == "LOW" and not self._is_isolated:
+            yield "router false"
 
 
 def _number(text: Optional[str]) -> Optional[int]:

@@ -10,23 +10,26 @@ the summary longer, and hides nothing.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from functools import cached_property
+from functools import cached_property, partial
 from ipaddress import ip_address
 from typing import Callable, NamedTuple, Optional
 
 from ...._ovn import marks
 from ...._ovn.tables.named import NAME_KEY
-from ..model import group_name
-from .causes import EXISTS, Causes, of_any, of_record, of_rule
+from ..model import group_name, names_for_peer, peer_link
+from .causes import EXISTS, REFUSALS, Causes, of_any, of_record, of_rule
 from .describe import DescribedNetwork
-from .filters import FILTER_GROUPS, causes_of_filter, causes_of_policy
+from .filters import FILTER_GROUPS, NAMED_ADDRESSES, causes_of_filter, causes_of_policy
 from .links import DHCP_FIELDS, is_default_route
-from .records import BalancerRecord, SubnetRecord, Topic, UplinkRecord
+from .records import BalancerRecord, PeerRecord, Topic
 from .rows import NetworkRow
 
 PARENT = "parent"  # in place of a column: the row that holds a row
 _ROUTER_OPTIONS = ("mac_binding_age_threshold", "always_learn_from_arp_request", "dynamic_neigh_routers")
 _ANY_LINK = (*of_any(Topic.SUBNET, EXISTS, "isolated", "physical"), *of_any(Topic.UPLINK, EXISTS))
+_RATE_LIMITS = REFUSALS + of_any(Topic.UNMATCHED, "action", "log")
+# What decides whether a peer can use a load balancer.
+_OFFERS = of_any(Topic.BALANCER, "name", "subnet", "backends") + of_any(Topic.WORKLOAD, "subnet")
 
 
 class RowCell(NamedTuple):
@@ -66,6 +69,10 @@ def _uplink(*fields: str) -> Causes:
     return of_any(Topic.UPLINK, *fields)
 
 
+def _peer(name: str) -> Causes:
+    return of_record(Topic.PEER, name, *PeerRecord._fields)
+
+
 class RowOrigins:
     """The origins of the rows of a network at one time."""
 
@@ -77,6 +84,7 @@ class RowOrigins:
         self._readers: dict[str, Callable[[NetworkRow], Optional[RowOrigin]]] = {
             "ACL": self._acl,
             "Address_Set": self._address_set,
+            "Copp": self._rate_limit,
             "DHCP_Options": self._dhcp_options,
             "DNS": self._dns,
             "Gateway_Chassis": self._gateway_chassis,
@@ -88,6 +96,8 @@ class RowOrigins:
             "Logical_Router_Static_Route": self._route,
             "Logical_Switch": self._switch,
             "Logical_Switch_Port": self._switch_port,
+            "Meter": self._rate_limit,
+            "Meter_Band": self._band,
             "NAT": self._nat,
             "Port_Group": self._port_group,
         }
@@ -110,12 +120,15 @@ class RowOrigins:
         return subnet if is_generated else None
 
     def _switch(self, row: NetworkRow) -> Optional[RowOrigin]:
-        if marks.SUBNET not in row.ids:
+        if row.owner in self._records.peers:
+            return self._switch_of_peer(row.owner)
+        if marks.SUBNET not in row.ids or not self._rows.is_own(row):
             return None
         subnet = row.ids[marks.SUBNET]
         cidr = of_record(Topic.SUBNET, subnet, "cidr")
         checks = of_any(Topic.BALANCER, "backends", "health_check", "address") + of_any(Topic.WORKLOAD, "subnet")
         cells = _marked({marks.SUBNET: (), marks.CIDR: cidr, marks.ADDRESSES: checks + cidr})
+        cells["copp"] = _RATE_LIMITS
         connection = of_record(Topic.SUBNET, subnet, "isolated", "physical")
         entries = {
             "load_balancer": lambda uuid: self._attached(uuid, "Load_Balancer", connection),
@@ -123,9 +136,18 @@ class RowOrigins:
         }
         return RowOrigin(of_record(Topic.SUBNET, subnet, EXISTS), cells, entries)
 
+    def _switch_of_peer(self, peer: str) -> RowOrigin:
+        entries = {
+            "load_balancer": lambda uuid: self._attached(uuid, "Load_Balancer", _peer(peer) + _OFFERS),
+            "dns_records": lambda uuid: self._attached(uuid, "DNS", _peer(peer)),
+        }
+        return RowOrigin((), {}, entries)
+
     def _attached(self, uuid: str, table: str, of_holder: Causes) -> Optional[Causes]:
         """Return the causes of a switch's or router's reference to a generated row."""
         row = self._rows.by_uuid.get(uuid)
+        if row and row.owner in self._records.peers:
+            return _peer(row.owner)
         origin = self.of(row) if row and row.table == table else None
         if row is None or origin is None:
             return None
@@ -150,9 +172,11 @@ class RowOrigins:
         return RowOrigin(_ANY_LINK, cells, entries)
 
     def _router_port(self, row: NetworkRow) -> Optional[RowOrigin]:
+        if marks.PEER in row.ids:
+            return self._port_for_peer(row.ids[marks.PEER])
         link = row.label.removeprefix(f"{self._name}-to-")
         if row.label == f"{self._name}-to-uplink":
-            mtu = _uplink("mtu") + of_any(Topic.SUBNET, "mtu", "isolated", "physical")
+            mtu = _uplink("mtu") + of_any(Topic.SUBNET, EXISTS, "mtu", "isolated", "physical")
             cells = {"mac": _uplink("address"), "networks": _uplink("address"), "options:gateway_mtu": mtu}
             return RowOrigin(_uplink(EXISTS), cells)
         if link == row.label or link not in self._records.subnets:
@@ -171,21 +195,40 @@ class RowOrigins:
             cells[f"ipv6_ra_configs:{key}"] = of_record(Topic.SUBNET, link, field, "cidr", "dhcp")
         return RowOrigin(of_record(Topic.SUBNET, link, EXISTS, "physical"), cells)
 
+    def _port_for_peer(self, peer: str) -> RowOrigin:
+        of_marks = {
+            marks.PEER: (),
+            marks.CIDR: of_record(Topic.PEER, peer, "cidr"),
+            marks.SUBNETS: of_record(Topic.PEER, peer, "subnets"),
+            marks.LOAD_BALANCERS: of_record(Topic.PEER, peer, "load_balancers"),
+            marks.OFFERED: _peer(peer) + _OFFERS,
+        }
+        return RowOrigin(
+            of_record(Topic.PEER, peer, EXISTS), {**_fixed("mac", "networks", "peer"), **_marked(of_marks)}
+        )
+
     def _gateway_chassis(self, row: NetworkRow) -> Optional[RowOrigin]:
         if row.parent is None or row.parent.label != f"{self._name}-to-uplink":
             return None
         return RowOrigin(_uplink("chassis"), {"priority": _uplink("chassis")})
 
     def _route(self, row: NetworkRow) -> Optional[RowOrigin]:
-        if self._is_in_router(row) and is_default_route(row):
-            return RowOrigin(_uplink("gateway"))
-        return None
+        if not self._is_in_router(row):
+            return None
+        prefix = row.values["ip_prefix"]
+        workload = self._network.workload_at(row.values["nexthop"])
+        if workload and prefix in self._records.workloads[workload].routes:
+            return RowOrigin(of_record(Topic.WORKLOAD, workload, "routes", "address"))
+        for name, peer in self._records.peers.items():
+            if prefix in peer.cidr and row.values["output_port"] == peer_link(self._name, name):
+                return RowOrigin(of_record(Topic.PEER, name, "cidr"))
+        return RowOrigin(_uplink("gateway")) if is_default_route(row) else None
 
     def _is_in_router(self, row: NetworkRow) -> bool:
         return row.parent is not None and row.parent.label == self._name
 
     def _policy(self, row: NetworkRow) -> Optional[RowOrigin]:
-        causes = causes_of_policy(self._name, row) if self._is_in_router(row) else None
+        causes = causes_of_policy(self._network, row) if self._is_in_router(row) else None
         return None if causes is None else RowOrigin(causes, _fixed("action"))
 
     def _nat(self, row: NetworkRow) -> Optional[RowOrigin]:
@@ -204,7 +247,7 @@ class RowOrigins:
         return RowOrigin(causes + _uplink("address"), {**cells, "allowed_ext_ips": causes})
 
     def _is_of_uplink(self, address: str) -> bool:
-        uplink: Optional[UplinkRecord] = self._records.uplinks.get("")
+        uplink = self._records.uplinks.get("")
         return uplink is not None and any(own.startswith(f"{address}/") for own in uplink.address)
 
     def _address_set(self, row: NetworkRow) -> Optional[RowOrigin]:
@@ -255,7 +298,7 @@ class RowOrigins:
         cells = {
             PARENT: own("subnet"),
             "addresses": own("address", "mac", "port_security"),
-            "port_security": own("address", "mac", "port_security") + inherited("link_local", "cidr"),
+            "port_security": own("address", "mac", "port_security", "routes") + inherited("link_local", "cidr"),
             "dhcpv4_options": inherited("cidr", "dhcp"),
             "dhcpv6_options": inherited("cidr", "dhcp"),
             "options:requested-chassis": own("chassis"),
@@ -265,6 +308,8 @@ class RowOrigins:
             marks.SUBNET: own("subnet"),
             marks.ADDRESSES: own("address", "mac") + inherited("cidr"),
             marks.FLOATING_IPS: own("floating_ip"),
+            marks.ROUTES: own("routes"),
+            marks.NAMES: own("names"),
             marks.ON_DEMAND: own("on_demand"),
             marks.GATEWAYS: inherited("gateway", "isolated", "dhcp", "cidr"),
             marks.MTU: inherited("mtu"),
@@ -289,6 +334,7 @@ class RowOrigins:
         cells = {"protocol": of_record(Topic.BALANCER, name, "protocol"), "vips": content, "ip_port_mappings": content}
         place = of_record(Topic.BALANCER, name, "address", "subnet")
         cells.update(_marked({marks.LOAD_BALANCER: (), marks.ADDRESSES: place, marks.SUBNET: place}))
+        cells.update(_marked({marks.NAMES: of_record(Topic.BALANCER, name, "names")}))
         return RowOrigin(of_record(Topic.BALANCER, name, "name"), cells)
 
     @cached_property
@@ -311,25 +357,31 @@ class RowOrigins:
     # -- DNS ---------------------------------------------------------------------------
 
     def _dns(self, row: NetworkRow) -> Optional[RowOrigin]:
-        if row.label != self._name:
-            return None
         cells = _fixed("options:ovn-owned", f"external_ids:{NAME_KEY}")
-        return RowOrigin(of_any(Topic.SUBNET, EXISTS), cells, {"records": self._dns_names.get})
+        if row.label == self._name:
+            return RowOrigin(of_any(Topic.SUBNET, EXISTS), cells, {"records": self._dns_names.get})
+        for peer in self._records.peers:
+            if row.label == names_for_peer(self._name, peer):
+                entries = {"records": partial(self._name_for_peer, peer)}
+                return RowOrigin(of_record(Topic.PEER, peer, EXISTS), cells, entries)
+        return None
+
+    def _name_for_peer(self, peer: str, name: str) -> Optional[Causes]:
+        return self._dns_names[name] + _peer(peer) + _OFFERS if name in self._dns_names else None
 
     @cached_property
     def _dns_names(self) -> dict[str, Causes]:
-        subnets: Mapping[str, SubnetRecord] = self._records.subnets
-        domains = {subnet.domain for subnet in subnets.values() if subnet.domain}
+        domains = {subnet.domain for subnet in self._records.subnets.values() if subnet.domain}
         domains.add(f"{self._name.lower()}.internal")  # also that of a subnet whose rows do not show it
         names: dict[str, Causes] = {}
-        for name in self._records.balancers:
-            causes = of_record(Topic.BALANCER, name, "name", "address") + of_any(Topic.SUBNET, "domain")
-            _add_to_each(names, _dns_names([name], domains), causes)
+        for name, balancer in self._records.balancers.items():
+            causes = of_record(Topic.BALANCER, name, "name", "names", "address") + of_any(Topic.SUBNET, "domain")
+            _add_to_each(names, _dns_names([name, *balancer.names], domains), causes)
         for name, workload in self._records.workloads.items():
-            causes = of_record(Topic.WORKLOAD, name, "name", "address", "subnet")
+            causes = of_record(Topic.WORKLOAD, name, "name", "names", "address", "subnet")
             causes += of_record(Topic.SUBNET, workload.subnet, "domain", "isolated")
             pointers = [ip_address(address).reverse_pointer for address in workload.address]
-            _add_to_each(names, [*_dns_names([name], domains), *pointers], causes)
+            _add_to_each(names, [*_dns_names([name, *workload.names], domains), *pointers], causes)
         return names
 
     # -- port groups ---------------------------------------------------------------------
@@ -363,11 +415,30 @@ class RowOrigins:
     def _acl(self, row: NetworkRow) -> Optional[RowOrigin]:
         if row.uuid in self._network.rule_of_acl:
             causes = of_rule(self._network.rule_of_acl[row.uuid])
-            cells = dict.fromkeys(("action", "log", "severity", "meter", "name", "external_ids:comment"), causes)
-            return RowOrigin(causes, cells)
+            cells = dict.fromkeys(("action", "log", "severity", "meter", "name"), causes)
+            cells.update(_marked({"comment": causes, marks.RULE: causes}))
+            return RowOrigin(causes + NAMED_ADDRESSES if marks.RULE in row.ids else causes, cells)
         purpose = self._purpose(row.parent) if row.parent else None
         of_filter = causes_of_filter(purpose, row) if purpose else None
-        return None if of_filter is None else RowOrigin(of_filter, _fixed("action"))
+        if of_filter is None:
+            return None
+        if purpose != "sg":
+            return RowOrigin(of_filter, _fixed("action"))
+        cells = dict.fromkeys(("log", "name", "meter"), of_any(Topic.UNMATCHED, "log"))
+        return RowOrigin(of_filter, {**cells, "action": of_any(Topic.UNMATCHED, "action")})
+
+    # -- rate limits ---------------------------------------------------------------------
+
+    def _rate_limit(self, row: NetworkRow) -> Optional[RowOrigin]:
+        if row.label not in (f"{self._name}-log", f"{self._name}-reject"):
+            return None
+        return RowOrigin(_RATE_LIMITS, _fixed("unit", "fair", "meters:reject"))
+
+    def _band(self, row: NetworkRow) -> Optional[RowOrigin]:
+        if row.parent is None or self._rate_limit(row.parent) is None:
+            return None
+        rate = of_any(Topic.UNMATCHED, "rate")
+        return RowOrigin(rate, {"action": (), "rate": rate, "burst_size": rate})
 
 
 def _dns_names(names: Iterable[str], domains: Iterable[str]) -> list[str]:

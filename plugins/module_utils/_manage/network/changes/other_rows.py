@@ -14,12 +14,13 @@ from typing import Any, NamedTuple, Optional
 from ...._base.ovsdb.schema import Schema
 from ...._ovn.tables.columns import OWNER_KEY
 from ...topology.kinds import BY_TABLE
-from .causes import ROUTING, Causes, RowCause
+from .causes import ADDRESS_SETS, ROUTING, Causes, RowCause
 from .describe import DescribedNetwork
 from .origins import PARENT, RowCell, RowOrigin, RowOrigins
 from .rows import NetworkRow
 
-_ROUTING_TABLES = ("Logical_Router_Port", "Logical_Router_Static_Route")
+# The tables whose unexplained changes are the cause of others.
+_CAUSING = {"Logical_Router_Port": ROUTING, "Logical_Router_Static_Route": ROUTING, "Address_Set": ADDRESS_SETS}
 
 
 class CellChange(NamedTuple):
@@ -70,10 +71,10 @@ class RowComparer:
     def unexplained(self) -> list[OtherRowChange]:
         """Return the changes that need a line."""
         rows = {**self._old_rows, **self._new_rows}
-        changes = list(self._changes([uuid for uuid, row in rows.items() if row.table in _ROUTING_TABLES]))
-        if changes:  # the anti-spoofing policies follow them
-            self._happened.update(ROUTING)
-        return [*changes, *self._changes([uuid for uuid, row in rows.items() if row.table not in _ROUTING_TABLES])]
+        changes = list(self._changes([uuid for uuid, row in rows.items() if row.table in _CAUSING]))
+        for change in changes:
+            self._happened.update(_CAUSING[change.row.table])
+        return [*changes, *self._changes([uuid for uuid, row in rows.items() if row.table not in _CAUSING])]
 
     def _changes(self, uuids: list[str]) -> Iterator[OtherRowChange]:
         for uuid in uuids:

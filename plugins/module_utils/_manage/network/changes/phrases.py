@@ -15,7 +15,12 @@ from .rules import EndKind, RuleEnd, RuleRecord
 
 MANY = 10  # longer lists of names are shortened, and more changes of the same kind share a line
 _NUMBERED = re.compile(r"(.*?)([0-9]{1,18})", re.DOTALL)
-_NOUNS = {EndKind.GROUP: "group", EndKind.ADDRESS_SET: "address set"}
+_NOUNS = {
+    EndKind.GROUP: "group",
+    EndKind.WORKLOAD: "workload",
+    EndKind.SUBNET: "subnet",
+    EndKind.ADDRESS_SET: "address set",
+}
 
 
 def natural_order(name: str) -> tuple[str, int, str]:
@@ -71,7 +76,9 @@ def forward_texts(forwards: Iterable[PortForward]) -> Iterator[str]:
 def rule_text(rule: RuleRecord, subnets: Mapping[str, SubnetRecord]) -> str:
     """Return the words for a rule, such as `allows tcp 5432 from group web`."""
     ends = _ends_text(rule.ends, subnets) or "anywhere"
-    parts = [f"allows {_traffic_text(rule)} {'from' if rule.is_ingress else 'to'} {ends}"]
+    if rule.excepted:
+        ends += f" except {_ends_text(rule.excepted, subnets)}"
+    parts = [f"{rule.action}s {_traffic_text(rule)} {'from' if rule.is_ingress else 'to'} {ends}"]
     if rule.family:
         parts.append(f"only IPv{rule.family}")
     if not rule.is_stateful:

@@ -9,9 +9,11 @@ without DHCP and workloads.
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from enum import Enum
 from typing import Any, NamedTuple, Optional, Union
 
+from ...._ovn import marks
 from .rules import RuleRecord
 
 Texts = tuple[str, ...]
@@ -22,9 +24,11 @@ class Topic(Enum):
 
     UPLINK = "uplink"
     SUBNET = "subnet"
+    PEER = "peer"
     WORKLOAD = "workload"
     BALANCER = "load balancer"
     GROUP = "group"
+    UNMATCHED = "unmatched"
 
 
 class UplinkRecord(NamedTuple):
@@ -38,7 +42,7 @@ class UplinkRecord(NamedTuple):
     address: Texts
     gateway: Texts
     chassis: Texts
-    mtu: int
+    mtu: Optional[int]
 
 
 class SubnetRecord(NamedTuple):
@@ -61,6 +65,27 @@ class SubnetRecord(NamedTuple):
     dhcp: Texts
 
 
+class PeerRecord(NamedTuple):
+    """This network's side of the link to a peer."""
+
+    cidr: Texts
+    subnets: Texts
+    load_balancers: Texts
+
+
+def peers_in(marks_of_ports: Iterable[Mapping[str, str]]) -> dict[str, PeerRecord]:
+    """Return the peers by name, from `external_ids` of a network's router ports."""
+    peers = {}
+    for ids in marks_of_ports:
+        if marks.PEER in ids:
+            peers[ids[marks.PEER]] = PeerRecord(
+                cidr=tuple(ids.get(marks.CIDR, "").split()),
+                subnets=tuple(ids.get(marks.SUBNETS, "").split()),
+                load_balancers=tuple(ids.get(marks.LOAD_BALANCERS, "").split()),
+            )
+    return peers
+
+
 class PortForward(NamedTuple):
     """A port of the router's address that leads to a workload."""
 
@@ -72,7 +97,7 @@ class PortForward(NamedTuple):
 class WorkloadRecord(NamedTuple):
     """A workload.
 
-    :param port_security: the further addresses that it may use, or `off`.
+    :param port_security: the further addresses that it may use, or `false`.
     :param backend_of: the load balancers that send connections to it.
     """
 
@@ -83,6 +108,8 @@ class WorkloadRecord(NamedTuple):
     port: str
     groups: Texts
     port_security: Texts
+    routes: Texts
+    names: Texts
     chassis: str
     on_demand: bool
     floating_ip: Texts
@@ -105,6 +132,7 @@ class BalancerRecord(NamedTuple):
     backends: Texts
     backend_port: Optional[tuple[int, ...]]
     health_check: Optional[bool]
+    names: Texts
 
 
 class GroupRecord(NamedTuple):
@@ -113,24 +141,36 @@ class GroupRecord(NamedTuple):
     rules: frozenset[RuleRecord]
 
 
-AnyRecord = Union[UplinkRecord, SubnetRecord, WorkloadRecord, BalancerRecord, GroupRecord]
+class UnmatchedRecord(NamedTuple):
+    """What happens to packets that no rule allows, if it is not the default."""
+
+    action: str
+    log: bool
+    rate: int
+
+
+AnyRecord = Union[UplinkRecord, SubnetRecord, PeerRecord, WorkloadRecord, BalancerRecord, GroupRecord, UnmatchedRecord]
 
 
 class NetworkRecords(NamedTuple):
-    """The records of a network by name. That of the uplink is empty."""
+    """The records of a network by name. The uplink and `unmatched` have the empty name."""
 
     uplinks: dict[str, UplinkRecord]
     subnets: dict[str, SubnetRecord]
+    peers: dict[str, PeerRecord]
     workloads: dict[str, WorkloadRecord]
     balancers: dict[str, BalancerRecord]
     groups: dict[str, GroupRecord]
+    unmatched: dict[str, UnmatchedRecord]
 
     def by_topic(self) -> dict[Topic, dict[str, Any]]:
         """Return all records."""
         return {
             Topic.UPLINK: self.uplinks,
             Topic.SUBNET: self.subnets,
+            Topic.PEER: self.peers,
             Topic.WORKLOAD: self.workloads,
             Topic.BALANCER: self.balancers,
             Topic.GROUP: self.groups,
+            Topic.UNMATCHED: self.unmatched,
         }

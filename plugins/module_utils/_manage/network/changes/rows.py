@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, Optional
@@ -32,6 +32,7 @@ _TABLES = (
     "Logical_Router_Static_Route",
     "Logical_Switch",
     "Logical_Switch_Port",
+    "Meter",
     "NAT",
     "Port_Group",
 )
@@ -57,14 +58,26 @@ class NetworkRow:
         """The column `external_ids`."""
         return self.values.get("external_ids") or {}
 
+    @property
+    def owner(self) -> str:
+        """The owner in its mark."""
+        return self.ids.get(OWNER_KEY, "")
+
+    def marked(self, mark: str) -> tuple[str, ...]:
+        """Return the list in a mark."""
+        return tuple(self.ids.get(mark, "").split())
+
     @cached_property
     def label(self) -> str:
-        """Its name, or the values that identify it, as in the diff of rows."""
+        """Its name, or the values that identify it."""
         entity = BY_TABLE[self.table].entity
         if entity.identity == ("name",) and self.values.get("name"):
             return str(self.values["name"])
-        shown = options(entity, self.values, {})
-        return identity_label(entity, {name: value for name, value in shown.items() if not entity.column(name).ref})
+        shown = {}
+        for option, value in options(entity, self.values, {}).items():
+            if not entity.column(option).ref:
+                shown[option] = option if value is True else value
+        return identity_label(entity, shown)
 
     def below(self, table: str) -> list[NetworkRow]:
         """Return the rows of a table that this row holds."""
@@ -84,7 +97,7 @@ class NetworkRows:
 
     def is_own(self, row: NetworkRow) -> bool:
         """Whether the network is the owner of a row."""
-        return row.ids.get(OWNER_KEY) == self.network
+        return row.owner == self.network
 
     def own(self, table: str) -> list[NetworkRow]:
         """Return the network's rows of a table."""
@@ -93,10 +106,6 @@ class NetworkRows:
     def named(self, table: str, name: str) -> Optional[NetworkRow]:
         """Return the network's row with a name."""
         return next((row for row in self.own(table) if row.label == name), None)
-
-    def referred(self, row: NetworkRow, column: str) -> list[NetworkRow]:
-        """Return the known rows to which a column refers."""
-        return [self.by_uuid[uuid] for uuid in uuids_in(row.values.get(column)) if uuid in self.by_uuid]
 
 
 def has_marks_of_a_network(client: Client, owner: str, operations: list[Operation]) -> bool:
@@ -115,7 +124,13 @@ def read_before_and_after(client: Client, network: str, operations: list[Operati
     """Return the rows of a network before and after some operations, which must not have been sent yet."""
     changes = Changes(client.schema, operations)
     after = View(client, {table: _columns(table) for table in BY_TABLE}, changes)
-    return _read(after.before(), network, changes), _read(after, network, changes)
+    before = after.before()
+    old_rows = _own_and_written(before, network, changes)
+    new_rows = _own_and_written(after, network, changes)
+    attached = _attached_uuids([*old_rows.values(), *new_rows.values()])
+    old_rows.update(_get(before, attached))
+    new_rows.update(_get(after, attached))
+    return _with_children(before, network, old_rows), _with_children(after, network, new_rows)
 
 
 def _owned(table: str, owner: str) -> Query:
@@ -129,11 +144,14 @@ def _columns(table: str) -> list[str]:
     return list(dict.fromkeys(names))
 
 
-def _read(view: View, network: str, changes: Changes) -> NetworkRows:
+def _own_and_written(view: View, network: str, changes: Changes) -> dict[str, NetworkRow]:
     uuids = dict(zip(_TABLES, view.search_uuids(*(_owned(table, network) for table in _TABLES))))
     for table in sorted(changes.tables & BY_TABLE.keys()):
         uuids[table] = [*uuids.get(table, ()), *changes.written(table), *changes.deleted(table)]
-    rows = _get(view, uuids)
+    return _get(view, uuids)
+
+
+def _with_children(view: View, network: str, rows: dict[str, NetworkRow]) -> NetworkRows:
     rows.update(_get(view, _inline_uuids(rows)))
     for row in rows.values():
         for uuid in _held_uuids(row):
@@ -152,6 +170,16 @@ def _get(view: View, uuids: Mapping[str, list[str]]) -> dict[str, NetworkRow]:
         for uuid, values in view.values(table, wanted).items():
             rows[uuid] = NetworkRow(table, uuid, {**empty, **values})
     return rows
+
+
+def _attached_uuids(rows: Iterable[NetworkRow]) -> dict[str, list[str]]:
+    """Return the uuids of the load balancers and DNS rows in some switches, by table. They can be those of peers."""
+    uuids: dict[str, list[str]] = {"Load_Balancer": [], "DNS": []}
+    for row in rows:
+        if row.table == "Logical_Switch":
+            uuids["Load_Balancer"] += row.values["load_balancer"]
+            uuids["DNS"] += row.values["dns_records"]
+    return uuids
 
 
 def _inline_uuids(rows: Mapping[str, NetworkRow]) -> dict[str, list[str]]:

@@ -26,8 +26,11 @@ class EndKind(IntEnum):
     """What a rule names in `from`, `to` or `except`."""
 
     GROUP = 0
-    ADDRESS_SET = 1
-    ADDRESS = 2
+    WORKLOAD = 1
+    SUBNET = 2
+    ADDRESS_SET = 3
+    ADDRESS = 4
+    INTERNET = 5
 
 
 class RuleEnd(NamedTuple):
@@ -48,11 +51,13 @@ class RuleRecord(NamedTuple):
 
     group: str
     is_ingress: bool
+    action: str = "allow"
     protocol: str = ""
     ports: tuple[tuple[int, int], ...] = ()
     icmp_type: Optional[int] = None
     icmp_code: Optional[int] = None
     ends: frozenset[RuleEnd] = frozenset()
+    excepted: frozenset[RuleEnd] = frozenset()
     family: int = 0
     is_stateful: bool = True
     log: bool = False
@@ -60,6 +65,11 @@ class RuleRecord(NamedTuple):
     meter: str = ""
     name: str = ""
     comment: str = ""
+
+    @property
+    def is_refusal(self) -> bool:
+        """Whether it drops or rejects."""
+        return self.action != "allow"
 
     def without_remarks(self) -> RuleRecord:
         """Return the rule with only the fields that select packets."""
