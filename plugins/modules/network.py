@@ -286,7 +286,7 @@ changes:
     - Manual changes that the task resets are included. A row that follows from no entry, such as one of O(document),
       has a line with its table. More than ten workloads with the same change share a line.
     - The lines are for people, and their wording can change.
-  returned: success
+  returned: in check mode or with C(--diff)
   type: list
   elements: str
   sample: ["+ workload web-3, 10.1.0.7, groups web", "- floating IP 192.0.2.20 of web-1"]

@@ -210,7 +210,7 @@ msg:
 changes:
   description: The change in the words of M(northbound.ovn.network), as in its result of the same name. With C(--diff),
     these lines come before the rows.
-  returned: if the task rolls back a network, by O(undo) or with its backup as O(src)
+  returned: in check mode or with C(--diff), if the task rolls back a network by O(undo) or with its backup as O(src)
   type: list
   elements: str
   sample: ["- workload web-3, 10.1.0.7, groups web"]

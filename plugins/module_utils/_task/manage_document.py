@@ -63,7 +63,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         backups=_backups(module, owner) if owner else None,
         requires_backup=bool(params["backup"]) and not params.get("undo"),
         repository=params["repository"],
-        summarize=_summarize,
+        summarize=_summarize if module.check_mode or module._diff else None,  # it reads the whole network twice
     )
     try:
         yield record
@@ -182,7 +182,7 @@ def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, h
         result.update(backup_file=record.backup_file, msg=how_to_undo(record))
     if outcome.plans[-1].ownership.exact:
         result["unowned"] = outcome.plans[-1].unowned
-    if record.summary or outcome.plans[-1].ownership.is_network:
+    if record.summarize and (record.summary or outcome.plans[-1].ownership.is_network):
         result["changes"] = record.summary
     if module._diff:
         before, after = outcome.diff()

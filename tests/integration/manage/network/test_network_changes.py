@@ -442,3 +442,10 @@ def test_random_changes(site: Networks, seed: int) -> None:
             assert f"~ workload {new}: renamed from {old}" in lines
         if lines:
             assert_inverse(lines, lines_of_undo(site, "a"))
+
+
+def test_lines_are_made_only_for_a_reader(nb: Ovsdb, sb: Ovsdb) -> None:
+    add_site(sb)
+    task = {**Networks(nb, sb).remotes, **shop()}
+    assert run_module("network", task, check=True, diff=False)["changes"]
+    assert "changes" not in run_module("network", task, diff=False)
