@@ -10,8 +10,8 @@ module: network_info
 short_description: Show subnets and workloads
 version_added: 1.0.0
 description:
-  - Returns subnets with their used and free addresses, workloads with their chassis and state, routers, gateways, NAT
-    rules, load balancers and ACLs.
+  - Returns subnets with their used and free addresses, workloads with their chassis and state, routers, peers,
+    gateways, NAT rules, load balancers and ACLs.
   - Reads any Northbound, including one managed by OpenStack Neutron or Incus, and uses the display names of those
     systems. If several rows of a kind have the same name, their owner or their name in OVN follows in parentheses. A
     chassis that is named by a UUID appears with its hostname.
@@ -87,6 +87,9 @@ subnets:
       description: Whether hosts can have addresses that OVN does not know, as in a physical network. Free addresses may
         then be in use.
       type: bool
+    dhcp:
+      description: Whether a subnet of M(northbound.ovn.network) has DHCP; V(null) for other switches.
+      type: bool
     cidrs:
       description:
         - The subnets that its router ports, DHCP options and other rows name.
@@ -98,7 +101,7 @@ subnets:
         - {cidr: 10.1.0.0/24, used: 3, free: 251, used_ranges: [10.1.0.1-10.1.0.3], free_ranges: [10.1.0.4-10.1.0.254]}
 workloads:
   description: The ports of workloads, each with C(name), its name in OVN as C(port), C(owner), C(subnet), C(mac),
-    C(addresses), C(floating_ips) and C(chassis).
+    C(addresses), C(floating_ips) and C(chassis). C(names) and C(routes) are those of M(northbound.ovn.network).
   returned: success
   type: list
   elements: dict
@@ -140,6 +143,34 @@ routers:
       description: Its routing policies, each with C(priority), C(match) and C(action).
       type: list
       elements: dict
+peers:
+  description:
+    - The entries in C(peers) of M(northbound.ovn.network), each with its C(network), C(peer) and router C(port).
+    - A link has two entries. With O(network), they include those that other networks have written for it.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    state:
+      description: V(linked), or V(waiting) while C(peer) does not list C(network).
+      type: str
+    cidrs:
+      description: The addresses that C(peer) may use.
+      type: list
+      elements: str
+    subnets:
+      description: The subnets of C(network) that the link carries.
+      type: list
+      elements: str
+    load_balancers:
+      description: Those of C(peer) that C(network) lists. C(usable) is V(true) if C(peer) offers it.
+      type: list
+      elements: dict
+      sample: [{name: sql, usable: true}]
+    offered:
+      description: The load balancers of C(network) that C(peer) can use.
+      type: list
+      elements: str
 gateways:
   description:
     - The router ports that work on one chassis at a time. For a router that is bound as a whole, C(port) is V(null).
@@ -165,7 +196,7 @@ nat:
       conditional: false
 load_balancers:
   description: Each virtual address of the load balancers that a switch or router uses. C(forward) is V(true) for a
-    forwarded port.
+    forwarded port, and C(names) has its further DNS names. Those of a peer are only in RV(peers).
   returned: success
   type: list
   elements: dict
@@ -184,12 +215,28 @@ acls:
     rules:
       description:
         - The ACLs, each with C(direction) (V(ingress) for C(to-lport), V(egress) for C(from-lport)), C(tier),
-          C(priority), C(action) and C(match).
+          C(priority), C(action), C(log) and C(match).
         - C(after_lb) is V(true) for an egress rule that applies after load balancing.
         - C(traffic) lists C(services) such as V(tcp 5432) with their C(peers), such as V(group web). It is empty if
           this form cannot express the whole match.
+        - C(origin) is V(rule) for an ACL that belongs to one of C(written_rules), also of another group, V(unmatched)
+          for the default deny of a network, and otherwise V(null).
       type: list
       elements: dict
+    written_rules:
+      description: The rules of a security group of M(northbound.ovn.network) that drop or reject, have C(except), or
+        name a workload, the internet or the group of a peer. Each appears once, as the last task has written it.
+      type: list
+      elements: dict
+      sample:
+        - direction: egress
+          action: reject
+          service: any protocol
+          peers: [10.0.0.0/8]
+          except: [workload mirror]
+          text: any protocol to 10.0.0.0/8, except workload mirror
+          log: false
+          stateless: false
 default_drop:
   description: Whether C(options:default_acl_drop) of C(NB_Global) drops packets that match no ACL.
   returned: success

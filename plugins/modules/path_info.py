@@ -34,6 +34,7 @@ options:
     description:
       - Host that sends. This is the name of its logical port, its IP address, its name in the DNS records of OVN, which
         Neutron and Incus write, or the name of its port or the ID of its server in Neutron.
+      - A workload of M(northbound.ovn.network) is also V(NETWORK/NAME).
       - Pods and nodes of the role ovn_kubernetes are V(pod/NAMESPACE/NAME) and V(node/NAME).
       - Hosts outside OVN have V(internet), or an address that no port has. Their packets enter through the physical
         network from which O(to) is reachable.
@@ -43,6 +44,7 @@ options:
     description:
       - Host that receives, by the same names, or any IP address.
       - V(internet) is an address outside the site, and V(service/NAMESPACE/NAME) a Kubernetes Service.
+      - V(NETWORK/NAME) can also be a load balancer.
     type: str
     required: true
   containers:

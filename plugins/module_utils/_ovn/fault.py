@@ -24,6 +24,7 @@ class Trait(Flag):
     TOLD_ONCE = auto()  # beside a cause with this code, a fault with it tells nothing new
     WRONG_DIRECTION = auto()  # the packet does not go toward its receiver, so its hops prove nothing
     OF_ROUTING = auto()  # a router has no route or policy that forwards the packet
+    BETWEEN_NETWORKS = auto()  # no link carries the packet, so the other network's rows are not meant for it
     OF_A_PORT = auto()  # the state or the settings of a logical port stop the packet
     NOT_UP_TO_THE_HOST = auto()  # depends on cables, other hosts or traffic, so it stops no deployment or upgrade
 
@@ -76,6 +77,15 @@ class Code(Enum):
     QOS = "qos"
     RULE_IGNORED = "rule_ignored"
     NAME_UNKNOWN = "name_unknown"
+
+    # Between the networks of the module network
+    NO_PEER = "no_peer", Trait.WRONG_DIRECTION | Trait.BETWEEN_NETWORKS
+    SAME_SUBNET = "same_subnet", Trait.WRONG_DIRECTION | Trait.BETWEEN_NETWORKS | Trait.HIDDEN_FROM_TEST_PACKETS
+    NO_TRANSIT = "no_transit", Trait.WRONG_DIRECTION | Trait.BETWEEN_NETWORKS
+    PEER_WAITS = "peer_waits", Trait.WRONG_DIRECTION | Trait.BETWEEN_NETWORKS
+    PEER_SUBNET = "peer_subnet", Trait.WRONG_DIRECTION | Trait.BETWEEN_NETWORKS
+    PEER_CIDR = "peer_cidr", Trait.WRONG_DIRECTION | Trait.BETWEEN_NETWORKS
+    PEER_BALANCER = "peer_balancer", Trait.WRONG_DIRECTION | Trait.BETWEEN_NETWORKS
 
     # Load balancers
     NO_SERVICE = "no_service", Trait.TOLD_ONCE | Trait.WRONG_DIRECTION

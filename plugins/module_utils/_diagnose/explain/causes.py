@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple, Optional
 
 from ..._ovn.fault import Code, Fault, Trait
-from . import balancers, drops, duplicates, nat, physical, ports, reply, routes, segments
+from . import balancers, drops, duplicates, nat, network_rules, peers, physical, ports, reply, routes, segments
 from .path import ConnectionPath
 from .platforms import in_words_of_owner
 from .report import capitalized
@@ -36,6 +36,8 @@ _STEPS_OF_THE_REQUEST = (
     _Step(ports.sender_is_down, despite_reply=True),
     _Step(ports.gateway_is_unusable, despite_reply=True),
     _Step(physical.entrance_lacks_mapping),
+    # Whether it can get to another network. In a copy, another host can reply.
+    _Step(peers.networks_are_not_connected, despite_reply=True),
     # Load balancers that it passes
     _Step(balancers.passed_balancer_has_no_backend),
     _Step(balancers.passed_balancer_is_on_a_gateway),
@@ -52,6 +54,7 @@ _STEPS_OF_THE_REQUEST = (
     _Step(drops.other_port_has_the_address),
     _Step(drops.flow_drops_request),
     # Where it leaves OVN
+    _Step(network_rules.uplink_hides_the_source),
     _Step(physical.exit_is_unusable),
     _Step(physical.reentry_lacks_mapping, despite_reply=True),
     # Where it arrives
@@ -122,10 +125,13 @@ def other_faults(path: ConnectionPath, cause: Optional[Fault]) -> list[Fault]:
     faults: list[Fault] = []
     for find in _STEPS_FOR_FAULTS:
         faults += find(path)
+    if cause and cause.code.has(Trait.BETWEEN_NETWORKS):
+        faults = [fault for fault in faults if fault.code is not Code.BALANCER_BYPASSED]
     if cause is None:
         faults += nat.private_source_leaves(path)
+        faults += peers.address_is_of_another_network(path)
     faults += physical.crossing_lacks_mapping(path)
-    if cause and cause.code in (Code.ACL, Code.POLICY):
+    if cause and cause.code in (Code.ACL, Code.POLICY) and not network_rules.refusal_of(path.answer.stopped_by):
         faults += drops.rules_are_ignored(path)
     return faults
 

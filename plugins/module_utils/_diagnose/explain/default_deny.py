@@ -15,11 +15,12 @@ from ..._base.addresses import split_endpoint
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
 from ..._manage.network.model import group_name
-from ..._manage.security_groups.text import isolation, port_group_name
+from ..._manage.security_groups.text import port_group_name
 from ..._ovn import marks
 from ..._ovn.fault import Fault
 from ..._ovn.southbound.read import native_rows, where
 from ..._ovn.tables.columns import OWNER_KEY
+from ..marked_rules import is_default_deny
 from .internet import is_internet
 from .path import ConnectionPath
 from .report import service_name
@@ -83,10 +84,7 @@ def in_words_of_security_groups(
 
 
 def _is_default_deny(rule: FlowRule) -> bool:
-    if rule.table != "ACL" or rule.parent is None:
-        return False
-    deny = isolation(rule.columns["direction"], rule.parent)[-1]
-    return all(rule.columns[column] == value for column, value in deny.items())
+    return rule.table == "ACL" and rule.parent is not None and is_default_deny(rule.columns, rule.parent)
 
 
 def _security_groups(port: GroupsOfPort, prefix: str) -> list[str]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from typing import Optional
@@ -21,6 +22,7 @@ from ..._verify.trace.causes import routes_down_reason
 from ..._verify.trace.verdict import REJECTED, UNRESOLVED, DropKind
 from . import duplicates
 from .balancers import without_backend
+from .default_deny import groups_of_port
 from .path import ConnectionPath
 from .physical import localnet_lacks_unknown
 from .ports import receiver_is_down
@@ -31,6 +33,7 @@ from .trace import ROUTE, PacketTrace, TraceStep
 
 THE_PACKET = "the packet"
 _OPTIONS = Select("NB_Global", (), ("options",))
+_OF_SECURITY_GROUP = re.compile(r"\((?:in|out)port == @([\w.]+_sg_[\w.]+) && ")
 _LOOKUP_STAGES = ("l2_", "arp_re")  # in these tables, a packet ends because nothing has its address
 _NO_MAC_ADDRESS = (DropKind.UNKNOWN_MAC, DropKind.RECEIVER_DISABLED, DropKind.UNKNOWN_NEXT_HOP)
 _TO_THE_ROUTER = (DropKind.ROUTER_ADDRESS_WITHOUT_SNAT, DropKind.ROUTER_ADDRESS_WITHOUT_DNAT)
@@ -75,7 +78,7 @@ def flow_drops_request(path: ConnectionPath) -> Iterator[Fault]:
 
 def rules_are_ignored(path: ConnectionPath) -> Iterator[Fault]:
     """Yield a fault if OVN cannot parse the matches of some rules."""
-    complaints = [complaint[:200] for complaint in path.trace.complaints]
+    complaints = [complaint[:200] for complaint in path.trace.complaints if _can_apply(path, complaint)]
     if complaints:
         yield Fault(
             Code.RULE_IGNORED,
@@ -84,6 +87,18 @@ def rules_are_ignored(path: ConnectionPath) -> Iterator[Fault]:
             few(complaints),
             "Correct these matches, or add the address sets and port groups they name.",
         )
+
+
+def _can_apply(path: ConnectionPath, complaint: str) -> bool:
+    """Return whether a rule that OVN cannot parse can concern the port at which the packet ends.
+
+    OVN ignores a part of a network's rule while a peer lacks the group that it names. This concerns no other network.
+    """
+    step = path.answer.decided_by
+    group = _OF_SECURITY_GROUP.search(complaint)
+    if group is None or step is None or path.network.northbound is None:
+        return True
+    return group[1] in groups_of_port(path.network.northbound, step.port).groups
 
 
 @dataclass(frozen=True)

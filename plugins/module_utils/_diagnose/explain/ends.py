@@ -3,12 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the ends of a connection by the names that people use.
 
-These are ports, addresses, hosts of Neutron and Incus, and Kubernetes objects. The name of a port comes first.
+These are ports, addresses, workloads of networks, hosts of Neutron and Incus, and Kubernetes objects. The name of a
+port comes first.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import NamedTuple, Optional
 
 from ..._base.addresses import ips_of
@@ -22,6 +23,7 @@ from ..._ovn.tables.nearest import suggestion
 from ..._verify.trace.addressing import Request
 from .cluster_names import FORMS, ClusterObject, node_with, port_of_object, receiver_of
 from .internet import OUTSIDE, version_of
+from .network_names import NetworkEnd, find_in_network, networks_with_record
 
 INTERNET = "internet"
 _NEUTRON_KEYS = ("neutron:port_name", "neutron:device_id")
@@ -35,6 +37,18 @@ class Sender(NamedTuple):
 
     port: Optional[str]
     address: Optional[str] = None
+
+
+class NamedReceiver(NamedTuple):
+    """The port or address that receives.
+
+    :param faults: those of its name.
+    :param network: that of a load balancer which is named. Its address alone can mean one of another network.
+    """
+
+    to: str
+    faults: Sequence[Fault] = ()
+    network: Optional[str] = None
 
 
 class _Record(NamedTuple):
@@ -52,6 +66,9 @@ def sender(southbound: Client, network: Network, name: str) -> Sender:
     """
     if _means_internet(network, name):
         return Sender(None)
+    in_network = _network_end(network, "from", name)
+    if in_network:
+        return Sender(in_network.port)
     in_cluster = _cluster_object(network, name)
     if in_cluster:
         return Sender(port_of_object(southbound, "from", in_cluster)["logical_port"])
@@ -99,10 +116,8 @@ def _is_outside(network: Network, ip: str) -> bool:
     return not is_in_a_subnet
 
 
-def receiver(
-    southbound: Client, network: Network, name: str, start: Sender, request: Request
-) -> tuple[str, list[Fault]]:
-    """Return the port or address that receives, and the faults of its name.
+def receiver(southbound: Client, network: Network, name: str, start: Sender, request: Request) -> NamedReceiver:
+    """Return the port or address that receives.
 
     Several networks can have an address: the path of the packet decides.
 
@@ -112,38 +127,45 @@ def receiver(
     :raises InvalidValue: OVN does not know the address of the port.
     """
     if is_address(name):
-        return ips_of([name])[0], []
+        return NamedReceiver(ips_of([name])[0])
     sending_port = network.port(start.port, "from") if start.port else None
     version = version_of(start.address) if start.address else _preferred_version(network, sending_port)
     if _means_internet(network, name):
-        return OUTSIDE[version], []
+        return NamedReceiver(OUTSIDE[version])
+    in_network = _network_end(network, "to", name)
+    if in_network and in_network.port:
+        return NamedReceiver(_receiving_port(network, name, [in_network.port]))
+    if in_network:
+        return NamedReceiver(_of_version(in_network.addresses, version), network=in_network.network)
     in_cluster = _cluster_object(network, name)
     if in_cluster:
-        return receiver_of(southbound, network, in_cluster, request, is_outside=sending_port is None), []
+        return NamedReceiver(receiver_of(southbound, network, in_cluster, request, is_outside=sending_port is None))
 
     ports = _ports_named(southbound, network, name)
     if not ports:
         records = _records(southbound, name)
         if records:
             return _receiver_in_dns(network, name, records, sending_port, version)
-    return _receiving_port(network, name, ports), []
+    return NamedReceiver(_receiving_port(network, name, ports))
 
 
 def _receiver_in_dns(
     network: Network, name: str, records: list[_Record], sending_port: Optional[Row], version: int
-) -> tuple[str, list[Fault]]:
+) -> NamedReceiver:
     """Return the address that the sender resolves, or else the receiver that the records of other switches mean."""
     faults = []
+    owners = []
     if sending_port:
         resolvable = [record for record in records if sending_port["datapath"] in record.switches]
         if resolvable:
-            return _best_address(resolvable, version), []
-        faults.append(_unresolvable(network, name, sending_port, records))
+            return NamedReceiver(_best_address(resolvable, version))
+        owners = networks_with_record(network.northbound, _as_key(name))
+        faults.append(_unresolvable(network, name, sending_port, records, owners))
 
     ports = _ports_of_records(network, records)
     if ports:
-        return _receiving_port(network, name, ports), faults
-    return _best_address(records, version), faults
+        return NamedReceiver(_receiving_port(network, name, ports), faults)
+    return NamedReceiver(_best_address(records, version), faults, owners[0] if len(owners) == 1 else None)
 
 
 def _best_address(records: list[_Record], version: int) -> str:
@@ -151,6 +173,10 @@ def _best_address(records: list[_Record], version: int) -> str:
     addresses = []
     for record in records:
         addresses += record.addresses
+    return _of_version(addresses, version)
+
+
+def _of_version(addresses: list[str], version: int) -> str:
     return min(addresses, key=lambda address: (version_of(address) != version, address))
 
 
@@ -170,6 +196,12 @@ def _receiving_port(network: Network, name: str, ports: Collection[str]) -> str:
 
 def _means_internet(network: Network, name: str) -> bool:
     return name.lower() == INTERNET and not network.find(name)
+
+
+def _network_end(network: Network, option: str, name: str) -> Optional[NetworkEnd]:
+    if network.find(name) or ClusterObject.from_question(name):
+        return None
+    return find_in_network(network.northbound, option, name)
 
 
 def _cluster_object(network: Network, name: str) -> Optional[ClusterObject]:
@@ -196,7 +228,7 @@ def _ports_named(southbound: Client, network: Network, name: str) -> set[str]:
 
 def _records(southbound: Client, name: str) -> list[_Record]:
     """Return the DNS records of a name, which Neutron and Incus write as well."""
-    wanted = name.lower().removesuffix(".")
+    wanted = _as_key(name)
     records = []
     (rows,) = native_rows(southbound, _RECORDS)
     for row in rows:
@@ -204,6 +236,10 @@ def _records(southbound: Client, name: str) -> list[_Record]:
             if key.lower() == wanted:
                 records.append(_Record(_addresses(answer), row["datapaths"]))
     return [record for record in records if record.addresses]
+
+
+def _as_key(name: str) -> str:
+    return name.lower().removesuffix(".")
 
 
 def _addresses(answer: str) -> list[str]:
@@ -224,17 +260,26 @@ def _ports_of_records(network: Network, records: list[_Record]) -> set[str]:
     return ports
 
 
-def _unresolvable(network: Network, name: str, port: Row, records: list[_Record]) -> Fault:
+def _unresolvable(network: Network, name: str, port: Row, records: list[_Record], owners: list[str]) -> Fault:
+    """Return the fault of a name that the sender cannot resolve.
+
+    :param owners: the networks that have the name.
+    """
     switch = network.datapath(port["datapath"]).name
     others: set[str] = set()
     for record in records:
         others.update(network.datapath(other).name for other in record.switches)
+    remedy = f"Unless another DNS server has the name, add the record to dns_records of {switch}: northbound.ovn.dns."
+    if owners:
+        remedy = (
+            f"The name belongs to {few(owners)}. A peer resolves only full names, and only of what the link carries."
+        )
     return Fault(
         Code.NAME_UNKNOWN,
         f"The DNS of OVN does not resolve {name} for {port['logical_port']}, "
         f"since the switch {switch} does not have the record.",
         f"Only these switches have it: {few(sorted(others))}.",
-        f"Unless another DNS server has the name, add the record to dns_records of {switch}: northbound.ovn.dns.",
+        remedy,
     )
 
 
@@ -262,7 +307,7 @@ def _only_port(network: Network, option: str, name: str, ports: Collection[str])
 def _how_to_name(network: Network, name: str) -> str:
     """Return the remedy for a name that nothing has, by what it looks like."""
     if "/" in name and not is_address(name.partition("/")[0]):
-        return FORMS
+        return f"for a workload of a network, write NETWORK/NAME; {FORMS}"
     if name.count(":") == 1:
         return "containers are named HOST:CONTAINER, with a host of the inventory"
     return suggestion(name, [port["logical_port"] for port in network.load()])

@@ -16,9 +16,12 @@ from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.read import GLOBAL, native_rows
 from ..._verify.reachability.outcomes import Tools
+from ..._verify.trace.causes import UnknownNeighbor
 from ..._verify.trace.corrections import STATIC_MACS
+from ..._verify.trace.neighbors import STRANGER
 from ..._verify.trace.verdict import DELIVERED
 from .balancers import obstacle
+from .network_names import are_of_two_networks
 from .path import ConnectionPath, NetworkBorder, PathChassis, PathPort, PhysicalHop, bridged_network
 from .question import PathQuestion
 from .receivers import PacketTargets, find_targets
@@ -37,7 +40,14 @@ def follow_path(tools: Tools, network: Network, question: PathQuestion, only_dro
     :param only_drops: whether a copy of the network only verifies packets that the trace drops.
     """
     tracer = PathTracer(tools, network)
-    followed = tracer.follow(question.packet)
+    try:
+        followed = tracer.follow(question.packet)
+    except UnknownNeighbor:
+        if not are_of_two_networks(network.northbound, question.packet.sender, question.named):
+            raise
+        # The sender looks for the receiver in its own subnet, as in the copies of a network.
+        question = replace(question, packet=replace(question.packet, destination_mac=STRANGER))
+        followed = tracer.follow(question.packet)
     path = _read_path(tools.southbound, network, tracer, question, trace_of(followed))
 
     broken = {receiver.backend for receiver in path.targets.receivers if receiver.backend and obstacle(path, receiver)}

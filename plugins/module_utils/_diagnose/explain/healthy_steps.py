@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from typing import Optional
 
+from ..._manage.network.model import group_name, peer_link
 from ..._ovn.fault import Fault, Trait
+from ..marked_rules import marked_rule
 from .path import ConnectionPath
 from .trace import POLICY, ROUTE, FlowRule
 
@@ -41,15 +43,20 @@ def _rules(path: ConnectionPath, cause: Optional[Fault]) -> list[str]:
     balancers = _working_balancers(path, cause)
     steps = []
     for rule in path.trace.rules:
-        if rule.uuid in doubtful:
+        if rule.uuid in doubtful or _only_tracks(rule):
             continue
         if rule.table == "ACL" and rule.columns["action"].startswith("allow"):
             steps.append(_acl_allows(rule))
         elif rule.table == ROUTE:
-            steps.append(f"{rule.parent or ''} routes it by {rule.name}")
+            steps.append(_route_forwards(rule))
         elif rule.table == "Load_Balancer" and rule.name in balancers:
             steps.append(_balancer_forwards(rule))
     return steps
+
+
+def _only_tracks(rule: FlowRule) -> bool:
+    """Return whether a rule is the ACL with which a network makes its switches track connections."""
+    return rule.table == "ACL" and rule.parent == group_name(rule.owner or "", "senders")
 
 
 def _doubtful_rules(path: ConnectionPath, cause: Optional[Fault]) -> set[str]:
@@ -77,7 +84,18 @@ def _working_balancers(path: ConnectionPath, cause: Optional[Fault]) -> list[Opt
 def _acl_allows(acl: FlowRule) -> str:
     if acl.mark:
         return f"the {acl.mark} allows it"
+    rule = marked_rule(acl.columns)
+    if rule and not rule.is_refusal:
+        return f'the rule "{rule.direction} {rule.packets}" of the group {rule.group} allows it'
     return f"the ACL {acl.name} of {acl.parent or ''} allows it"
+
+
+def _route_forwards(route: FlowRule) -> str:
+    port = route.columns["output_port"] or ""
+    any_link = peer_link(route.owner or "", "")
+    if route.owner and port.startswith(any_link):
+        return f"{route.owner} routes it to its peer {port.removeprefix(any_link)}"
+    return f"{route.parent or ''} routes it by {route.name}"
 
 
 def _balancer_forwards(balancer: FlowRule) -> str:

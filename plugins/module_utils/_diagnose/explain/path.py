@@ -8,8 +8,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import NamedTuple, Optional
 
+from ..._ovn import marks
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.graph.routers import localnet
+from ..._ovn.tables.columns import OWNER_KEY
 from .cluster_names import MARK
 from .question import PathQuestion
 from .receivers import PacketTargets
@@ -73,6 +75,11 @@ class PathPort:
     def mark(self) -> str:
         """Its Kubernetes object, such as `Pod shop/web`; empty if it has none."""
         return self.external_ids.get(MARK, "")
+
+    @property
+    def network(self) -> Optional[str]:
+        """The network of the module `network` whose workload it is."""
+        return self.external_ids.get(OWNER_KEY) if marks.WORKLOAD in self.external_ids else None
 
 
 @dataclass(frozen=True)

@@ -32,12 +32,14 @@ class PathQuestion:
     :param named: the port that the question names as the receiver; `None` if it has an address.
     :param faults: those of its names.
     :param forwarded: the chassis that has the address of the question, and forwards the port to OVN.
+    :param named_network: the network of the load balancer that the question names.
     """
 
     packet: Request
     named: Optional[str]
     faults: Sequence[Fault]
     forwarded: Optional[Forwarded] = None
+    named_network: Optional[str] = None
 
 
 def read_question(southbound: Client, network: Network, request: Request, hosts: Hosts) -> PathQuestion:
@@ -48,10 +50,11 @@ def read_question(southbound: Client, network: Network, request: Request, hosts:
     start = sender(southbound, network, port_of(hosts, network, "from", request.sender))
     source = start.address or request.source
     receiver_name = port_of(hosts, network, "to", str(request.to))
-    to, faults = receiver(southbound, network, receiver_name, start._replace(address=source), request)
+    to, faults, named_network = receiver(southbound, network, receiver_name, start._replace(address=source), request)
     named = None if is_address(to) else to
     if start.port:
-        return PathQuestion(replace(request, sender=start.port, to=to, source=source), named, faults)
+        packet = replace(request, sender=start.port, to=to, source=source)
+        return PathQuestion(packet, named, faults, named_network=named_network)
 
     packet, forwarded = _from_outside(southbound, network, replace(request, source=source), to)
     return PathQuestion(packet, named, faults, forwarded)

@@ -13,6 +13,7 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import host, ips_of
 from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._ovn.graph.ports import Network, Row
+from ..._ovn.tables.columns import OWNER_KEY
 from ..._verify.reachability.one_packet import OnePacket
 from ..._verify.reachability.outcomes import Outcome, Tools
 from ..._verify.trace.addressing import Request
@@ -75,6 +76,12 @@ class FlowRule:
     def mark(self) -> str:
         """Its Kubernetes object, such as `Service shop/web`; empty if it has none."""
         return str(self.columns.get("external_ids", {}).get(MARK, ""))
+
+    @property
+    def owner(self) -> Optional[str]:
+        """The network or document that has created it."""
+        owner: Optional[str] = self.columns.get("external_ids", {}).get(OWNER_KEY)
+        return owner
 
 
 @dataclass(frozen=True)

@@ -9,6 +9,8 @@ from typing import Any, Optional
 
 from ..._base.addresses import parse_entry
 from ..._manage.address_conflicts.model import option, words
+from ..._ovn import marks
+from .peers import peer_results
 from .read import BindingStates, NorthboundRows
 from .routers import gateway_results, router_results
 from .rules import DIRECTIONS, SwitchRules
@@ -40,6 +42,7 @@ def overview(site: NorthboundRows, bindings: BindingStates, network: Optional[st
         "subnets": subnet_results(scope),
         "workloads": workloads,
         "routers": router_results(scope),
+        "peers": peer_results(scope),
         "gateways": [*gateway_results(scope, bindings)],
         "nat": services.nat,
         "load_balancers": services.balancers(),
@@ -73,6 +76,8 @@ def _workload(scope: OverviewScope, uuid: str, bindings: BindingStates) -> dict[
         "subnet": scope.names[switch.uuid],
         "mac": mac,
         "addresses": list(dict.fromkeys(addresses)),
+        "names": port["external_ids"].get(marks.NAMES, "").split(),
+        "routes": port["external_ids"].get(marks.ROUTES, "").split(),
         "chassis": chassis,
         "state": state,
     }

@@ -14,14 +14,16 @@ from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Swit
 from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, POLICY, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
 from ..._ovn.southbound.ports import CHASSIS, PARENTS, is_down
 from ..._ovn.southbound.read import native_rows
+from ..peer_consents import consents_of
 
 # Beyond those that the model of switches and routers needs.
 _MORE = {
     SWITCH: ("external_ids", "acls", "dns_records"),
     ROUTER: ("external_ids",),
+    ROUTER_PORT: ("external_ids",),
     POLICY: ("match",),
     BALANCER: ("protocol", "ip_port_mappings"),
-    "ACL": ("direction", "tier", "priority", "match", "action", "options"),
+    "ACL": ("direction", "tier", "priority", "match", "action", "log", "options", "external_ids"),
     "Port_Group": ("name", "ports", "acls", "external_ids"),
     "Address_Set": ("name",),
     "DNS": ("records",),
@@ -39,6 +41,7 @@ class NorthboundRows:
 
     :ivar attached: the switch of each router port that has one, by uuid; `router_of` has its router.
     :ivar disabled: the router ports that are disabled, or whose switch port is.
+    :ivar consents: the entries in `peers` of all networks.
     """
 
     def __init__(self, client: Client) -> None:
@@ -67,6 +70,7 @@ class NorthboundRows:
         for router in self.routers.values():
             for uuid in router.links:
                 self.router_of[uuid] = router
+        self.consents = consents_of(self.tables[ROUTER_PORT].values())
 
     def routers_at(self, switch: Switch) -> list[RouterAddresses]:
         """Return the routers that have a port in a switch."""

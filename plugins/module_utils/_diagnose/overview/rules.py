@@ -12,9 +12,11 @@ from typing import Any, NamedTuple, Optional
 
 from ..._manage.address_conflicts.model import Switch
 from ..._manage.address_conflicts.rows import PORT, Row
+from ..._manage.network.model import group_name
 from ..._ovn import marks
 from ..._ovn.match.check import MatchError, check
 from ..._ovn.match.tree import And, Cmp, Constant, Name, Node, Or
+from ..marked_rules import MarkedRule, is_default_deny, marked_rule
 from .scope import WORKLOADS, OverviewScope, natural, owner_of, title, unique
 from .traffic import UnreadableMatch, traffic
 
@@ -65,6 +67,47 @@ def _order(rule: Row) -> tuple[Any, ...]:
 
 def _is_security_group(group: Row) -> bool:
     return any(key in group["external_ids"] for key in _MARKS)
+
+
+def _is_of_network(group: Row, purpose: str) -> bool:
+    """Whether a port group is one that the module `network` adds by itself."""
+    owner = owner_of(group)
+    return owner is not None and group["name"] == group_name(owner, purpose)
+
+
+def _written_result(rule: MarkedRule, acls: list[Row]) -> dict[str, Any]:
+    return {
+        "direction": rule.direction,
+        "action": rule.action,
+        "service": rule.service,
+        "peers": list(rule.ends),
+        "except": list(rule.excepted),
+        "text": rule.packets,
+        "log": any(acl["log"] for acl in acls),
+        "stateless": any(acl["action"] == "allow-stateless" for acl in acls),
+    }
+
+
+def _written_rules(acls: list[Row]) -> list[dict[str, Any]]:
+    """Return each rule once whose ACLs do not show it. In each direction, the refusals come first, since they win."""
+    by_rule: dict[MarkedRule, list[Row]] = {}
+    for acl in acls:
+        rule = marked_rule(acl)
+        if rule:
+            by_rule.setdefault(rule, []).append(acl)
+    rules = sorted(by_rule, key=lambda rule: (DIRECTIONS.index(rule.direction), not rule.is_refusal, rule))
+    return [_written_result(rule, by_rule[rule]) for rule in rules]
+
+
+def _origin(acl: Row, group: Row) -> Optional[str]:
+    """Return the key of the module `network` that an ACL of a port group stands for, if its match does not tell it."""
+    if marked_rule(acl):
+        return "rule"
+    if _is_of_network(group, "senders") and acl["priority"] == 0:  # tracks connections for the other ACLs
+        return "rule"
+    if _is_of_network(group, "sg") and is_default_deny(acl, group["name"]):
+        return "unmatched"
+    return None
 
 
 class SwitchRules:
@@ -127,13 +170,17 @@ class SwitchRules:
 
     def _result(self, name: str, kind: str, row: Row) -> dict[str, Any]:
         group = None if kind == "switch" else row["name"]
-        rules = [self._rule(self._acls[uuid], group) for uuid in row["acls"]]
+        acls = [self._acls[uuid] for uuid in row["acls"]]
+        rules = [self._rule(acl, group) for acl in acls]
+        for acl, rule in zip(acls, rules):
+            rule["origin"] = _origin(acl, row) if group else None
         workloads = [self._scope.workloads[uuid] for uuid in row["ports"] if uuid in self._scope.workloads]
         return {
             "name": name,
             "kind": kind,
             "workloads": sorted(workloads, key=natural),
             "rules": sorted(rules, key=_order),
+            "written_rules": _written_rules(acls) if kind == "security_group" else [],
         }
 
     def _rule(self, acl: Row, group: Optional[str]) -> dict[str, Any]:
@@ -146,6 +193,7 @@ class SwitchRules:
             "tier": acl.get("tier", 0),
             "priority": acl["priority"],
             "action": acl["action"],
+            "log": acl["log"],
             "match": acl["match"],
             "traffic": self._traffic(acl, group),
         }
@@ -191,6 +239,8 @@ class SwitchRules:
         security_groups: dict[str, list[str]] = {}
         port_groups: dict[str, list[str]] = {}
         for row in self._shown:
+            if _is_of_network(row, "senders"):  # has the ingress rules of other workloads
+                continue
             by_port = security_groups if _is_security_group(row) else port_groups
             for uuid in row["ports"]:
                 by_port.setdefault(uuid, []).append(self._names[row["_uuid"]])
@@ -222,14 +272,17 @@ class SwitchRules:
         return filtered
 
     def _dropping_acls(self) -> Iterator[tuple[Row, set[Switch]]]:
-        """Return the ACLs that drop or reject packets, each with the switches in which it applies."""
+        """Return the ACLs that drop or reject packets, each with the switches in which it applies.
+
+        A refusal of a network filters only the members of its group, which the default deny concerns anyway.
+        """
         scope = self._scope
         holders = [(switch.row, {switch}) for switch in scope.switches]
         for group in self._present:
             holders.append((group, {scope.switch_of[uuid] for uuid in group["ports"] if uuid in scope.switch_of}))
         for holder, switches in holders:
             for uuid in holder["acls"]:
-                if self._acls[uuid]["action"] in ("drop", "reject"):
+                if self._acls[uuid]["action"] in ("drop", "reject") and not marked_rule(self._acls[uuid]):
                     yield self._acls[uuid], switches
 
     def _places(self, acl: Row) -> Optional[set[Place]]:

@@ -13,6 +13,7 @@ from ..._manage.address_conflicts.model import RouterAddresses, Switch, balancer
 from ..._manage.address_conflicts.rows import BALANCER, Row
 from ..._ovn import marks
 from ..._ovn.graph.walk import walk
+from ..peer_consents import consent_of
 from .read import Datapath
 from .scope import OverviewScope, natural, owner_of, title
 
@@ -73,11 +74,17 @@ class TranslatedAddresses:
         datapaths: list[Datapath] = [*self._scope.routers, *self._scope.switches]
         for datapath in datapaths:
             for uuid in balancers_of(self._site.rows, datapath.row):
-                places.setdefault(uuid, set()).add(datapath)
+                if not self._is_of_peer(uuid, datapath):
+                    places.setdefault(uuid, set()).add(datapath)
         results = []
         for uuid, row in self._site.rows.get(BALANCER, places).items():
             results += [self._balancer(row, vip, places[uuid]) for vip in row["vips"]]
         return sorted(results, key=_balancer_order)
+
+    def _is_of_peer(self, balancer: str, datapath: Datapath) -> bool:
+        """Whether a switch only uses a load balancer, which belongs to a peer of its network."""
+        row = self._site.tables[BALANCER].get(balancer)
+        return row is not None and (owner_of(datapath.row), owner_of(row)) in self._site.consents
 
     def _balancer(self, row: Row, vip: str, places: set[Datapath]) -> dict[str, Any]:
         backends = []
@@ -92,6 +99,7 @@ class TranslatedAddresses:
             "load_balancer": row["name"],
             "owner": owner_of(row),
             "forward": marks.WORKLOAD in ids or ids.get("neutron:device_owner") == "port_forwarding_plugin",
+            "names": ids.get(marks.NAMES, "").split(),
             "vip": vip,
             "protocol": (row["protocol"] or "tcp") if port else None,
             "backends": backends,
@@ -121,6 +129,6 @@ class TranslatedAddresses:
         neighbors: list[Datapath] = [switch for switch in self._site.switches_at(datapath) if not switch.physical]
         for link in datapath.links.values():
             peer = self._site.peer(link)
-            if peer:
+            if peer and not consent_of(link.row):  # each network translates only to its own workloads
                 neighbors.append(peer)
         return neighbors

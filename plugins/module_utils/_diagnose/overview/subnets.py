@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Any
+from typing import Any, Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, text_of
 from ..._manage.address_conflicts.model import Switch, balancers_of, numbers, option, permitted, subnets, vips, words
 from ..._manage.address_conflicts.rows import BALANCER, DHCP, DHCP_COLUMNS, FORWARDING, Row
 from ..._ovn import marks
+from ..._ovn.tables.named import NAME_KEY
 from .read import NorthboundRows
 from .scope import OverviewScope, owner_of
 
@@ -23,6 +24,7 @@ def subnet_results(scope: OverviewScope) -> list[dict[str, Any]]:
     site = scope.site
     balancers = _Balancers(site)
     in_physical = _used_in_physical_networks(scope, balancers)
+    dhcp_rows = {row["external_ids"].get(NAME_KEY) for row in site.tables[DHCP].values()}
     results = []
     for switch in scope.switches:
         ranges = []
@@ -36,6 +38,7 @@ def subnet_results(scope: OverviewScope) -> list[dict[str, Any]]:
                 "owner": owner_of(switch.row),
                 "physical": [{"network": network, "vlan": vlan or None} for network, vlan in sorted(switch.physical)],
                 "other_hosts": _has_other_hosts(switch),
+                "dhcp": _has_dhcp(switch, dhcp_rows),
                 "cidrs": [_usage(subnet, used) for subnet in _cidrs(site, switch)],
             }
         )
@@ -58,6 +61,13 @@ def _has_other_hosts(switch: Switch) -> bool:
     if switch.has_unknown_hosts:
         return True
     return any(port["type"] == "" and "unknown" in port["addresses"] for port in switch.ports.values())
+
+
+def _has_dhcp(switch: Switch, dhcp_rows: set[Optional[str]]) -> Optional[bool]:
+    """Whether the subnet of a network has DHCP, also without a workload; `None` for another switch."""
+    if marks.SUBNET not in switch.row["external_ids"]:
+        return None
+    return any(f"{switch.name}-ipv{version}" in dhcp_rows for version in (4, 6))
 
 
 def _marked(row: Row, *keys: str) -> list[str]:

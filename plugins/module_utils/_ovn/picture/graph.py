@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of
+from .. import marks
 
 Row = Mapping[str, Any]
 NAMED = 20  # ports of a switch that are shown by name; more become one part with their number
@@ -106,14 +107,25 @@ def _add_routers(picture: Graph, document: Row) -> dict[str, _RouterPort]:
 
 
 def _connect_peers(picture: Graph, document: Row, router_ports: Mapping[str, _RouterPort]) -> None:
-    """Add one line for each pair of router ports that are connected without a switch."""
+    """Add one line for each pair of router ports that are connected without a switch, and for each peer."""
     parts = [part.name for part in picture.parts if part.kind == "router"]
     for part, router in zip(parts, _rows(document, "logical_routers")):
         for port in _rows(router, "ports"):
             name = str(port["name"])
             peer = str(port.get("peer") or "")
+            network = _peer_network(port)
             if peer in router_ports and name < peer:
-                picture.lines.append((part, router_ports[peer].router, router_ports[name].label))
+                picture.lines.append(
+                    (part, router_ports[peer].router, "peers" if network else router_ports[name].label)
+                )
+            elif network and peer not in router_ports:
+                picture.lines.append((part, picture.add("missing", f"peer {network}"), ""))
+
+
+def _peer_network(port: Row) -> Optional[str]:
+    """Return the other network, if a router port stands for an entry in `peers`."""
+    network: Optional[str] = (port.get("external_ids") or {}).get(marks.PEER)
+    return network
 
 
 def _rows(parent: Row, option: str) -> list[Row]:
@@ -176,10 +188,12 @@ def _networks(port: Row, groups: Mapping[str, Row]) -> str:
 
 def _details(document: Row, router: Row) -> list[str]:
     """Return the routes, NAT rules and load balancers of a router."""
-    routes = [
-        f"{row['ip_prefix']} via {row.get('nexthop') or row.get('output_port')}"
-        for row in _rows(router, "static_routes")
-    ]
+    peers = {port["name"]: _peer_network(port) for port in _rows(router, "ports")}
+    routes = []
+    for row in _rows(router, "static_routes"):
+        peer = peers.get(row.get("output_port"))
+        hop = f"peer {peer}" if peer else row.get("nexthop") or row.get("output_port")
+        routes.append(f"{row['ip_prefix']} via {hop}")
     nat = [f"{row['type']} {row['logical_ip']} as {row['external_ip']}" for row in _rows(router, "nat")]
     balancers = {str(row.get("name")): row for row in _rows(document, "load_balancers")}
     vips: list[str] = []

@@ -64,10 +64,11 @@ def _links(result: Row) -> Links:
     subnets = {row["name"]: PictureNode("subnet", row, number) for number, row in enumerate(result["subnets"])}
     routers = {row["name"]: PictureNode("router", row, number) for number, row in enumerate(result["routers"])}
     links: Links = {node: {} for node in (*routers.values(), *subnets.values())}
+    to_peers = {side["port"] for side in result.get("peers", ())}
     for router in routers.values():
         for port in router.row["ports"]:
             other = subnets.get(port["subnet"]) or routers.get(port["peer"])
-            if not other:
+            if not other or port["port"] in to_peers:  # each network has its own tree
                 continue
             links[other].setdefault(router, []).append(port)
             ports_to_other = links[router].setdefault(other, [])

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from typing import Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.graph import NAMED, Graph
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.mermaid import code, mermaid
@@ -15,6 +16,7 @@ from .tables import (
     DEFAULTS,
     NO_SOUTHBOUND,
     OTHER_HOSTS,
+    PEERS,
     RULES,
     UNFILTERED,
     Cell,
@@ -57,6 +59,7 @@ def _blocks(overview: Overview) -> Iterator[str]:
         yield from _section(f"### Subnet {_shown(table.name)}", table)
     yield from _section("## Floating IPs, forwards and load balancers", overview.services)
     yield from _section("## Gateways", overview.gateways)
+    yield from _section("## Peers", overview.peers, PEERS)
     yield from _section("## Chassis", overview.chassis)
     yield "## Who may reach whom"
     yield f"{RULES} {DEFAULTS[result['default_drop']]}"
@@ -120,7 +123,7 @@ def _graph(overview: Overview, named: int) -> Graph:
                 networks[network] = graph.add("network", "physical network", one_line(network))
             graph.lines.append((networks[network], part, f"VLAN {physical['vlan']}" if physical["vlan"] else ""))
         _add_workloads(graph, part, overview.members[subnet["name"]], named)
-    _add_routers(graph, overview.result, subnets)
+    _add_routers(graph, overview, subnets)
     return graph
 
 
@@ -133,11 +136,12 @@ def _add_workloads(graph: Graph, subnet: str, workloads: list[Row], named: int) 
         graph.lines.append((subnet, part, ""))
 
 
-def _add_routers(graph: Graph, result: Row, subnets: dict[str, str]) -> None:
+def _add_routers(graph: Graph, overview: Overview, subnets: dict[str, str]) -> None:
     """Add the routers, and their lines to subnets and to each other.
 
     :param subnets: the part of each subnet.
     """
+    result = overview.result
     routers = {}
     for router in result["routers"]:
         routers[router["name"]] = graph.add("router", one_line(router["name"]), *_state(router))
@@ -146,12 +150,23 @@ def _add_routers(graph: Graph, result: Row, subnets: dict[str, str]) -> None:
         part = routers[router["name"]]
         for port in router["ports"]:
             label = ", ".join([*port["addresses"], *_state(port)])
-            if port["subnet"] in outside:
+            if port["port"] in overview.links:
+                _add_link(graph, part, overview.links[port["port"]], routers.get(port["peer"]))
+            elif port["subnet"] in outside:
                 graph.lines.append((subnets[port["subnet"]], part, label))
             elif port["subnet"] in subnets:
                 graph.lines.append((part, subnets[port["subnet"]], label))
             elif port["peer"] in routers and router["name"] < port["peer"]:
                 graph.lines.append((part, routers[port["peer"]], label))
+
+
+def _add_link(graph: Graph, router: str, side: Row, other_router: Optional[str]) -> None:
+    """Add the line to a peer, and the peer itself unless the picture has its router."""
+    if other_router is None:
+        peer = graph.add("missing", f"peer {one_line(side['peer'])}")
+        graph.lines.append((router, peer, side["state"]))
+    elif side["network"] < side["peer"]:
+        graph.lines.append((router, other_router, "peers"))
 
 
 def _state(row: Row) -> list[str]:

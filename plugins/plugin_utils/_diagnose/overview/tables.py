@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import number_of
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.scope import natural
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import ALLOW
 
 Row = Mapping[str, Any]
 Cell = Sequence[str]
@@ -39,6 +40,9 @@ DEFAULTS = {
     ),
     True: "A packet that matches no rule is dropped, because default_acl_drop is set.",
 }
+PEERS = (
+    "Each row is what one network has written. A link carries only what both of its rows list, and gives no transit."
+)
 UNFILTERED = "No ACL that drops or rejects packets concerns these ports. The rules of the other end still apply."
 _KINDS = {"security_group": "Security group", "port_group": "Port group", "switch": "Switch"}
 _REPLIES = {"allow-related": ["with replies"], "allow-stateless": ["stateless"]}
@@ -150,6 +154,8 @@ class Overview:
             name = [subnet["name"]]
             if subnet["other_hosts"]:
                 name.append(FixedText("can have other hosts"))
+            if subnet.get("dhcp") is False:
+                name.append(FixedText("DHCP off"))
             for cidr in subnet["cidrs"]:
                 used = Share(_number(cidr["used"]))
                 used.percent = -(-100 * cidr["used"] // (cidr["used"] + cidr["free"]))  # rounded up
@@ -177,10 +183,10 @@ class Overview:
         if row["port"] != row["name"]:
             names.append(row["port"])
         return (
-            names,
+            [*names, *_further_names(row)],
             _state(row["state"]),
             chassis,
-            row["addresses"],
+            [*row["addresses"], *(f"routes {cidr}" for cidr in row.get("routes", ()))],
             row["floating_ips"],
             row["groups"],
             [row["mac"]] if row["mac"] else [],
@@ -196,8 +202,9 @@ class Overview:
         for row in self.result["load_balancers"]:
             backends = [_target(backend["address"], backend["workload"]) for backend in row["backends"]]
             address = f"{row['vip']} {row['protocol']}" if row["protocol"] else row["vip"]
+            names = [row["name"], *_further_names(row)]
             kind = FixedText("forward" if row["forward"] else "load balancer")
-            rows.append(([address], [kind], [row["name"]], backends or [FixedText("no backend")]))
+            rows.append(([address], [kind], names, backends or [FixedText("no backend")]))
         return Table(("Address", "Kind", "Name", "Inside"), sorted(rows, key=lambda row: row[1][0].casefold()))
 
     @cached_property
@@ -208,6 +215,21 @@ class Overview:
             active = [row["active"]] if row["active"] else self._unknown
             rows.append(([row["router"]], _state(row["state"]), active, row["chassis"], row["addresses"]))
         return Table(("Router", "State", "Active chassis", "Candidates", "Addresses"), rows)
+
+    @cached_property
+    def links(self) -> dict[str, Row]:
+        """The entries in `peers` of the networks, by their router port."""
+        return {side["port"]: side for side in self.result.get("peers", ())}
+
+    def links_of(self, router: Row) -> list[Row]:
+        """Return the entries in `peers` of a router's network."""
+        return [self.links[port["port"]] for port in router["ports"] if port["port"] in self.links]
+
+    @cached_property
+    def peers(self) -> Table:
+        """Each side of the links between networks."""
+        columns = ("Network", "Peer", "State", "Own subnets", "Addresses of the peer", "Uses load balancers")
+        return Table(columns, [_side_of_link(side) for side in self.links.values()])
 
     @cached_property
     def chassis(self) -> Table:
@@ -228,19 +250,19 @@ class Overview:
     @cached_property
     def routers(self) -> Table:
         """What each router connects."""
-        rows = [_router(router) for router in self.result["routers"]]
+        rows = [_router(router, self.links) for router in self.result["routers"]]
         return Table(("Router", "Connects", "Default route", "Policies"), rows)
 
     @cached_property
     def rules(self) -> list[Table]:
         """A table for each group and each switch with ACLs."""
         columns = ("Action", "Direction", "Packets", "Priority")
-        return [
-            Table(
-                columns, list(map(_rule, holder["rules"])), holder["name"], _KINDS[holder["kind"]], holder["workloads"]
-            )
-            for holder in self.result["acls"]
-        ]
+        tables = []
+        for holder in self.result["acls"]:
+            rows = _rules(holder)
+            if rows or holder["kind"] == "security_group":
+                tables.append(Table(columns, rows, holder["name"], _KINDS[holder["kind"]], holder["workloads"]))
+        return tables
 
     @cached_property
     def unfiltered(self) -> Table:
@@ -260,7 +282,22 @@ def _target(address: str, workload: str | None) -> str:
     return f"{workload} ({address})" if workload else address
 
 
-def _router(router: Row) -> Sequence[Cell]:
+def _further_names(row: Row) -> list[str]:
+    return [f"also {name}" for name in row.get("names", ())]
+
+
+def _side_of_link(side: Row) -> Sequence[Cell]:
+    state: list[str] = [Badge("linked")]
+    balancers = []
+    if side["state"] == "waiting":
+        state = [Badge("waiting"), f"{side['peer']} does not list {side['network']}"]
+    for balancer in side["load_balancers"]:
+        is_refused = side["state"] == "linked" and not balancer["usable"]
+        balancers.append(f"{balancer['name']} (not offered)" if is_refused else balancer["name"])
+    return [side["network"]], [side["peer"]], state, side["subnets"], side["cidrs"], balancers
+
+
+def _router(router: Row, links: Mapping[str, Row]) -> Sequence[Cell]:
     policies = [Match(f"{policy['priority']} {policy['action']}: {policy['match']}") for policy in router["policies"]]
     if not router["enabled"]:
         return [router["name"]], _state("disabled"), [], policies
@@ -272,22 +309,52 @@ def _router(router: Row) -> Sequence[Cell]:
         hops += port["default_via"]
         if port["subnet"]:
             neighbors.append(port["subnet"])
+        elif port["port"] in links:
+            side = links[port["port"]]
+            if side["state"] == "linked":
+                neighbors.append(f"peer {side['peer']}")
         elif port["peer"]:
             neighbors.append(f"router {port['peer']}")
     return [router["name"]], sorted(dict.fromkeys(neighbors), key=natural), hops, policies
+
+
+def _rules(holder: Row) -> list[Sequence[Cell]]:
+    """Return one row for each rule of a network, however many ACLs it has, and one for each other ACL."""
+    rows: list[Sequence[Cell]] = []
+    for direction in ("ingress", "egress"):
+        rows += [_written_rule(rule) for rule in holder.get("written_rules", ()) if rule["direction"] == direction]
+        for rule in holder["rules"]:
+            if rule["direction"] == direction and rule.get("origin") != "rule":
+                rows.append(_rule(rule))
+    return rows
+
+
+def _written_rule(rule: Row) -> Sequence[Cell]:
+    action = list(_state(rule["action"]))
+    priority = [FixedText("above all that allow")]
+    if rule["action"] == "allow":
+        action.append(FixedText("stateless" if rule["stateless"] else "with replies"))
+        priority = [FixedText(ALLOW)]
+    if rule["log"]:
+        action.append(FixedText("logged"))
+    return action, [FixedText(rule["direction"])], [rule["text"]], priority
 
 
 def _rule(rule: Row) -> Sequence[Cell]:
     action = list(_state("allow" if rule["action"].startswith("allow") else rule["action"]))
     action += map(FixedText, _REPLIES.get(rule["action"], ()))
 
+    if rule.get("log"):
+        action.append(FixedText("logged"))
     direction = [FixedText(rule["direction"])]
     if rule["after_lb"]:
         direction.append(FixedText("after load balancing"))
 
     word = "from" if rule["direction"] == "ingress" else "to"
     packets = [f"{', '.join(part['services'])} {word} {', '.join(part['peers'])}" for part in rule["traffic"]]
-    if not packets:
+    if rule.get("origin") == "unmatched":
+        packets = [FixedText("unmatched: all that no rule allows")]
+    elif not packets:
         packets = [Match(rule["match"])]
 
     priority = f"{rule['priority']}, tier {rule['tier']}" if rule["tier"] else rule["priority"]

@@ -15,9 +15,9 @@ _WIDEST = 60  # a longer cell does not widen its column
 
 
 def text(overview: Overview) -> str:
-    """Return what is where: subnets, workloads, translated addresses and gateways."""
+    """Return what is where: subnets, workloads, translated addresses, gateways and peers."""
     blocks = []
-    for table in (_subnets(overview), _workloads(overview), overview.services, overview.gateways):
+    for table in (_subnets(overview), _workloads(overview), overview.services, overview.gateways, overview.peers):
         if table.rows:
             blocks.append("\n".join(_lines(table)))
     if not blocks:

@@ -1,0 +1,64 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the networks have written in `peers`, read from the marks of their router ports. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple, Optional
+
+from .._manage.network.model import peer_link
+from .._ovn import marks
+from .._ovn.tables.columns import OWNER_KEY
+
+
+class PeerConsent(NamedTuple):
+    """One side of a link: the entry `peer` in `peers` of `network`.
+
+    :param cidrs: the addresses that the peer may use.
+    :param subnets: the network's own ones that the link carries.
+    :param wanted: the load balancers of the peer that the network lists.
+    :param offered: its own that the peer can use.
+    """
+
+    network: str
+    peer: str
+    cidrs: list[str]
+    subnets: list[str]
+    wanted: list[str]
+    offered: list[str]
+
+    @property
+    def port(self) -> str:
+        """The name of its router port."""
+        return peer_link(self.network, self.peer)
+
+    def place(self, key: str) -> str:
+        """Return where the user writes one of its keys."""
+        return f"peers.{self.peer}.{key} of the network {self.network}"
+
+
+Consents = Mapping[tuple[str, str], PeerConsent]  # by network and peer
+
+
+def consent_of(router_port: Mapping[str, Any]) -> Optional[PeerConsent]:
+    """Return the consent that a router port stands for; `None` for any other port."""
+    ids = router_port["external_ids"]
+    network = ids.get(OWNER_KEY)
+    peer = ids.get(marks.PEER)
+    if not network or not peer or router_port["name"] != peer_link(network, peer):
+        return None
+    return PeerConsent(
+        network=network,
+        peer=peer,
+        cidrs=ids.get(marks.CIDR, "").split(),
+        subnets=ids.get(marks.SUBNETS, "").split(),
+        wanted=ids.get(marks.LOAD_BALANCERS, "").split(),
+        offered=ids.get(marks.OFFERED, "").split(),
+    )
+
+
+def consents_of(router_ports: Iterable[Mapping[str, Any]]) -> Consents:
+    """Return the consents among some router ports."""
+    return {(consent.network, consent.peer): consent for consent in filter(None, map(consent_of, router_ports))}
