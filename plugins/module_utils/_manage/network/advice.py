@@ -13,10 +13,11 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
 from ..._ovn.tables.releases import northd_version, older, parse_version
-from .address_ranges import PRIVATE, AddressRanges
+from .address_ranges import PRIVATE
 from .chassis import ChassisNetworks
 from .choices import Choices
 from .compile import SiteFacts
+from .destinations import inside_subnets
 from .model import DesiredNetwork, Segment
 from .own import Own
 from .raw import raw_routes
@@ -102,10 +103,7 @@ def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> I
     """
     if not network.uplink:
         return
-    inside = AddressRanges()
-    for subnet in network.subnets.values():
-        if subnet.at_router:
-            inside |= AddressRanges.of_cidrs(subnet.cidrs.values())
+    inside = inside_subnets(network)
     for route in raw_routes(network.document, network.name):
         prefix = str(route.get("ip_prefix"))
         if prefix not in existing and PRIVATE.has(prefix) and inside.has(str(route.get("nexthop"))):

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The addresses that lie behind a network's router beside its subnets: those of routes and of peers. Pure."""
+"""The addresses that lie behind a network's router: those of its subnets, routes and peers. Pure."""
 
 from __future__ import annotations
 
@@ -9,6 +9,15 @@ from ..._base.addresses import SubnetRange
 from .address_ranges import AddressRanges
 from .model import DesiredNetwork, Peer
 from .routes import size_of
+
+
+def inside_subnets(network: DesiredNetwork) -> AddressRanges:
+    """Return the addresses of the subnets in which the router has a port."""
+    cidrs: list[SubnetRange] = []
+    for subnet in network.subnets.values():
+        if subnet.at_router:
+            cidrs += subnet.cidrs.values()
+    return AddressRanges.of_cidrs(cidrs)
 
 
 def behind_workloads(network: DesiredNetwork) -> AddressRanges:

@@ -11,8 +11,8 @@ from typing import Optional
 
 from ..security_groups.security_groups import traffic_of
 from .address_ranges import PRIVATE, AddressRanges
-from .choices import Choices
-from .destinations import behind_router
+from .choices import UPLINK, Choices
+from .destinations import behind_router, inside_subnets
 from .model import DesiredNetwork, Remote, Rule, Workload
 
 _UNICAST = ("0.0.0.0/1", "128.0.0.0/2", "192.0.0.0/3", "2000::/3")
@@ -33,7 +33,7 @@ class RuleAddresses:
         """
         addresses = self.possible_for(rule)
         if rule.remote:
-            addresses &= self.of_remote(rule.remote, with_shared=rule.is_refusal)
+            addresses &= self._of_remote(rule.remote, closes=rule.is_refusal)
         return addresses
 
     def possible_for(self, rule: Rule) -> AddressRanges:
@@ -41,23 +41,30 @@ class RuleAddresses:
         return AddressRanges.of_versions(traffic_of(rule.options, rule.group).versions) - self.excepted_by(rule)
 
     def excepted_by(self, rule: Rule) -> AddressRanges:
-        """Return the addresses of `except`. An exception for a workload is also one for its floating IPs."""
+        """Return the addresses of `except`, with the outside addresses under which its workloads appear.
+
+        All senders behind SNAT share that of the router. So a rule that allows closes it for all of them, and a refusal
+        leaves it to its ACL at the senders.
+        """
         if rule.excepted is None:
             return AddressRanges()
-        floating = self.floating_ips(self._workloads_in(rule.excepted))
-        return self.of_remote(rule.excepted, with_shared=not rule.is_refusal) | floating
+        excepted = self._of_remote(rule.excepted, closes=not rule.is_refusal)
+        outside = self.floating_ips_of(excepted)
+        if rule.is_ingress and excepted & inside_subnets(self._network):
+            outside |= AddressRanges.of_texts(self._choices.addresses.get(UPLINK, ()))
+        return excepted | outside
 
-    def of_remote(self, remote: Remote, with_shared: bool) -> AddressRanges:
+    def _of_remote(self, remote: Remote, closes: bool) -> AddressRanges:
         """Return the addresses of `from`, `to` or `except`.
 
-        :param with_shared: a workload stands also for the single addresses in its `port_security`, as for VRRP. That is
-            the safe choice where a word closes something, and the unsafe one where it opens.
+        :param closes: the words take something away, so a workload stands also for its `routes`, and for the single
+            addresses in its `port_security`. Where words open something, that would be the unsafe choice.
         """
         workloads = self._workloads_in(remote)
         addresses = AddressRanges.of_texts(word for word in remote.plain if isinstance(word, str))
         addresses |= self.of_workloads(workloads)
-        if with_shared:
-            addresses |= _shared_addresses(workloads)
+        if closes:
+            addresses |= _further_addresses(workloads)
         if remote.internet:
             addresses |= self.internet
         return addresses
@@ -71,17 +78,25 @@ class RuleAddresses:
 
     def of_workloads(self, workloads: Iterable[Workload]) -> AddressRanges:
         """Return the addresses that some workloads have in their subnets."""
-        return self._chosen("workloads", workloads)
-
-    def floating_ips(self, workloads: Iterable[Workload]) -> AddressRanges:
-        """Return the floating IPs of some workloads."""
-        return self._chosen("floating_ips", workloads)
-
-    def _chosen(self, section: str, workloads: Iterable[Workload]) -> AddressRanges:
         texts: list[str] = []
         for workload in workloads:
-            texts += self._choices.addresses.get((section, workload.name), ())
+            texts += self._choices.addresses["workloads", workload.name]
         return AddressRanges.of_texts(texts)
+
+    def floating_ips_of(self, addresses: AddressRanges) -> AddressRanges:
+        """Return the floating IPs that lead to some addresses."""
+        floating = []
+        for workload in self._network.workloads.values():
+            outside = self._choices.addresses.get(("floating_ips", workload.name), ())
+            for version, address in zip(workload.floating, outside):
+                if self.is_among(workload, version, addresses):
+                    floating.append(address)
+        return AddressRanges.of_texts(floating)
+
+    def is_among(self, workload: Workload, version: int, addresses: AddressRanges) -> bool:
+        """Whether a workload has one of some addresses in an IP version."""
+        address = self.address_of(workload, version)
+        return address is not None and addresses.has(address)
 
     def address_of(self, workload: Workload, version: int) -> Optional[str]:
         """Return the address of a workload in one IP version."""
@@ -89,15 +104,21 @@ class RuleAddresses:
 
     @cached_property
     def internet(self) -> AddressRanges:
-        """The public addresses, except those of the network's own subnets, routes and peers."""
+        """The public addresses, except all those of the network: its subnets, routes, peers and outside addresses."""
         own = behind_router(self._network)
         for subnet in self._network.subnets.values():
             own |= AddressRanges.of_cidrs(subnet.cidrs.values())
+        outside: list[str] = []
+        for (section, _name), addresses in self._choices.addresses.items():
+            if section in ("uplink", "floating_ips", "load_balancers"):
+                outside += addresses
+        own |= AddressRanges.of_texts(outside)
         return AddressRanges.of_texts(_UNICAST) - AddressRanges.of_texts(_LOCAL) - PRIVATE - own
 
 
-def _shared_addresses(workloads: Iterable[Workload]) -> AddressRanges:
-    permitted: list[str] = []
+def _further_addresses(workloads: Iterable[Workload]) -> AddressRanges:
+    texts: list[str] = []
     for workload in workloads:
-        permitted += workload.permitted or ()
-    return AddressRanges.of_texts(word for word in permitted if "/" not in word)
+        texts += [word for word in workload.permitted or () if "/" not in word]
+        texts += [route.text for route in workload.routes]
+    return AddressRanges.of_texts(texts)

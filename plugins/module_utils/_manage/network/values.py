@@ -140,7 +140,7 @@ def cidrs(given: Any, place: str) -> list[SubnetRange]:
             not is_default_route(cidr),
             place,
             f"{value} would take the place of the default route",
-            "list the subnets that are really there",
+            "list the subnets that are really there, or use an isolated subnet whose gateway is a workload",
         )
         expect(
             not any(map(cidr.overlaps, _NEVER)),

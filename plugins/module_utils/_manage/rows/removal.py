@@ -8,7 +8,7 @@ The server only knows references by uuid.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from itertools import chain
 from typing import NamedTuple
 
@@ -101,10 +101,15 @@ def _is_vital(reference: TextReference, schema: Schema) -> bool:
     return bool(reference.vital_until) and older(schema.name, reference.vital_until, schema.version)
 
 
-def warnings(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
-    """Return warnings about what no longer works without the removed rows."""
+def warnings(
+    client: Client, removed: Mapping[str, Removed], rewritten: Container[tuple[str, str]] = ()
+) -> Iterator[str]:
+    """Return warnings about what no longer works without the removed rows.
+
+    :param rewritten: the uuid and name of each column that gets a new value at the same time.
+    """
     yield from _skipped_rules(client, removed)
-    yield from _used_meter(client, removed)
+    yield from _used_meter(client, removed, rewritten)
     yield from _template_variables(client, removed)
 
 
@@ -127,7 +132,7 @@ def _skipped_rules(client: Client, removed: Mapping[str, Removed]) -> Iterator[s
         )
 
 
-def _used_meter(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
+def _used_meter(client: Client, removed: Mapping[str, Removed], rewritten: Container[tuple[str, str]]) -> Iterator[str]:
     """Return a warning for the first row that still names a removed meter."""
     meters = {row.name for row in removed.values() if row.table == "Meter"}
     if not meters:
@@ -137,6 +142,8 @@ def _used_meter(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]
     for (table, reference), wires in zip(users, results):
         column = client.schema.column(table, reference.column)
         for wire in _remaining(wires, removed):
+            if (wire["_uuid"][1], column.name) in rewritten:
+                continue
             for name in meters.intersection(reference.found({column.name: column.to_native(wire[column.name])})):
                 yield f'Meter "{name}" is still used by {table} {wire["_uuid"][1]}, which OVN no longer limits'
                 return

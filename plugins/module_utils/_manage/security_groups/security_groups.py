@@ -264,7 +264,7 @@ def _icmp_fields(rule: Mapping[str, Any], protocol: str, place: RulePlace) -> st
 
 
 def _ports(ports: list[Any], field: str, place: str) -> str:
-    expect(bool(ports), place, "must have at least one port", "omit it to allow all")
+    expect(bool(ports), place, "must have at least one port", "omit it for all ports")
     ranges = port_ranges(ports, place, least=0)
     single = sorted({first for first, last in ranges if first == last})
     terms = [port_range(field, first, last) for first, last in ranges if first != last]
@@ -279,7 +279,7 @@ def _peers(rule: Mapping[str, Any], key: str, names: Mapping[str, str], place: R
     if key not in rule:
         return f"ip{versions[0]}" if "family" in rule else ""
     peers = listed(rule[key])
-    expect(bool(peers), place.of(key), "must not be empty", "omit it to allow all addresses")
+    expect(bool(peers), place.of(key), "must not be empty", "omit it for all addresses")
     addresses: dict[int, list[str]] = {4: [], 6: []}
     for peer in peers:
         for version, address in _peer(peer, names, versions, place.of(key)):

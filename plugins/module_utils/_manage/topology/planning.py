@@ -213,7 +213,7 @@ class _Planning:
         for dependent in dependents(client, gone):
             problem = f"{dependent.names} still has a {dependent.table}, with which ovn-northd would stop"
             self._problems.add("prune", problem, f"remove the {dependent.table} first")
-        self._current.warnings += warnings(client, gone)
+        self._current.warnings += warnings(client, gone, self._rewritten_columns())
         self._plan.stopped_ports = running_ports(client, self._removed, only_workloads=ownership.is_network)
         if self._plan.stopped_ports:
             self._current.warnings.append(
@@ -222,6 +222,14 @@ class _Planning:
             )
         if not ownership.derived:
             self._current.warnings += lost_protections(client, self._removed, self._plan.changes)
+
+    def _rewritten_columns(self) -> set[tuple[str, str]]:
+        """Return the uuid and name of each column that the plan changes in an existing row."""
+        columns: set[tuple[str, str]] = set()
+        for change in self._plan.changes:
+            if change.before and change.after:
+                columns.update((change.uuid, column) for column in change.after)
+        return columns
 
     def check_against_other_owners(self, owner: str) -> None:
         """Find where the plan reaches into the rows of others, and record the owner's rows that have no mark."""

@@ -621,3 +621,24 @@ def test_wrong_host(directory: Path) -> None:
 def test_wrong_options(site: Networks) -> None:
     for options, message in WRONG:
         site.refused(options, message)
+
+
+def test_unmatched_has_rate_limits_and_leaves_nothing(site: Networks) -> None:
+    site.apply(shop())
+    rows = site.nb.canonical()
+    site.apply(shop(unmatched={"action": "reject", "log": True, "rate": 5}))
+    assert [acl["meter"] for acl in site.nb.rows("ACL", ["action", "==", "reject"])] == ["shop-log"] * 2
+    assert sorted(band["rate"] for band in site.nb.rows("Meter_Band")) == [5, 1000]
+    assert site.nb.row("Logical_Switch", ["name", "==", "shop-web"])["copp"] == site.nb.row("Copp")["_uuid"]
+    site.apply(shop())
+    assert {**site.nb.canonical(), "NB_Global": None} == {**rows, "NB_Global": None}
+
+
+def test_route_of_document_is_open(site: Networks) -> None:
+    route = {"ip_prefix": "172.16.0.0/16", "nexthop": "10.1.0.9"}
+    network = shop(
+        workloads={"vpn": {"subnet": "web", "address": "10.1.0.9"}},
+        document={"logical_routers": [{"name": "shop", "static_routes": [route]}]},
+    )
+    site.apply(network, warns="use routes of the workload instead")
+    site.apply(network)

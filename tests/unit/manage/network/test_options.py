@@ -147,6 +147,33 @@ def test_internet_is_what_is_public_and_not_behind_the_router() -> None:
     assert [*filter(internet.has, [*public, *others, "203.0.113.5", "2001:db8:1::5"])] == public
 
 
+@pytest.mark.parametrize(
+    ("keys", "named"),
+    [
+        ({"to": "internet"}, {"8.8.8.8"}),
+        ({"to": {"workload": "x"}}, {"10.2.0.9"}),
+        ({"to": {"workload": "x"}, "action": "drop"}, {"10.2.0.9", "10.2.0.99", "172.16.0.1"}),
+        ({"except": {"subnet": "db"}}, {"8.8.8.8", "192.0.2.10", "172.16.0.1"}),
+        ({"direction": "ingress", "except": {"workload": "x"}}, {"8.8.8.8"}),
+        (
+            {"direction": "ingress", "except": {"workload": "x"}, "action": "drop"},
+            {"8.8.8.8", "10.2.0.99", "172.16.0.1"},
+        ),
+    ],
+)
+def test_addresses_of_a_workload(keys: dict[str, Any], named: set[str]) -> None:
+    """It has an own, a shared, a routed and a floating address, and can appear with that of the router."""
+    workload = {"subnet": "db", "address": "10.2.0.9", "floating_ip": "192.0.2.20"}
+    workload.update(port_security="10.2.0.99", routes="172.16.0.0/16")
+    options = shop(
+        uplink={"address": "192.0.2.10"}, workloads={"x": workload}, security_groups={"web": [{**EGRESS, **keys}]}
+    )
+    network, choices = resolved(options)
+    addresses = RuleAddresses(network, choices).named_by(network.rules["web"][0])
+    probes = ["8.8.8.8", "10.2.0.9", "10.2.0.99", "172.16.0.1", "192.0.2.20", "192.0.2.10"]
+    assert {*filter(addresses.has, probes)} == named
+
+
 def with_balancer(options: dict[str, Any]) -> dict[str, Any]:
     options["load_balancers"] = {"sql": {"port": 5432, "subnet": "db", "address": "10.2.0.80", "to": {"group": "db"}}}
     return options
