@@ -159,3 +159,6 @@
 
 - name: Verify the module network
   ansible.builtin.import_playbook: network.yml
+
+- name: Verify peers and refusals of the module network
+  ansible.builtin.import_playbook: peers.yml
