@@ -95,18 +95,25 @@ class Conditions:
         expression = parsed(match)
         if not expression:
             return among, NOTHING
+        if any(map(self._lacks_address_set, expression.comparisons)):
+            return NOTHING, NOTHING
         possible, certain = self._node(expression.tree, True, header, among)
         return possible, NOTHING if any(map(self._is_rejected, expression.comparisons)) else certain
 
+    def _lacks_address_set(self, cmp: Cmp) -> bool:
+        """Return whether a comparison names an address set that does not exist. No chassis can parse such a flow."""
+        names = [constant.name for constant in cmp.constants if isinstance(constant, Name)]
+        return bool(cmp.field.width) and any(name not in self._addresses for name in names)
+
     def _is_rejected(self, cmp: Cmp) -> bool:
-        """Return whether a comparison names a set that is missing or has another type.
+        """Return whether a comparison names a port group that is missing, or a set of another type.
 
         OVN then skips the whole flow, with its other alternatives.
         """
         names = [constant.name for constant in cmp.constants if isinstance(constant, Name)]
         if not cmp.field.width:
             return any(name not in self._groups.get(self.datapath, {}) for name in names)
-        return any(name not in self._addresses or self._widths(name) - {cmp.field.width} for name in names)
+        return any(self._widths(name) - {cmp.field.width} for name in names)
 
     def _widths(self, name: str) -> set[Optional[int]]:
         if name not in self._known_widths:
@@ -251,7 +258,7 @@ class Conditions:
         numbers: list[NumberToken] = []
         for constant in cmp.constants:
             if isinstance(constant, Name):
-                if constant.name not in self._addresses or self._widths(constant.name) - {cmp.field.width}:
+                if self._widths(constant.name) - {cmp.field.width}:
                     return MAYBE
                 numbers += self._addresses[constant.name]
             elif isinstance(constant, NumberToken):

@@ -45,7 +45,8 @@ _WRITE_UNKNOWN = {
     "get_nd": ("eth.dst",),
 }
 _NEW = 1 | 1 << 5  # ct_state: new and tracked
-_TRANSLATED = (6, 7)  # ct_state: source or destination translated
+DNAT = 7  # ct_state: destination translated
+_TRANSLATED = (6, DNAT)  # ct_state: source or destination translated
 # Functions that return how a connection began. Only rules that come before any translation use them, so these are the
 # values of the packet.
 _FIRST = {"ct_proto()": "ip.proto", "ct_tp_dst()": "tcp.dst", "ct_nw_dst()": "ip4.dst", "ct_ip6_dst()": "ip6.dst"}
@@ -264,7 +265,7 @@ class Effects:
         state = [_NEW >> bit & 1 for bit in range(width("ct_state"))]
         known = header.read("ct_state", 0, len(state))
         for bit in _TRANSLATED:
-            state[bit] = known[bit]
+            state[bit] = UNKNOWN if known[bit] else 0  # it can be another zone
         if not arguments or name.startswith(("ct_next", "ct_commit")):
             yield header.write("ct_state", 0, state), ALL
             return
@@ -280,7 +281,7 @@ class Effects:
         """Yield the header for each backend of a load balancer."""
         header = header.write("ct_mark", 1, (UNKNOWN,) * 3)  # natted, skip_snat, force_snat
         for address, port in backends(arguments.partition(";")[0]):
-            after, packets = self._translated(header, address, "dst", taken)
+            after, packets = self._translated(header.write("ct_state", DNAT, (1,)), address, "dst", taken)
             if port.isdigit():
                 after = _with_destination_port(after, int(port))
             elif port:  # a template variable

@@ -20,6 +20,7 @@ Masks = dict[str, int]  # the bits by root
 INGRESS = "ingress"
 EGRESS = "egress"
 _CLEARED = ("reg", "xreg", "xxreg")  # registers that are 0 at the beginning of the egress pipeline
+_READ_BY_OUTPUT = {"flags": 1}  # flags.loopback lets a packet leave through the port at which it has arrived
 
 
 def read_from(flows: Mapping[Stage, list[LogicalFlow]]) -> dict[Stage, Masks]:
@@ -36,6 +37,8 @@ def read_from(flows: Mapping[Stage, list[LogicalFlow]]) -> dict[Stage, Masks]:
             for table in range(max(tables[datapath, pipeline]), -1, -1):
                 stage = (datapath, pipeline, table)
                 later = dict(later)
+                if (pipeline, table) == (EGRESS, 0):
+                    _add(later, _READ_BY_OUTPUT)
                 for flow in flows.get(stage, ()):
                     _add(later, _read(flow.match, flow.actions))
                     for target in _jumps(flow.actions):

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Optional
 from .bdd import ALL, NOTHING, Sets, TooLarge
 from .conditions import Conditions, PortNumbers
 from .dead_ends import SENDS, lost_neighbors, neighbor
-from .effects import NEXT, OBSTACLE, OUTPUT, Effects
+from .effects import DNAT, NEXT, OBSTACLE, OUTPUT, Effects
 from .header import IN, OUT, PORT, UNKNOWN, Header, is_sent, width
 from .live_registers import EGRESS, INGRESS, read_from
 from .model import OUTSIDE, DatapathPort, LogicalFlow, Model, Stage
@@ -285,6 +285,8 @@ class Spread:
         clean = header.without("reg", "xreg", "xxreg")
         flags = header.read("flags", 0, 32)  # ovn-trace clears them, ovn-controller does not
         clean = clean.write("flags", 0, [UNKNOWN if bit else 0 for bit in flags])
+        if header.read("ct_state", DNAT, 1) == (1,):  # a tunnel loses it
+            clean = clean.write("ct_state", DNAT, (UNKNOWN,))
         for name, members in several.items():
             hit = sets.both(packets, self.at(header, OUT, [name]))
             if hit != NOTHING:
@@ -345,7 +347,8 @@ class Spread:
         for root in ("eth.dst", "ip.ttl"):
             routed = routed.write(root, 0, (UNKNOWN,) * width(root))
         # other routers do not use the MAC address of OVN itself
-        foreign = self.conditions.of(f"eth.src != ${OWN_MAC}", routed)[0]
+        _possible, own = self.conditions.of(f"eth.src == ${OWN_MAC}", routed)
+        foreign = self._sets.without(ALL, own)
         entrances = [(port.datapath, port.name) for port in self._model.ports.values() if port.type in OUTSIDE]
         for datapath, name in (*entrances, *((datapath, _VTEP) for datapath in self._model.evpn)):
             for clean, possible in ((switched, ALL), (routed, foreign)):

@@ -124,6 +124,7 @@ SET = {"addresses": {"some": [], "six": [tokens("2001:db8::1")[0].value]}, "grou
         [(1, 'inport == "b"', ALLOW)],
         [(2, "inport == @group", DROP), (1, "1", ALLOW)],
         [(1, "ip4.src == $some", ALLOW)],
+        [(1, "tcp || ip4.src == $unknown", ALLOW)],  # OVN skips the whole flow
         [(1, "ct.est", ALLOW)],
         [(1, "1", "reject { outport <-> inport; next(pipeline=egress,table=0); };")],
         [(1, "icmp4", "ip4.dst <-> ip4.src; icmp4.type = 0; flags.loopback = 1; next;")],
@@ -145,7 +146,7 @@ def test_proven(flows: list[tuple[int, str, str]]) -> None:
         ([(1, "tcp", ALLOW), (1, "ip4", DROP)], "tcp"),  # OVN applies any one of equal priority
         ([(2, 'is_chassis_resident("x")', DROP), (1, "1", ALLOW)], "tcp"),
         ([(2, "ip4.dst == ^TEMPLATE", DROP), (1, "1", ALLOW)], "tcp"),
-        ([(1, "ip4.src == $unknown", ALLOW)], "tcp"),
+        ([(2, "ip4.src != $unknown", DROP), (1, "1", ALLOW)], "tcp"),  # OVN skips the first flow
         ([(2, "ip4.src != $six", DROP), (1, "1", ALLOW)], "tcp"),  # OVN skips the first flow
         ([(2, "ip4.src != $some", ALLOW)], "tcp"),
         ([(2, "outport == {@elsewhere, @here} && ip", DROP), (1, "1", ALLOW)], "tcp"),  # OVN skips the first flow
@@ -187,6 +188,20 @@ def test_proven(flows: list[tuple[int, str, str]]) -> None:
 def test_found(flows: list[tuple[int, str, str]], words: str) -> None:
     found = examples(*flows, **SET, multicast={"s": {"_MC_flood": ["a", "b"]}})
     assert words in str(found[0])
+
+
+@pytest.mark.parametrize("loopback", [0, 1])
+def test_router_returns_packets_to_their_subnet(loopback: int) -> None:
+    """No later table reads the flag that permits it."""
+    links = [port("to-r", type="patch", peer="to-s"), DatapathPort("to-s", "patch", "r", peer="to-r")]
+    router = {
+        ("r", "ingress", 0): [flow(1, "1", f'outport = "to-s"; flags.loopback = {loopback}; next;')],
+        ("r", "ingress", 1): [flow(1, "1", "output;")],
+        ("r", "egress", 0): [flow(1, "1", "output;")],
+    }
+    only_by_router = ((2, 'inport == "a"', 'outport = "to-r"; output;'), (1, "1", ALLOW))
+    found = examples(*only_by_router, ports=lambda: [port("a"), port("b"), *links], flows=router)
+    assert bool(found) is bool(loopback)
 
 
 def test_registers_and_connection_tracking() -> None:
