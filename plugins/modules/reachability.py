@@ -71,7 +71,7 @@ options:
         suboptions:
           workloads:
             description: Workloads of M(northbound.ovn.network). Write V(NETWORK/NAME) for a name that several networks
-              have, here and in the other lists.
+              have, here and in the other lists. A range such as V(web-[1:3]) stands for several workloads.
             type: list
             elements: str
           groups:
@@ -117,7 +117,7 @@ options:
         suboptions:
           workloads:
             description: Workloads of M(northbound.ovn.network). Write V(NETWORK/NAME) for a name that several networks
-              have, here and in the other lists.
+              have, here and in the other lists. A range such as V(web-[1:3]) stands for several workloads.
             type: list
             elements: str
           groups:

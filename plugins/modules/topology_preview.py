@@ -72,6 +72,17 @@ options:
     description: A document or short form in place of the file in O(base). With V({}), the module shows all connections
       of O(document).
     type: dict
+  with_earlier:
+    description:
+      - Documents of other owners, which are applied in this order before the comparison. Their own connections are not
+        listed.
+      - A link between two peers that both change thus opens with the second one.
+      - O(prune), O(exact) and O(managed_elsewhere) apply to each.
+    type: list
+    elements: dict
+    suboptions:
+      owner: {description: Owner of the document. A short form needs none., type: str}
+      document: {description: "A document or short form, as in O(document).", type: dict, required: true}
   limit:
     description: Number of connections to return. RV(left_out) counts the others.
     type: int
@@ -227,7 +238,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_copies import compare_copies
-from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import CopyChange
+from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC, CopyChange
 from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import read
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import MATCH_SPEC, checked_matches
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
@@ -264,7 +275,7 @@ PREVIEW: dict[str, Any] = {
 def main() -> None:
     """Run the module."""
     module = start(
-        {**NB_SPEC, **SB_REMOTES_SPEC, **MATCH_SPEC, **PREVIEW},
+        {**NB_SPEC, **SB_REMOTES_SPEC, **MATCH_SPEC, **PREVIEW, **EARLIER_SPEC},
         mutually_exclusive=[("document", "src"), ("base", "base_document")],
         required_one_of=[("document", "src")],
         required_if=[("prune", True, ("owner",))],

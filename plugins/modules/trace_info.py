@@ -41,7 +41,7 @@ requirements:
 options:
   from:
     description:
-      - Logical port that sends the packet.
+      - Logical port that sends the packet, or a workload of M(northbound.ovn.network) as V(NAME) or V(NETWORK/NAME).
       - The packet has the addresses of this port, unless O(source) or O(source_mac) is given.
       - A port without addresses, such as one of type V(localnet), can send for any host behind it. It needs O(source)
         and O(source_mac).
@@ -49,7 +49,7 @@ options:
     required: true
   to:
     description:
-      - Destination of the packet, as an IP address or as the name of a logical port that has one.
+      - Destination of the packet, as an IP address, or as the name of a logical port or workload that has one.
       - Required unless O(protocol) is V(dhcp) or V(rs).
     type: str
   protocol:
@@ -363,7 +363,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.one_packet import OnePacket
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.one_packet import (
+    OnePacket,
+    with_ports,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.outcomes import Tools
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.packet import PROTOCOLS
@@ -422,7 +425,11 @@ def main() -> None:
 
     def question(tools: Tools) -> dict[str, Any]:
         packet = OnePacket(
-            tools, request, checked_states(params["ct_states"]), params["backend"], params["ecmp_member"]
+            tools,
+            with_ports(tools, request),
+            checked_states(params["ct_states"]),
+            params["backend"],
+            params["ecmp_member"],
         )
         return packet.result(packet.outcomes()[0])
 

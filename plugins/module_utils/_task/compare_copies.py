@@ -30,7 +30,7 @@ from .._verify.preview.findings import CompiledNetwork, ConnectionChanges, compi
 from .._verify.preview.packets import Packets
 from .._verify.proof.bdd import TooLarge
 from .copied_network import copy_northbound, find_programs, read_learned_routes, read_northbound, schema
-from .copy_change import CopyChange, without_site
+from .copy_change import CopyChange, ReadChassis, earlier_changes, without_site
 from .manage_network import chassis_of_site
 from .module import NORTHBOUND
 
@@ -41,15 +41,19 @@ def compare_copies(
     """Return the connections that a change opens and closes, and the networks before and after it."""
     params = module.params
     base = _base_option(params)
+    earlier = earlier_changes(params)
+    chassis = without_site if base else partial(chassis_of_site, params)
     paths = find_programs(module, (*SITE_PROGRAMS, "ovsdb-client"), params["northd"])
     params["schema"] = params["schema"] or schema(paths, "ovn-northd", "ovn-sb")
     with ExitStack() as stack:
         daemons = stack.enter_context(Daemons(module.run_command, deadline))
         copied = _copy_base(module, daemons, paths, base)
+        if earlier:
+            copied = _with_earlier(module, daemons, paths, copied, earlier, chassis)
         packets = _real_packets(module, daemons, paths)
         sites = [_start_site(daemons, paths, params["schema"], copied, name) for name in ("before", "after")]
         with closing(sites[1].client(NORTHBOUND)) as client:
-            change.apply(client, without_site if base else partial(chassis_of_site, params))
+            change.apply(client, chassis)
             learned = read_learned_routes(module, client, not base)
         networks = []
         for site in sites:
@@ -87,6 +91,22 @@ def _copy_base(module: AnsibleModule, daemons: Daemons, paths: dict[str, str], b
     else:
         copy_northbound(module, paths, module.params["remotes"], copied)
     return copied
+
+
+def _with_earlier(
+    module: AnsibleModule,
+    daemons: Daemons,
+    paths: dict[str, str],
+    northbound: str,
+    earlier: list[CopyChange],
+    chassis: ReadChassis,
+) -> str:
+    """Return a file with the Northbound after some changes. Both copies start from it, so their rows are the same."""
+    site = _start_site(daemons, paths, module.params["schema"], northbound, "earlier")
+    with closing(site.client(NORTHBOUND)) as client:
+        for change in earlier:
+            change.apply(client, chassis)
+    return f"{daemons.folder}/earlier/northbound.db"
 
 
 def _real_packets(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Optional[Packets]:

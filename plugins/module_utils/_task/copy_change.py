@@ -95,10 +95,12 @@ class CopyChange:
 
 
 def changes(params: Mapping[str, Any]) -> list[CopyChange]:
-    """Return the documents of `with_earlier`, if the module has this option, and then that of `with`.
+    """Return the documents of `with_earlier`, and then that of `with`. One can need the rows of another."""
+    return [*earlier_changes(params), CopyChange("with", params["with"], params)]
 
-    One can need the rows of another.
-    """
+
+def earlier_changes(params: Mapping[str, Any]) -> list[CopyChange]:
+    """Return the documents of `with_earlier`, if the module has this option."""
     earlier = []
     for number, entry in enumerate(params.get("with_earlier") or ()):
         if entry["owner"] is None and not is_network(entry["document"]):
@@ -106,4 +108,4 @@ def changes(params: Mapping[str, Any]) -> list[CopyChange]:
                 "missing; only the short form of a network needs none", option=f"with_earlier[{number}].owner"
             )
         earlier.append(CopyChange(f"with_earlier[{number}]", entry["document"], {**params, "owner": entry["owner"]}))
-    return [*earlier, CopyChange("with", params["with"], params)]
+    return earlier

@@ -125,6 +125,14 @@ class Names:
                 labels[row["name"]] = self.label(WORKLOAD, row)
         return labels
 
+    def network_of_port(self, name: str) -> str:
+        """Return the network of a switch port; empty if it has none."""
+        return self._networks.get(name, "")
+
+    @cached_property
+    def _networks(self) -> dict[str, str]:
+        return {row["name"]: network_of(row) for row in self.rows(WORKLOAD)}
+
     @cached_property
     def _ports(self) -> dict[str, Row]:
         return {row["_uuid"]: row for row in self.rows(WORKLOAD)}

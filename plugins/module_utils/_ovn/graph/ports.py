@@ -21,6 +21,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..southbound.ports import DATAPATHS, UNKNOWN_DATAPATH, DatapathInfo, datapath_of, datapath_uuid
 from ..southbound.read import native_rows, where
 from .dhcp import Routes, dhcp_routes
+from .peer_ports import PeerPort, read_peer_ports
 from .walk import walk
 
 __all__ = ["PORTS", "Address", "Network", "Row", "addresses", "is_address", "is_mac", "link_local"]
@@ -200,6 +201,11 @@ class Network:
     def routes(self) -> dict[str, Routes]:
         """The routes that DHCP gives to hosts, by port."""
         return dhcp_routes(self.northbound)
+
+    @cached_property
+    def peer_ports(self) -> dict[str, PeerPort]:
+        """The router ports of the links between peers, by name."""
+        return read_peer_ports(self.northbound)
 
     def datapath(self, uuid: str) -> DatapathInfo:
         """Return the name, the type (`switch` or `router`) and the Northbound uuid of a datapath."""

@@ -49,20 +49,27 @@ _WORKLOADS = ("", "virtual", "external")
 
 
 def reachable(
-    network: Network, datapaths: Iterable[str], *, stop_at: Collection[str] = (), through_physical: bool = False
+    network: Network,
+    datapaths: Iterable[str],
+    *,
+    stop_at: Collection[str] = (),
+    through_physical: bool = False,
+    into_peers: bool = True,
 ) -> list[str]:
     """Return some datapaths and all that are connected to them, the nearest ones first.
 
     :param stop_at: datapaths that the walk enters, but does not leave, such as `physical_switches`.
     :param through_physical: a switch in a physical network also leads to all other such switches, since routers outside
         OVN can connect them.
+    :param into_peers: the walk also follows the links between peers.
     """
     physical = dict.fromkeys(physical_switches(network)) if through_physical else {}
+    closed = {} if into_peers else network.peer_ports
 
     def neighbors(datapath: str) -> list[str]:
         if datapath in stop_at:
             return []
-        connected = [peer["datapath"] for peer in network.peers(datapath)]
+        connected = [peer["datapath"] for peer in network.peers(datapath) if peer["logical_port"] not in closed]
         if datapath in physical:
             connected += physical
         return connected
@@ -289,12 +296,15 @@ class Routers:
         """Return the datapaths whose packets reach a router without passing the outside, the nearest ones first."""
         inside = {port.switch for port in router.physical} - {uplink.switch for uplink in router.uplinks}
         outside = self.outside - inside
-        datapaths = reachable(self._network, [router.datapath], stop_at=outside)
+        datapaths = reachable(self._network, [router.datapath], stop_at=outside, into_peers=False)
         return [datapath for datapath in datapaths if datapath not in outside]
 
-    def in_front_of(self, switch: str) -> list[Router]:
-        """Return the routers between a switch and the outside, the nearest ones first."""
-        datapaths = reachable(self._network, [switch], stop_at=self.outside)
+    def in_front_of(self, switch: str, with_peers: bool = False) -> list[Router]:
+        """Return the routers between a switch and the outside, the nearest ones first.
+
+        :param with_peers: also those behind the links to peers, which must not lead to the outside.
+        """
+        datapaths = reachable(self._network, [switch], stop_at=self.outside, into_peers=with_peers)
         return [self[datapath] for datapath in datapaths if datapath in self._routers]
 
 

@@ -28,6 +28,7 @@ PORTLESS = len(UNASSIGNED)
 _FIRST_PORT = 49152  # Linux, Windows and macOS all use the client ports from here to 60999
 CLIENT_PORTS = (61000 - _FIRST_PORT) // PORTLESS * PORTLESS
 _ATTEMPTS = 8
+_AHEAD = 16  # more than the bytes that a TCP client sends
 _NOBODY = Host("02:00:00:00:00:00", ())  # at a port without a host
 # conversations that begin together: an interface of Open vSwitch without a device queues 100 packets, and loses others
 _AT_ONCE = 50
@@ -183,7 +184,7 @@ def _listen(
     for port, data in attend(wire, hosts, time.monotonic() + seconds):
         frame = Frame.parse(data)
         message = read(frame.packet())
-        conversation = conversations.get(message.said.number) if message else None
+        conversation = conversations.get(_number_of(message)) if message else None
         if message and conversation and not conversation.is_over and frame.destination != UNKNOWN_MAC:
             # several if a machine has several addresses
             receivers = [host for host in hosts[port] if host.accepts(frame)]
@@ -193,6 +194,16 @@ def _listen(
                 conversation.answer.left.append(port)
             return True
     return False
+
+
+def _number_of(message: Message) -> int:
+    """Return the number of the conversation to which a message at a port belongs.
+
+    After the handshake, the sequence numbers of a TCP reset are those of a later conversation.
+    """
+    if message.protocol == "tcp" and message.said.step == Phase.REJECTED:
+        return next((port for port in message.ports[::-1] if 0 <= message.said.number - port < _AHEAD), 0)
+    return message.said.number
 
 
 class _Conversation:
@@ -302,6 +313,9 @@ class _Conversation:
         request = self._message
         if answer.connects:
             return f"{answer.answered_by or 'OVN'} replied"
+        is_after_handshake = request.protocol in _HANDSHAKES and request.said.step == Phase.REQUEST
+        if answer.is_rejected and is_after_handshake:
+            return "the handshake succeeded, but the packets after it were rejected"
         if answer.is_rejected:
             return "the request was rejected"
         if not request.source:
@@ -313,7 +327,7 @@ class _Conversation:
             return (
                 f"the reply came from {self._wrong_responder} instead of {_end(request.destination, request.ports[1])}"
             )
-        if request.protocol in _HANDSHAKES and request.said.step == Phase.REQUEST:
+        if is_after_handshake:
             return "the handshake succeeded, but the packets after it were lost"
         if not answer.arrived:
             return "the request arrived at no port"

@@ -13,6 +13,8 @@ from ..._base.errors import InvalidValue, NotFound
 from ..._ovn import marks
 from ..._ovn.graph.names import GROUP, INTERNET, LOAD_BALANCER, SUBNET, WORKLOAD, Names
 from ..._ovn.graph.ports import Network, Row, is_address
+from ..._ovn.name_ranges import names_in_range
+from ..._ovn.values import InvalidPolicy
 from .internet import Internet, PublicEndpoint, endpoints
 
 SENDERS = ("workloads", "groups", "subnets", "ports", "switches", "port_groups", "addresses")
@@ -72,7 +74,8 @@ class Ends:
             else:
                 ends.append(End(None, address))
         ends += [self._balancer(name, f"{where}.load_balancers") for name in lists["load_balancers"]]
-        ends += [self._floating(name, f"{where}.floating_ips") for name in lists["floating_ips"]]
+        for name in _without_ranges(lists["floating_ips"], f"{where}.floating_ips"):
+            ends.append(self._floating(name, f"{where}.floating_ips"))
         if lists[INTERNET]:
             ends.append(THE_INTERNET)
         return list(dict.fromkeys(ends))
@@ -97,7 +100,7 @@ class Ends:
     def _members_by_network_names(self, lists: dict[str, list[str]], where: str) -> list[End]:
         names = self.names
         ports: list[Row] = []
-        for name in lists["workloads"]:
+        for name in _without_ranges(lists["workloads"], f"{where}.workloads"):
             ports += names.find(WORKLOAD, name, f"{where}.workloads")
         for option, kind in (("groups", GROUP), ("subnets", SUBNET)):
             for name in lists[option]:
@@ -168,6 +171,17 @@ class Ends:
                 object=name,
             )
         return End(row["name"], name=self.names.label(WORKLOAD, row), service=tuple(floating_ips))
+
+
+def _without_ranges(names: list[str], where: str) -> list[str]:
+    """Return the names of workloads, with each name of a range such as `web-[1:3]`."""
+    single = []
+    try:
+        for name in names:
+            single += names_in_range(name, where)
+    except InvalidPolicy as e:
+        raise e.for_task() from None
+    return single
 
 
 def chosen(given: Optional[Row], where: str) -> dict[str, list[str]]:

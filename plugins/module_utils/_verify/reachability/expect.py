@@ -12,7 +12,9 @@ from ipaddress import ip_address
 from itertools import product
 from typing import Any, NamedTuple, Optional
 
+from ..._base.addresses import host
 from ..._base.errors import InvalidValue, NotFound, OvsdbError
+from ..._ovn.graph.names import LOAD_BALANCER, network_of
 from ..._ovn.graph.ports import Address, Network, Row, is_address
 from ..._ovn.values import InvalidPolicy, each_port
 from ..trace.addressing import Request, destination_of
@@ -21,6 +23,7 @@ from ..trace.packet import PORTED
 from ..trace.verdict import DROPPED, NO_HOST, UNKNOWN, Verdict
 from .ends import THE_INTERNET, End, Ends
 from .internet import InboundPath, PublicEndpoint
+from .peers import Links, missing_consent
 
 ALLOW = "allow"
 DENY = "deny"
@@ -228,7 +231,7 @@ def _in_words(ends: Ends, check: Check, sender: End, receiver: End) -> list[Chec
 
 
 def _from_port(ends: Ends, check: Check, receiver: End) -> list[Check]:
-    """Return the packets of a port. It reaches a workload of another network on the same paths as the internet does."""
+    """Return the packets of a port."""
     request = check.request
     is_workload = receiver.name and not receiver.service and receiver.port in ends.names.of_ports
     if is_workload:
@@ -247,6 +250,43 @@ def _from_port(ends: Ends, check: Check, receiver: End) -> list[Check]:
 
 
 def _to_other_network(ends: Ends, check: Check, receiver: End) -> list[Check]:
+    """Return the packets to a workload of another network. `allow` means the link to a peer if it leads there."""
+    links = Links(ends.network, ends.network.port(check.request.sender, "from"))
+    owner = ends.names.network_of_port(receiver.port or "")
+    direct = [check] if _takes_link(ends, links, check, receiver) else []
+    if check.expect == DENY:
+        balanced = _balancers_of_peer(ends, links, owner)
+        inside = []
+        for packet in _indirect(ends, check, receiver):
+            address = packet.request.to or ""
+            if address in balanced or links.lead_to(address, owner):
+                inside.append(packet)
+        return [*direct, *inside, *_from_outside(ends, check, receiver)]
+    if links.to(owner):
+        return direct or _from_outside(ends, check, receiver)
+    return _from_outside(ends, check, receiver) or direct
+
+
+def _takes_link(ends: Ends, links: Links, check: Check, receiver: End) -> bool:
+    """Return whether the packet to the own address of a workload enters a link to a peer."""
+    owner = ends.names.network_of_port(receiver.port or "")
+    return any(links.lead_to(address, owner) for address in _addresses(ends, receiver, check.request))
+
+
+def _balancers_of_peer(ends: Ends, links: Links, peer: str) -> set[str]:
+    """Return the addresses of a peer's load balancers that the switch of the sender may have."""
+    link = links.to(peer)
+    if link is None:
+        return set()
+    addresses: set[str] = set()
+    for name in link.balancers:
+        for row in ends.names.named(LOAD_BALANCER).get(name, ()):
+            if network_of(row) == peer:
+                addresses.update(map(host, row["vips"]))
+    return addresses
+
+
+def _from_outside(ends: Ends, check: Check, receiver: End) -> list[Check]:
     """Return the packets to the public addresses of a workload, and those that reach its hidden ones from outside."""
     check, paths = _inbound_paths(ends, check, receiver)
     public = dict.fromkeys(path.to for path in paths if not path.is_hidden)
@@ -256,7 +296,7 @@ def _to_other_network(ends: Ends, check: Check, receiver: End) -> list[Check]:
 
 
 def _indirect(ends: Ends, check: Check, receiver: End) -> list[Check]:
-    """Return the packets that reach a workload of the same network by another address than its own.
+    """Return the packets that reach a workload by another address than its own.
 
     Rules see other addresses then.
     """
@@ -349,6 +389,10 @@ def _no_path(ends: Ends, check: Check, receiver: End) -> Verdict:
         return Verdict(
             UNKNOWN, reason="no uplink of this site leads to it, but one of another zone or of a hardware switch can"
         )
+    networks = [ends.names.network_of_port(port or "") for port in (check.request.sender, receiver.port)]
+    between_peers = missing_consent(ends.network, *networks)
+    if between_peers:
+        return Verdict(DROPPED, reason=between_peers)
     versions = [version for version in ends.versions(receiver) if check.request.ip_version in (None, version)]
     for version in versions:
         _check, paths = _inbound_paths(ends, replace(check.with_request(ip_version=version), expect=DENY), receiver)

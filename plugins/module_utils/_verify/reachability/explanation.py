@@ -17,8 +17,9 @@ from ..copy.learned_routes import can_learn
 from ..trace import report
 from ..trace.parse import Step
 from ..trace.rows import hints, rows_of
-from ..trace.verdict import DELIVERED, DROPPED, UNKNOWN, DropKind, Verdict, drop_kind, drop_reason
+from ..trace.verdict import DELIVERED, DROPPED, REJECTED, UNKNOWN, DropKind, Verdict, drop_kind, drop_reason
 from .outcomes import Outcome
+from .peers import reason_of_policy
 from .rule import STOPPED
 
 Row = dict[str, Any]
@@ -123,7 +124,8 @@ class Explainer:
         last = report.deciding_step(outcome.end or outcome.path, verdict.step, self.rows)
         by = report.to_result(last, self.names, self.rows) if last else None
         if last and verdict.verdict == DELIVERED:  # the request has arrived, and a later packet has ended
-            later = Verdict(DROPPED, reason=drop_reason(last), drop=drop_kind(last))
+            is_rejected = outcome.seen is not None and outcome.seen.is_rejected
+            later = Verdict(REJECTED if is_rejected else DROPPED, reason=drop_reason(last), drop=drop_kind(last))
             self._refine_reason(later, outcome, last, by)
             verdict.drop = later.drop
             verdict.reason += f": {report.outcome_text(later, [], by)}"
@@ -145,6 +147,8 @@ class Explainer:
             report.explain_acl(verdict, by, self._northbound is not None)
         if not last:
             return
+        if verdict.drop is DropKind.POLICY:
+            verdict.reason = reason_of_policy(self._network, last.match) or verdict.reason
         port = last.outport if last.pipeline == "egress" else last.inport
         if "port_sec" in last.stage and port in self._disabled:
             verdict.drop = DropKind.PORT_DISABLED

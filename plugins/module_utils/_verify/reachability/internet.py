@@ -79,8 +79,8 @@ class InboundPath(NamedTuple):
     """A path from the internet.
 
     :param gateway: the router port of the uplink; `None` if the receiver is in the physical network itself.
-    :param is_hidden: whether the address is behind SNAT, so that only a neighbor of the router with a route of its own
-        can use it.
+    :param is_hidden: whether the address is behind SNAT or in a peer, so that only a neighbor of the router with a
+        route of its own can use it.
     """
 
     localnet: str
@@ -121,7 +121,7 @@ class Internet:
         """Return the ports to the physical networks through which some ports reach the internet."""
         names: set[str] = set()
         for switch in {self._network.port(name, "to")["datapath"] for name in ports}:
-            for router in self._routers_of(switch):
+            for router in self._routers.in_front_of(switch, with_peers=True):
                 names.update(uplink.localnet for uplink in router.uplinks)
             of_switch = self._own_localnet(switch)
             if of_switch:
@@ -129,7 +129,7 @@ class Internet:
         return names
 
     def separates(self, sender: Row, receiver: Row) -> bool:
-        """Return whether no router of OVN connects two ports, except through a physical network."""
+        """Return whether no router of OVN connects two ports, except through a physical network or between peers."""
         return receiver["datapath"] not in self._inside(sender["datapath"])
 
     def may_have_other_uplinks(self, port: Row) -> bool:
@@ -147,7 +147,19 @@ class Internet:
         of_switch = self._own_localnet(port["datapath"])
         if of_switch:
             paths.append(InboundPath(of_switch, None, target))
-        return paths
+        return paths + self._through_peers(port["datapath"], target)
+
+    def _through_peers(self, switch: str, target: PublicEndpoint) -> list[InboundPath]:
+        """Return the paths through the uplinks of the peers that have a route to an address."""
+        peer_ports = self._network.peer_ports
+        routers = []
+        for router in self._routers_of(switch):
+            for row in self._network.peers(router.datapath):
+                side = peer_ports.get(row["logical_port"])
+                if side and side.leads_to(target.address):
+                    routers.append(self._routers[row["datapath"]])
+        routers = [router for router in routers if not _subnets_around([router], {target.address})]
+        return [path._replace(is_hidden=True) for path in _through(routers, target)]
 
     def leading_to(self, port: Row, target: PublicEndpoint) -> list[PublicEndpoint]:
         """Return what NAT rules and load balancers translate into an address of a port."""
@@ -210,7 +222,9 @@ class Internet:
 
     def _inside(self, switch: str) -> set[str]:
         if switch not in self._connected:
-            self._connected[switch] = {*reachable(self._network, [switch], stop_at=self._routers.outside)}
+            self._connected[switch] = {
+                *reachable(self._network, [switch], stop_at=self._routers.outside, into_peers=False)
+            }
         return self._connected[switch]
 
     def _routers_of(self, switch: str) -> list[Router]:

@@ -13,7 +13,8 @@ from typing import Any, Optional
 
 from ..._base.addresses import host
 from ..._base.errors import InvalidValue
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.names import WORKLOAD, Names
+from ..._ovn.graph.ports import Network, is_address
 from ..trace import report
 from ..trace.addressing import Request, resolve
 from ..trace.rows import rows_met
@@ -162,6 +163,22 @@ class OnePacket:
             return replace(outcome, verdict=verdict, end=[])
         answer = None if seen.arrived else _ANSWERS.get(self._request.protocol)
         return replace(outcome, verdict=replace(outcome.verdict, answer=answer))
+
+
+def with_ports(tools: Tools, request: Request) -> Request:
+    """Return a request with the port of each end that is named as a workload. The name of a port comes first."""
+    network = Network(tools.southbound, tools.northbound)
+    names = Names(tools.northbound, tools.network)
+
+    def port_of(name: str, option: str) -> str:
+        if is_address(name) or network.find(name):
+            return name
+        _network, _slash, short_name = name.rpartition("/")
+        if short_name not in names.named(WORKLOAD):
+            return name
+        return str(names.find(WORKLOAD, name, option)[0]["name"])
+
+    return replace(request, sender=port_of(request.sender, "from"), to=request.to and port_of(request.to, "to"))
 
 
 def chosen(backend: str, choices: list[str]) -> str:

@@ -37,6 +37,7 @@ from ..trace.verdict import (
     translated,
 )
 from .expect import Check
+from .peers import at_waiting_link
 from .rule import PACKETS, SIMULATION, STOPPED, Observation, who_is_right
 
 Observe = Callable[[Sequence[Check]], list[list[Observation]]]
@@ -251,12 +252,13 @@ def combine(network: Network, simulation: Simulation, seen: Sequence[Observation
         if seen:
             simulation.error.notes.append(f"real packets cannot answer either: {seen[0].doubt}")
         raise simulation.error
+    traced = [replace(outcome, verdict=at_waiting_link(network, outcome.verdict)) for outcome in simulation.outcomes]
     if not seen:
-        return list(simulation.outcomes)
+        return traced
     outcomes = []
     for observation in seen:
-        outcomes += _of_path(network, observation, simulation.outcomes)
-    return [*outcomes, *_untried(simulation.outcomes, seen)]
+        outcomes += _of_path(network, observation, traced)
+    return [*outcomes, *_untried(traced, seen)]
 
 
 def _of_path(network: Network, seen: Observation, traced: Sequence[Outcome]) -> list[Outcome]:

@@ -13,6 +13,7 @@ from ..._ovn.graph.names import INTERNET
 from ..._ovn.graph.ports import Network
 from .balancers import balanced
 from .parse import Step
+from .rows import title_of
 from .verdict import (
     DELIVERED,
     DROPPED,
@@ -197,11 +198,8 @@ def outcome_text(verdict: Verdict, outputs: list[Row], step: Optional[Row]) -> s
 def _place(step: Row) -> str:
     """Return the datapath and the table of a step, and its Northbound row if that is known."""
     place = f"{step['datapath_type'] or 'datapath'} {step['datapath']}, table {step['stage'] or step['table']}"
-    row = step["row"]
-    if row:
-        place += f", {row['table']} {row['name']}"
-        if row["of"]:
-            place += f" of {row['of']['name']}"
+    if step["row"]:
+        place += f", {title_of(step['row'])}"
     return place
 
 

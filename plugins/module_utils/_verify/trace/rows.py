@@ -18,6 +18,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.southbound.read import native_rows, of_uuid
 from ..._ovn.tables.named import label_of
 from .parse import Step
+from .written_rules import written_rule
 
 Row = dict[str, Any]
 FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))
@@ -90,7 +91,10 @@ def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> d
 
 
 def title_of(row: Row) -> str:
-    """Return a row of `rows_of` for people: its table, its name, and that of its parent."""
+    """Return a row of `rows_of` for people: its table, its name, and that of its parent, or else the user's rule."""
+    rule = written_rule(row["row"]) if row["table"] == "ACL" else None
+    if rule:
+        return rule
     title = f"{row['table']} {row['name']}"
     return f"{title} of {row['of']['name']}" if row["of"] else title
 
