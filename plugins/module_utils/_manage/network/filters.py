@@ -20,7 +20,8 @@ from .acls import ABOVE_REFUSALS, ABOVE_RULES, MONITOR, acl, add_acl, after_bala
 from .allowing import allowed_traffic, allowing_acls
 from .choices import Choices
 from .destinations import behind_router
-from .model import DesiredNetwork, version_of
+from .model import DesiredNetwork, version_of, version_of_text
+from .policies import link_local_policies
 from .raw import SourcedDocument
 from .refusals import RefusingRule, refusals_of
 from .rule_addresses import RuleAddresses
@@ -45,6 +46,8 @@ def add_filters(rows: SourcedDocument, network: DesiredNetwork, choices: Choices
         raise e.for_task() from None
     if any(workload.groups for workload in network.workloads.values()):
         _add_refusals_at_senders(rows, network, refusals)
+        if refusals:
+            _keep_link_local_packets_on_link(rows)
         _add_name_lookups(rows, network, allowed)
         _add_hairpins(rows, network, choices, ABOVE_REFUSALS if refusals else ALLOW)
         _add_impostor_filter(rows, network)
@@ -145,6 +148,16 @@ def _add_refusals_at_senders(rows: SourcedDocument, network: DesiredNetwork, ref
         # makes each switch track connections, so that replies pass
         add_acl(port_group, acl("from-lport", 0, "allow-related", f"inport == @{name}", "ip"))
         rows.add("port_groups", "security_groups", port_group)
+
+
+def _keep_link_local_packets_on_link(rows: SourcedDocument) -> None:
+    """Close the way past a refusal that each router with IPv6 opens, also that of an isolated subnet."""
+    for router in rows.document.get("logical_routers", ()):
+        interfaces = []
+        for port in router["ports"]:
+            interfaces += port["networks"]
+        if 6 in map(version_of_text, interfaces):
+            router.setdefault("policies", []).extend(link_local_policies())
 
 
 def _needed(network: DesiredNetwork) -> str:

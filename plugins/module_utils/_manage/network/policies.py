@@ -19,11 +19,14 @@ from .model import DesiredNetwork, Peer, Workload, peer_link, version_of, versio
 from .routes import Route, RouterRows, is_default_route, routes_of, size_of, without
 
 _GUARD = 1000
-# These two priorities are below the policies that a user adds.
+# These priorities are below the policies that a user adds.
+_OWN_REPLY = 4
+_OFF_LINK = 3
 _EXCEPTION = 2
 _CLOSED = 1
 # groups always allow these DHCP packets
 _FOR_OVN = "(udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547)"
+_LINK_LOCAL = "ip6.src == fe80::/10 || ip6.dst == fe80::/10"
 
 
 def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
@@ -37,10 +40,22 @@ def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
         yield from _link_filter(network, choices, peer)
 
 
+def link_local_policies() -> list[Row]:
+    """Return the policies with which a router forwards no link-local packets, but still answers a ping.
+
+    OVN forwards them, also back into their subnet. Neither their IP nor their MAC addresses then tell the workloads.
+    """
+    return [
+        _policy(_OFF_LINK, "drop", _LINK_LOCAL),
+        _policy(_OWN_REPLY, "allow", "icmp6.type == 129", "ip6.dst == fe80::/10"),
+    ]
+
+
 def _link_filter(network: DesiredNetwork, choices: Choices, peer: Peer) -> Iterator[Row]:
     """Let the link to a peer carry only packets between its addresses and the listed subnets.
 
     The peer's switches translate the addresses of the load balancers that it may use, so no packet has one here.
+    On the gateway chassis, the router applies all of its load balancers before these policies, past the peer's rules.
     """
     link = json.dumps(peer_link(network.name, peer.name))
     theirs = behind_peer(network, peer)
@@ -59,6 +74,8 @@ def _link_filter(network: DesiredNetwork, choices: Choices, peer: Peer) -> Itera
         yield _policy(_GUARD, "drop", f"outport == {link}", _outside_of(own, version, "src"))
     if addresses := (AddressRanges.of_texts(balanced) & own).texts():
         yield _policy(_GUARD, "drop", f"inport == {link}", among("dst", addresses))
+    if balanced:
+        yield _policy(_GUARD, "drop", f"inport == {link}", "ct.dnat")
 
 
 def _outside_of(addresses: AddressRanges, version: int, end: str) -> str:
@@ -146,7 +163,7 @@ def _outward(uplink: str, version: int, routes: list[Route], inside: list[str]) 
 def is_generated(network: DesiredNetwork, match: str) -> bool:
     """Whether a policy that drops is one of this file, and not of `document`."""
     any_link = json.dumps(peer_link(network.name, "")).removesuffix('"')
-    return match == _FOR_OVN or json.dumps(network.router_port("uplink")) in match or any_link in match
+    return match in (_FOR_OVN, _LINK_LOCAL) or json.dumps(network.router_port("uplink")) in match or any_link in match
 
 
 def _policy(priority: int, action: str, *terms: str) -> Row:

@@ -151,7 +151,10 @@ class RefusingRule:
                 macs.append(self._choices.macs[name])
         if not macs or self.named.has("fe80::/10"):
             return []
-        return [f"(ip6.{end} == fe80::/10 && {one_of(f'eth.{end}', sorted(macs))})"]
+        frames = [one_of(f"eth.{end}", sorted(macs))]
+        if end == "dst":  # each neighbor gets such a frame, and accepts it for its own address
+            frames.append("eth.mcast")
+        return [f"(ip6.{end} == fe80::/10 && {any_of(frames)})"]
 
     def listeners(self) -> Iterator[Listener]:
         """Return the addresses of all load balancers and forwards of the network."""

@@ -15,6 +15,7 @@ from ...security_groups.text import ALLOW, DROP
 from ..acls import ABOVE_REFUSALS, ABOVE_RULES
 from ..address_ranges import AddressRanges
 from ..model import peer_link
+from ..policies import link_local_policies
 from .causes import ADDRESS_SETS, EXISTS, REFUSALS, ROUTING, Causes, of_any
 from .describe import DescribedNetwork
 from .matches import addresses_in, constants_in, fields_in, parsed
@@ -31,6 +32,7 @@ _LOOKUPS = (
     + of_any(Topic.WORKLOAD, "address", "groups")
 )
 _BACKENDS = of_any(Topic.BALANCER, "backends", "address")
+_BALANCED = of_any(Topic.BALANCER, "address") + of_any(Topic.WORKLOAD, "forward")
 _UNSECURED = of_any(Topic.WORKLOAD, "port_security") + of_any(Topic.SUBNET, "physical")
 _TRANSLATED = (
     of_any(Topic.WORKLOAD, "floating_ip", "forward", "address")
@@ -159,14 +161,20 @@ def causes_of_policy(network: DescribedNetwork, policy: NetworkRow) -> Optional[
     if kind == (1, "drop") and at_uplink and fields - _SOURCES == {"outport"}:
         return _SUBNETS
     if kind != (1000, "drop"):
-        return None
+        return causes_of_link_local_policy(policy)
     if fields == _DHCP:
         return _FILTERING
     if at_uplink and _is_anti_spoofing(policy):
         return _BEHIND_ROUTER + of_any(Topic.UPLINK, "gateway") + ROUTING
     if _is_filter_of_a_link(network, match):
-        return _BEHIND_ROUTER + of_any(Topic.PEER, "subnets") + of_any(Topic.BALANCER, "address")
+        return _BEHIND_ROUTER + of_any(Topic.PEER, "subnets") + _BALANCED
     return None
+
+
+def causes_of_link_local_policy(policy: NetworkRow) -> Optional[Causes]:
+    """Return the causes of a policy that refusals need in each router; `None` for another one."""
+    columns = {column: policy.values[column] for column in ("priority", "match", "action")}
+    return REFUSALS + _FILTERING + _SUBNETS if columns in link_local_policies() else None
 
 
 def _is_anti_spoofing(policy: NetworkRow) -> bool:
@@ -186,7 +194,11 @@ def _is_anti_spoofing(policy: NetworkRow) -> bool:
 def _is_filter_of_a_link(network: DescribedNetwork, match: str) -> bool:
     """Whether a match at a peer's port names all other addresses, or only those of load balancers."""
     links = {peer_link(network.rows.network, peer) for peer in network.records.peers}
-    if links.isdisjoint(constants_in(match)) or not fields_in(match) <= _PORTS | _ADDRESSES | {"ip4", "ip6"}:
+    if links.isdisjoint(constants_in(match)):
+        return False
+    if fields_in(match) == {"inport", "ct.dnat"}:
+        return True
+    if not fields_in(match) <= _PORTS | _ADDRESSES | {"ip4", "ip6"}:
         return False
     of_balancers: list[str] = []
     for balancer in network.records.balancers.values():

@@ -19,7 +19,7 @@ from ...._ovn.tables.named import NAME_KEY
 from ..model import group_name, names_for_peer, peer_link
 from .causes import EXISTS, REFUSALS, Causes, of_any, of_record, of_rule
 from .describe import DescribedNetwork
-from .filters import FILTER_GROUPS, NAMED_ADDRESSES, causes_of_filter, causes_of_policy
+from .filters import FILTER_GROUPS, NAMED_ADDRESSES, causes_of_filter, causes_of_link_local_policy, causes_of_policy
 from .links import DHCP_FIELDS, is_default_route
 from .records import BalancerRecord, PeerRecord, Topic
 from .rows import NetworkRow
@@ -228,7 +228,8 @@ class RowOrigins:
         return row.parent is not None and row.parent.label == self._name
 
     def _policy(self, row: NetworkRow) -> Optional[RowOrigin]:
-        causes = causes_of_policy(self._network, row) if self._is_in_router(row) else None
+        is_in_router = self._is_in_router(row)
+        causes = causes_of_policy(self._network, row) if is_in_router else causes_of_link_local_policy(row)
         return None if causes is None else RowOrigin(causes, _fixed("action"))
 
     def _nat(self, row: NetworkRow) -> Optional[RowOrigin]:
