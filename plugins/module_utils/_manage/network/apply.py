@@ -152,7 +152,7 @@ class _Attempt:
             *renumbering_warnings(network, own, choices),
             *dns_name_warnings(network),
             *rule_warnings(network, choices),
-            *peer_warnings(network, peering.links),
+            *peer_warnings(network, peering.links, site.release),
             *open_route_warnings(network, exposure.routes),
             *shared_segments(network, exposure, others),
             *routed_twice(client, network, physical, own, exposure),

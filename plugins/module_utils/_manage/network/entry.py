@@ -9,9 +9,9 @@ from collections.abc import Callable, Collection, Mapping
 from typing import Any, NamedTuple, Optional, TypeVar
 
 from ..._ovn.mistakes import AlreadyReported, Mistakes
+from ..._ovn.name_ranges import MOST_NAMES, has_range
 from ..._ovn.values import excerpt, expect, mapping
 from . import values
-from .name_ranges import MOST_NAMES, expand, has_range
 
 T = TypeVar("T")
 Reader = Callable[[Any, str], T]  # gets a value and its place
@@ -128,7 +128,7 @@ def named_entries(given: Any, place: str, mistakes: OptionMistakes) -> dict[str,
 
 def _names(key: Any, place: str) -> list[str]:
     if place == "workloads":
-        return expand(key, place)
+        return values.expand(key, place)
     expect(not has_range(key), place, f"{excerpt(key)} has a range, which only workloads can have", "list each entry")
     return [values.name(key, place)]
 

@@ -18,12 +18,12 @@ from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import Any, Optional
 
+from ..._ovn.name_ranges import has_range
 from ..._ovn.values import InvalidPolicy, excerpt, expect, listed, mapping, text
 from . import values
 from .entry import NamedEntry, OptionMistakes, OptionReader, named_entries, readable
 from .links import check_overlaps, read_subnet, read_uplink
 from .model import Balancer, DesiredNetwork, Link, Subnet, Unmatched, Uplink, Workload
-from .name_ranges import has_range
 from .peers import check_destinations, read_peer
 from .rules import RuleNames, read_rules, read_unmatched
 from .workloads import Surroundings, one_of_range, read_balancer, read_workload

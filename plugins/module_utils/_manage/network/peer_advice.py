@@ -9,6 +9,8 @@ from collections.abc import Iterator, Mapping
 
 from ..._base.addresses import SubnetRange
 from ..._base.errors import few
+from ..._ovn.tables.known_bugs import CONFUSES_SWITCHES_OF_BALANCERS
+from ..._ovn.tables.releases import Version
 from . import values
 from .address_ranges import AddressRanges
 from .destinations import behind_peer
@@ -16,7 +18,7 @@ from .model import DesiredNetwork, Peer
 from .peer_rows import PeerLink, PeerSide, offered_balancers
 
 
-def peer_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink]) -> Iterator[str]:
+def peer_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink], release: Version) -> Iterator[str]:
     """Warn about each link that carries less than its options say."""
     for name, peer in network.peers.items():
         side = links[name].other_side
@@ -26,6 +28,8 @@ def peer_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink]) -> Ite
             yield from _addresses_that_do_not_fit(network, peer, side)
             yield from _missing_balancers(network, peer, side)
             yield from _missing_groups(network, peer, side)
+            if CONFUSES_SWITCHES_OF_BALANCERS.affects(release):
+                yield from _confused_balancers(network, peer, side, links[name].used_balancers)
 
 
 def _addresses_that_do_not_fit(network: DesiredNetwork, peer: Peer, side: PeerSide) -> Iterator[str]:
@@ -72,3 +76,21 @@ def _missing_groups(network: DesiredNetwork, peer: Peer, side: PeerSide) -> Iter
                     f"{rule.key}: {peer.name} has no security group {group.group}, so the rule allows nothing for it; "
                     f"{values.unknown(group.group, sorted(side.groups))}"
                 )
+
+
+def _confused_balancers(network: DesiredNetwork, peer: Peer, side: PeerSide, used_before: set[str]) -> Iterator[str]:
+    """Warn if one side starts or stops using some load balancers of the other, but not all."""
+    used = {f"{peer.name}-{name}" for name in peer.balancers if name in side.offered}
+    for balancer in offered_balancers(network, peer):
+        if balancer.name in side.wanted:
+            used.add(network.row(balancer.name))
+    own = {network.row(balancer.name) for balancer in network.balancers}
+    for owner, balancers in ((network.name, own), (peer.name, side.balancers)):
+        changed = (used ^ used_before) & balancers
+        if changed and changed != balancers:
+            yield (
+                f"{peer.key}: this release of OVN can confuse the load balancers of {owner} when a peer starts or "
+                f"stops using only some, here {few(sorted(changed))}; test them from the peer, "
+                "also those in the uplink. "
+                f"To repair them, apply {owner} once without load_balancers, and then with their old addresses"
+            )

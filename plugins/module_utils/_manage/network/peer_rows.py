@@ -34,6 +34,7 @@ class PeerSide(NamedTuple):
     :param wanted: the load balancers of this network that it wants to use.
     :param offered: its own that this network may use.
     :param groups: all its security groups.
+    :param balancers: the names of all its rows for load balancers and forwards.
     """
 
     cidrs: list[SubnetRange]
@@ -41,6 +42,7 @@ class PeerSide(NamedTuple):
     wanted: list[str]
     offered: list[str]
     groups: set[str]
+    balancers: set[str]
     has_names: bool
 
 
@@ -49,10 +51,12 @@ class PeerLink(NamedTuple):
 
     :param first_address: that of its IPv4 subnet.
     :param other_side: `None` while the peer does not name this network.
+    :param used_balancers: the names of the rows of one side that the other's switches have before the task.
     """
 
     first_address: int
     other_side: Optional[PeerSide]
+    used_balancers: set[str]
 
 
 def add_peers(

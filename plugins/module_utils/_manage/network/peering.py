@@ -45,11 +45,12 @@ class Peering(NamedTuple):
 class _NetworkRows(NamedTuple):
     """The rows of one network that a peering concerns.
 
-    :param shared: the names of its load balancers and DNS rows, by uuid.
+    :param balancers: their names by uuid, like `dns_rows`.
     """
 
     switches: list[Row]
-    shared: dict[str, str]
+    balancers: dict[str, str]
+    dns_rows: dict[str, str]
     groups: set[str]
 
 
@@ -70,15 +71,19 @@ def read_peering(client: Client, network: DesiredNetwork, own: Own) -> Peering:
     rows = _read_rows(client, [network.name, *names])
 
     addresses = _link_addresses(network, ports)
+    own_rows = rows[network.name]
     links = {}
-    switches: set[str] = set()
-    for name in network.peers:
-        side = _side(network.name, name, consents[name], rows[name]) if name in consents else None
-        links[name] = PeerLink(addresses[name], side)
-        switches.update(side.subnets if side else ())
     references: set[Claim] = set()
+    switches: set[str] = set()
     for name in names:
-        references.update(_references(rows[network.name], rows[name]), _references(rows[name], rows[network.name]))
+        joint = {*_references(own_rows, rows[name]), *_references(rows[name], own_rows)}
+        references |= joint
+        if name not in network.peers:
+            continue
+        side = _side(network.name, name, consents[name], rows[name]) if name in consents else None
+        used_balancers = {claim.item for claim in joint if claim.column == "load_balancer"}
+        links[name] = PeerLink(addresses[name], side, used_balancers)
+        switches.update(side.subnets if side else ())
     return Peering(links, frozenset(references), frozenset(switches), [guard(towards_network, consenting)])
 
 
@@ -96,10 +101,12 @@ def _read_rows(client: Client, networks: list[str]) -> dict[str, _NetworkRows]:
     rows = {}
     for name in networks:
         switches, balancers, dns_rows, port_groups = (next(results) for _table in range(4))
-        shared = {row["_uuid"]: row["name"] for row in balancers}
-        shared.update({row["_uuid"]: row["external_ids"].get(NAME_KEY, "") for row in dns_rows})
-        groups = {row["external_ids"].get(marks.SECURITY_GROUP, "") for row in port_groups}
-        rows[name] = _NetworkRows(switches, shared, groups)
+        rows[name] = _NetworkRows(
+            switches=switches,
+            balancers={row["_uuid"]: row["name"] for row in balancers},
+            dns_rows={row["_uuid"]: row["external_ids"].get(NAME_KEY, "") for row in dns_rows},
+            groups={row["external_ids"].get(marks.SECURITY_GROUP, "") for row in port_groups} - {""},
+        )
     return rows
 
 
@@ -111,14 +118,15 @@ def _side(network: str, peer: str, port: Row, rows: _NetworkRows) -> PeerSide:
     for switch in sorted(rows.switches, key=lambda row: str(row["name"])):
         if switch["external_ids"].get(marks.SUBNET) in carried:
             subnets[switch["name"]] = _cidrs(switch["external_ids"])
-    names = set(rows.shared.values())
+    balancers = set(rows.balancers.values())
     return PeerSide(
         cidrs=_cidrs(ids),
         subnets=subnets,
         wanted=ids.get(marks.LOAD_BALANCERS, "").split(),
-        offered=[name for name in ids.get(marks.OFFERED, "").split() if f"{peer}-{name}" in names],
-        groups=rows.groups - {""},
-        has_names=names_for_peer(peer, network) in names,
+        offered=[name for name in ids.get(marks.OFFERED, "").split() if f"{peer}-{name}" in balancers],
+        groups=rows.groups,
+        balancers=balancers,
+        has_names=names_for_peer(peer, network) in rows.dns_rows.values(),
     )
 
 
@@ -129,10 +137,10 @@ def _cidrs(ids: Mapping[str, str]) -> list[SubnetRange]:
 def _references(holder: _NetworkRows, target: _NetworkRows) -> Iterator[Claim]:
     """Return the references from the switches of one network to the rows of another."""
     for switch in holder.switches:
-        for column in ("load_balancer", "dns_records"):
+        for column, names in (("load_balancer", target.balancers), ("dns_records", target.dns_rows)):
             for uuid in switch[column]:
-                if uuid in target.shared:
-                    yield Claim(SWITCHES, switch["name"], column, target.shared[uuid])
+                if uuid in names:
+                    yield Claim(SWITCHES, switch["name"], column, names[uuid])
 
 
 def _link_addresses(network: DesiredNetwork, ports: Mapping[str, Row]) -> dict[str, int]:

@@ -13,7 +13,7 @@ from .address_ranges import AddressRanges
 from .changes.marked_rules import written_rule
 from .changes.rules import EndKind, RuleEnd, RuleRecord
 from .model import DesiredNetwork
-from .name_ranges import expand
+from .values import expand
 
 
 class _Named(NamedTuple):

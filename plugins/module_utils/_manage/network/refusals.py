@@ -23,8 +23,8 @@ from ..security_groups.text import ALLOW, DROP, Row, any_of, one_of
 from .acls import ABOVE_REFUSALS, REFUSAL, acl, after_balancers, logged_as, of_rule, terms_for
 from .address_ranges import AddressRanges
 from .choices import Choices
-from .destinations import behind_peer, behind_workloads
-from .model import Balancer, DesiredNetwork, Rule, Workload
+from .destinations import behind_peer, behind_workloads, inside_subnets
+from .model import Balancer, DesiredNetwork, Rule
 from .rule_addresses import RuleAddresses
 
 # Before the load balancers, a network has no rule that allows, and its guards must stay above the refusals.
@@ -64,7 +64,7 @@ class RefusingRule:
             yield self._refusing("to-lport", REFUSAL, f"outport == @{self._port_group}", self._service, senders)
             return
         from_member = f"inport == @{self._port_group}"
-        targets = self.named | self._floating_ips_of(self.named)
+        targets = self.named | self._addresses.floating_ips_of(self.named)
         receivers = any_of([*terms_for("dst", targets), *self._link_local_neighbors("dst")])
         yield after_balancers(self._refusing("from-lport", REFUSAL, from_member, self._service, receivers))
         if entrances := [*self._listener_terms(self.named), *self._balancers_of_peers()]:
@@ -73,12 +73,14 @@ class RefusingRule:
 
     def at_senders(self, port_group: str) -> Iterator[Row]:
         """Return the ACL of an ingress rule for a port group with all workloads behind the router."""
-        senders = self.named & self._inside()
+        senders = self.named & (inside_subnets(self._network) | behind_workloads(self._network))
         if not self.rule.is_ingress or not senders:
             return
         of_members = self._addresses.of_workloads(self._members) & AddressRanges.of_versions(self._traffic.versions)
         physical_members = [member for member in self._members if member.subnet.segment]
-        outside = self._floating_ips_of(of_members) | (of_members & self._addresses.of_workloads(physical_members))
+        outside = self._addresses.floating_ips_of(of_members) | (
+            of_members & self._addresses.of_workloads(physical_members)
+        )
         for version in self._traffic.versions:
             entrances = self._with_service(outside.of_version(version))
             entrances += self._listener_terms(of_members.of_version(version))
@@ -94,7 +96,9 @@ class RefusingRule:
         servers: set[int] = set()
         for subnet in {member.subnet.name: member.subnet for member in self._members}.values():
             servers.update(subnet.dns)
-        return AddressRanges.of_texts(map(text_of, servers)) & (self.named | self._floating_ips_of(self.named))
+        return AddressRanges.of_texts(map(text_of, servers)) & (
+            self.named | self._addresses.floating_ips_of(self.named)
+        )
 
     def _name_lookups(self, from_member: str) -> Iterator[Row]:
         """Refuse DNS queries one step later, so that OVN can answer for the names of the network in between.
@@ -117,28 +121,6 @@ class RefusingRule:
     def _refusing(self, direction: str, priority: int, *terms: str) -> Row:
         return of_rule(logged_as(acl(direction, priority, self.rule.action, *terms), self.rule), self.rule)
 
-    def _inside(self) -> AddressRanges:
-        """Return the addresses of the senders behind the router."""
-        inside = behind_workloads(self._network)
-        for subnet in self._network.subnets.values():
-            if subnet.at_router:
-                inside |= AddressRanges.of_cidrs(subnet.cidrs.values())
-        return inside
-
-    def _floating_ips_of(self, addresses: AddressRanges) -> AddressRanges:
-        """Return the floating IPs that lead to some addresses."""
-        floating = []
-        for workload in self._network.workloads.values():
-            outside = self._choices.addresses.get(("floating_ips", workload.name), ())
-            for version, address in zip(workload.floating, outside):
-                if self._is_among(workload, version, addresses):
-                    floating.append(address)
-        return AddressRanges.of_texts(floating)
-
-    def _is_among(self, workload: Workload, version: int, addresses: AddressRanges) -> bool:
-        address = self._addresses.address_of(workload, version)
-        return address is not None and addresses.has(address)
-
     def _link_local_neighbors(self, end: str) -> list[str]:
         """Return the term for the named workloads that share a subnet with a member, by their link-local addresses.
 
@@ -147,7 +129,7 @@ class RefusingRule:
         subnets = {member.subnet.name for member in self._members}
         macs = []
         for name, workload in self._network.workloads.items():
-            if workload.subnet.name in subnets and self._is_among(workload, 6, self.named):
+            if workload.subnet.name in subnets and self._addresses.is_among(workload, 6, self.named):
                 macs.append(self._choices.macs[name])
         if not macs or self.named.has("fe80::/10"):
             return []

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from functools import cached_property
-from typing import Optional
 
 from ..security_groups.security_groups import traffic_of
 from .address_ranges import PRIVATE, AddressRanges
@@ -95,12 +94,8 @@ class RuleAddresses:
 
     def is_among(self, workload: Workload, version: int, addresses: AddressRanges) -> bool:
         """Whether a workload has one of some addresses in an IP version."""
-        address = self.address_of(workload, version)
-        return address is not None and addresses.has(address)
-
-    def address_of(self, workload: Workload, version: int) -> Optional[str]:
-        """Return the address of a workload in one IP version."""
-        return dict(zip(workload.subnet.cidrs, self._choices.addresses["workloads", workload.name])).get(version)
+        by_version = dict(zip(workload.subnet.cidrs, self._choices.addresses["workloads", workload.name]))
+        return version in by_version and addresses.has(by_version[version])
 
     @cached_property
     def internet(self) -> AddressRanges:

@@ -19,7 +19,6 @@ from ..security_groups.security_groups import RulePlace, check_rule, group_names
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
 from .model import PeerGroup, Remote, Rule, Subnet, Unmatched
-from .name_ranges import workloads_named
 
 RULE_KEYS = ("action", "except")  # beside those of the filter
 UNMATCHED_KEYS = ("action", "log", "rate")
@@ -202,7 +201,7 @@ class _RemoteReader:
         self._plain += [cidr.text for cidr in readable(self.names.subnets[name]).cidrs.values()]
 
     def _add_workload(self, given: Any) -> None:
-        self._workloads += workloads_named(given, self.names.workloads, self.place)
+        self._workloads += values.workloads_named(given, self.names.workloads, self.place)
 
     def _add_address_set(self, name: Any) -> None:
         if not self.needs_addresses:

@@ -11,6 +11,7 @@ from collections.abc import Collection
 from typing import Any
 
 from ..._base.addresses import IPV6, SubnetRange, number_of, parse_entry, subnet_of, text_of
+from ..._ovn.name_ranges import has_range, names_in_range
 from ..._ovn.values import InvalidPolicy, each_port, excerpt, expect, listed, number, text
 from .model import version_of
 from .routes import is_default_route
@@ -63,6 +64,21 @@ def reference(value: Any, known: Collection[str], place: str, section: str) -> s
     if written not in known:
         raise InvalidPolicy(f"{excerpt(value)} is not in {section}", option=place, remedy=unknown(written, known))
     return written
+
+
+def expand(given: Any, place: str) -> list[str]:
+    """Return the valid names for which a name stands; without a range, only itself."""
+    if not has_range(given):
+        return [name(given, place)]
+    return [name(member, place) for member in names_in_range(given, place)]
+
+
+def workloads_named(given: Any, known: Collection[str], place: str) -> list[str]:
+    """Return the workloads that some names and ranges refer to, sorted."""
+    names: list[Any] = []
+    for value in listed(given):
+        names += expand(value, place) if has_range(value) else [value]
+    return references(names, known, place, "workloads")
 
 
 def references(given: Any, known: Collection[str], place: str, section: str) -> list[str]:

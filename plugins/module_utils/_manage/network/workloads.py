@@ -11,12 +11,12 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import SubnetRange, subnet_of, text_of
 from ..._ovn.mistakes import AlreadyReported
+from ..._ovn.name_ranges import has_range
 from ..._ovn.tables.forms import BOOLEANS
 from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, text
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
 from .model import Balancer, Link, Subnet, Uplink, Workload, version_of
-from .name_ranges import has_range, workloads_named
 
 WORKLOAD_KEYS = (
     "subnet",
@@ -339,7 +339,7 @@ def _backends(
 ) -> _Backends:
     entry = OptionReader(given, ("group", "workloads", "port"), place, surroundings.mistakes)
     groups = set(entry.read("group", surroundings.named_groups) or ())
-    names = set(entry.read("workloads", lambda named, key: workloads_named(named, workloads, key)) or ())
+    names = set(entry.read("workloads", lambda named, key: values.workloads_named(named, workloads, key)) or ())
     ports = entry.read("port", values.ports)
     if entry.has_mistakes:
         raise AlreadyReported

@@ -55,3 +55,6 @@ NO_ANSWER_WITH_EDNS = Bug(
 ROUTE_FOR_EACH_REASON = Bug([Updates((25, 3), (25, 3, 2)), Updates((25, 9), (25, 9, 1))])
 # A stateful ACL in a switch stops the packets to the fabric that EVPN connects to it.
 STATEFUL_ACL_STOPS_EVPN = Bug([Updates((26, 3), (26, 3, 2))])
+# If one of several load balancers with the same switches gets or loses one, ovn-northd can change the datapath group of
+# all their flows. No update has a fix yet.
+CONFUSES_SWITCHES_OF_BALANCERS = Bug([Updates((26, 3), (99,))])

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import peering
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import record
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.networks import Networks, add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -170,3 +171,13 @@ def test_consent_is_only_for_the_link(site: Networks) -> None:
     site.refused(
         {**store(), "document": {"logical_switches": [{"name": "crm-data", "acls": [rule]}]}}, "only_own refuses"
     )
+
+
+def test_warning_about_the_bug_with_several_balancers(site: Networks) -> None:
+    with_two = crm()
+    with_two["load_balancers"]["replica"] = {"port": 5433, "subnet": "data", "to": {"group": "pg"}}
+    site.apply(with_two, warns=WAITS)
+    is_older = older("OVN_Northbound", "26.03", site.nb.schema["version"])
+    site.apply(store(), warns="" if is_older else "can confuse the load balancers of crm")
+    site.apply(store())
+    site.apply(with_two)
