@@ -5,23 +5,13 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
 from .._manage.security_groups.text import ALLOW, isolation
-from .._ovn import marks
+from .._ovn.rule_marks import ADDRESS, INTERNET, WrittenRule, mark_of, rule_in
+from .._ovn.values import listed
 
-# The keys of an entry of `from`, `to` and `except`, with the noun for their values.
-_NOUNS = {
-    "group": "group ",
-    "groups": "group ",
-    "subnet": "subnet ",
-    "subnets": "subnet ",
-    "workload": "workload ",
-    "workloads": "workload ",
-    "address_set": "address set ",
-}
 _FAMILIES = {"ipv4": "IPv4", "ipv6": "IPv6"}
 
 
@@ -56,30 +46,21 @@ class MarkedRule(NamedTuple):
 
 def marked_rule(acl: Mapping[str, Any]) -> Optional[MarkedRule]:
     """Return the rule of an ACL; `None` if it has no mark, or one that is not a rule."""
-    try:
-        written = json.loads(acl["external_ids"].get(marks.RULE, "null"))
-    except (ValueError, RecursionError):
+    written = rule_in(mark_of(acl))
+    if written is None:
         return None
-    if not isinstance(written, dict) or not isinstance(written.get("group"), str):
-        return None
-    direction = written.get("direction")
-    action = written.get("action", "allow")
+    direction = written.keys.get("direction")
+    action = written.keys.get("action", "allow")
     if direction not in ("ingress", "egress") or action not in ("allow", "drop", "reject"):
         return None
-    ends = _ends(written.get("from" if direction == "ingress" else "to"))
-    return MarkedRule(written["group"], direction, action, _service(written), ends, _ends(written.get("except")))
+    ends = _ends(written, "from" if direction == "ingress" else "to")
+    return MarkedRule(written.group, direction, action, _service(written.keys), ends, _ends(written, "except"))
 
 
 def is_default_deny(acl: Mapping[str, Any], port_group: str) -> bool:
     """Return whether an ACL stops what no security group allows. With `unmatched`, it can also reject."""
     deny = isolation(acl["direction"], port_group)[-1]
     return acl["match"] == deny["match"] and acl["action"] in ("drop", "reject") and acl["priority"] < ALLOW
-
-
-def _values(given: Any) -> list[Any]:
-    if given is None:
-        return []
-    return given if isinstance(given, list) else [given]
 
 
 def _service(written: Mapping[str, Any]) -> str:
@@ -91,7 +72,7 @@ def _service(written: Mapping[str, Any]) -> str:
     else:
         service = protocol
     if "ports" in written:
-        service += " " + ", ".join(map(str, _values(written["ports"])))
+        service += " " + ", ".join(map(str, listed(written["ports"])))
     for key in ("type", "code"):
         if key in written:
             service += f" {key} {written[key]}"
@@ -99,15 +80,5 @@ def _service(written: Mapping[str, Any]) -> str:
     return f"{service} ({family})" if family else service
 
 
-def _ends(given: Any) -> tuple[str, ...]:
-    ends = []
-    for entry in _values(given):
-        if not isinstance(entry, dict):
-            ends.append(str(entry))
-            continue
-        for key, names in entry.items():
-            if key == "internet":
-                ends.append(key)
-            else:
-                ends += [f"{_NOUNS.get(key, '')}{name}" for name in _values(names)]
-    return tuple(ends)
+def _ends(written: WrittenRule, key: str) -> tuple[str, ...]:
+    return tuple(name if kind in (ADDRESS, INTERNET) else f"{kind} {name}" for kind, name in written.ends(key))

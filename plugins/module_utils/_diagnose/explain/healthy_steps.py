@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from typing import Optional
 
-from ..._manage.network.model import group_name, peer_link
+from ..._ovn.peer_consents import peer_link
+from ..._manage.network.model import group_name
 from ..._ovn.fault import Fault, Trait
 from ..marked_rules import marked_rule
 from .path import ConnectionPath

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..peer_consents import PeerConsent
+from ..._ovn.peer_consents import PeerConsent
 from .scope import OverviewScope, natural, owner_of
 
 

@@ -14,7 +14,7 @@ from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Swit
 from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, POLICY, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
 from ..._ovn.southbound.ports import CHASSIS, PARENTS, is_down
 from ..._ovn.southbound.read import native_rows
-from ..peer_consents import consents_of
+from ..._ovn.peer_consents import consents_of
 
 # Beyond those that the model of switches and routers needs.
 _MORE = {

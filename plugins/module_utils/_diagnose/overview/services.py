@@ -13,7 +13,7 @@ from ..._manage.address_conflicts.model import RouterAddresses, Switch, balancer
 from ..._manage.address_conflicts.rows import BALANCER, Row
 from ..._ovn import marks
 from ..._ovn.graph.walk import walk
-from ..peer_consents import consent_of
+from ..._ovn.peer_consents import consent_of
 from .read import Datapath
 from .scope import OverviewScope, natural, owner_of, title
 

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterable
 
 from ..._ovn import marks
+from ..._ovn.rule_marks import WrittenRule
 from ..security_groups.text import ALLOW, Row, any_of, one_of
 from .address_ranges import EVERYTHING, AddressRanges
 from .model import Rule, version_of_text
@@ -54,7 +54,7 @@ def terms_for(end: str, addresses: AddressRanges) -> list[str]:
 
 def of_rule(row: Row, rule: Rule) -> Row:
     """Return an ACL with the rule from which it was made, and with this rule's comment."""
-    ids = {marks.RULE: json.dumps({**rule.written, "group": rule.group}, sort_keys=True, default=str)}
+    ids = {marks.RULE: WrittenRule(rule.group, rule.written).mark()}
     if "comment" in rule.options:
         ids["comment"] = str(rule.options["comment"])
     return {**row, "external_ids": ids}

@@ -18,7 +18,8 @@ from ..._ovn import marks
 from ..._ovn.values import listed
 from ..security_groups.text import Row
 from .address_ranges import AddressRanges
-from .changes.marked_rules import any_rule_of, mark_of
+from ..._ovn.rule_marks import mark_of
+from .changes.marked_rules import any_rule_of
 from .changes.phrases import rule_text
 from .changes.rules import RuleRecord
 from .choices import Choices

@@ -39,11 +39,6 @@ def security_group_name(network: str, group: str) -> str:
     return group_name(network, f"sg_{port_group_name(group)}")
 
 
-def peer_link(network: str, peer: str) -> str:
-    """Return the name of a network's router port for a peer. No name has a colon, so it is never that of a subnet."""
-    return f"{network}-to-peer:{peer}"
-
-
 def names_for_peer(network: str, peer: str) -> str:
     """Return the name of the DNS row that a network offers to a peer."""
     return f"{network}-for-peer:{peer}"

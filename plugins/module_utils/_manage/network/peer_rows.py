@@ -14,12 +14,13 @@ from collections.abc import Mapping
 from ipaddress import IPv6Address
 from typing import NamedTuple, Optional
 
+from ..._ovn.peer_consents import peer_link
 from ..._base.addresses import SubnetRange, text_of
 from ..._ovn import marks
 from ..security_groups.text import Row
 from .choices import Choices, mac_of
 from .dns import records_for_peer
-from .model import Balancer, DesiredNetwork, Peer, Subnet, names_for_peer, peer_link, version_of
+from .model import Balancer, DesiredNetwork, Peer, Subnet, names_for_peer, version_of
 from .raw import SourcedDocument
 
 LINK_SIZE = 4  # addresses

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
+from ..._ovn.peer_consents import PeerConsent, consents_of, peer_link
 from ..._base.addresses import SubnetRange, number_of, subnet_of, text_of
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import Client, Select, guard
@@ -17,7 +18,7 @@ from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.named import NAME_KEY
 from ..rows.operations import Operation
 from ..topology.claims import Claim, Claims
-from .model import DesiredNetwork, Peer, names_for_peer, peer_link
+from .model import DesiredNetwork, Peer, names_for_peer
 from .own import ROUTER_PORTS, SWITCHES, Own, marked_by
 from .peer_rows import LINK_SIZE, PeerLink, PeerSide
 from .pool import digest
@@ -63,11 +64,7 @@ def read_peering(client: Client, network: DesiredNetwork, own: Own) -> Peering:
     with_peer = _PORT._replace(where=(("peer", "!=", ["set", []]),))
     consenting, linked = client.select(towards_network, with_peer)
     ports = {port["name"]: port for port in native_of(client.schema, with_peer, linked)}
-    consents = {}
-    for port in native_of(client.schema, towards_network, consenting):
-        owner = port["external_ids"].get(OWNER_KEY, "")
-        if port["name"] == peer_link(owner, network.name):
-            consents[owner] = port
+    consents = consents_of(native_of(client.schema, towards_network, consenting))
     rows = _read_rows(client, [network.name, *names])
 
     addresses = _link_addresses(network, ports)
@@ -80,7 +77,8 @@ def read_peering(client: Client, network: DesiredNetwork, own: Own) -> Peering:
         references |= joint
         if name not in network.peers:
             continue
-        side = _side(network.name, name, consents[name], rows[name]) if name in consents else None
+        consent = consents.get((name, network.name))
+        side = _side(consent, rows[name]) if consent else None
         used_balancers = {claim.item for claim in joint if claim.column == "load_balancer"}
         links[name] = PeerLink(addresses[name], side, used_balancers)
         switches.update(side.subnets if side else ())
@@ -110,28 +108,27 @@ def _read_rows(client: Client, networks: list[str]) -> dict[str, _NetworkRows]:
     return rows
 
 
-def _side(network: str, peer: str, port: Row, rows: _NetworkRows) -> PeerSide:
-    """Return what the port of a peer says, as far as the peer has these rows."""
-    ids = port["external_ids"]
-    carried = ids.get(marks.SUBNETS, "").split()
+def _side(consent: PeerConsent, rows: _NetworkRows) -> PeerSide:
+    """Return what a peer has consented to, as far as it has these rows."""
     subnets = {}
     for switch in sorted(rows.switches, key=lambda row: str(row["name"])):
-        if switch["external_ids"].get(marks.SUBNET) in carried:
-            subnets[switch["name"]] = _cidrs(switch["external_ids"])
+        ids = switch["external_ids"]
+        if ids.get(marks.SUBNET) in consent.subnets:
+            subnets[switch["name"]] = _cidrs(ids.get(marks.CIDR, "").split())
     balancers = set(rows.balancers.values())
     return PeerSide(
-        cidrs=_cidrs(ids),
+        cidrs=_cidrs(consent.cidrs),
         subnets=subnets,
-        wanted=ids.get(marks.LOAD_BALANCERS, "").split(),
-        offered=[name for name in ids.get(marks.OFFERED, "").split() if f"{peer}-{name}" in balancers],
+        wanted=consent.wanted,
+        offered=[name for name in consent.offered if f"{consent.network}-{name}" in balancers],
         groups=rows.groups,
         balancers=balancers,
-        has_names=names_for_peer(peer, network) in rows.dns_rows.values(),
+        has_names=names_for_peer(consent.network, consent.peer) in rows.dns_rows.values(),
     )
 
 
-def _cidrs(ids: Mapping[str, str]) -> list[SubnetRange]:
-    return [*filter(None, map(subnet_of, ids.get(marks.CIDR, "").split()))]
+def _cidrs(texts: Iterable[str]) -> list[SubnetRange]:
+    return [*filter(None, map(subnet_of, texts))]
 
 
 def _references(holder: _NetworkRows, target: _NetworkRows) -> Iterator[Claim]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
+from ..._ovn.peer_consents import peer_link
 from ..._base.addresses import SubnetRange
 from ..._ovn.values import listed
 from ..security_groups.text import Row, one_of
@@ -15,7 +16,7 @@ from .acls import among
 from .address_ranges import EVERYTHING, AddressRanges
 from .choices import Choices
 from .destinations import behind_peer
-from .model import DesiredNetwork, Peer, Workload, peer_link, version_of, version_of_text
+from .model import DesiredNetwork, Peer, Workload, version_of, version_of_text
 from .routes import Route, RouterRows, is_default_route, routes_of, size_of, without
 
 _GUARD = 1000

@@ -10,7 +10,8 @@ from typing import NamedTuple
 
 from ..._ovn.values import InvalidPolicy
 from .address_ranges import AddressRanges
-from .changes.marked_rules import written_rule
+from ..._ovn.rule_marks import WrittenRule
+from .changes.marked_rules import record_of
 from .changes.rules import EndKind, RuleEnd, RuleRecord
 from .model import DesiredNetwork
 from .values import expand
@@ -43,7 +44,7 @@ class RefusalComparison:
         """Whether one rule of some groups still refuses all that an earlier rule did."""
         for group in groups:
             for rule in self._network.rules.get(group, ()):
-                new = written_rule(group, rule.written) if rule.is_refusal else None
+                new = record_of(WrittenRule(group, rule.written)) if rule.is_refusal else None
                 if new and _covers_traffic(new, old) and self._covers_ends(new, old):
                     return True
         return False

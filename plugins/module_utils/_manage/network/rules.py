@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
 from ..._ovn.mistakes import AlreadyReported
+from ..._ovn.rule_marks import ADDRESS, INTERNET, KIND_OF_KEY
 from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, network, number, text
 from ..security_groups.security_groups import RulePlace, check_rule, group_names
 from . import values
@@ -23,19 +24,6 @@ from .model import PeerGroup, Remote, Rule, Subnet, Unmatched
 RULE_KEYS = ("action", "except")  # beside those of the filter
 UNMATCHED_KEYS = ("action", "log", "rate")
 _ACTIONS = ("allow", "drop", "reject")
-_INTERNET = "internet"
-# The keys of an entry of `from`, `to` and `except`. Expectations have the plural.
-_KINDS = {
-    "group": "group",
-    "groups": "group",
-    "subnet": "subnet",
-    "subnets": "subnet",
-    "workload": "workload",
-    "workloads": "workload",
-    "addresses": "address",
-    "address_set": "address_set",
-    _INTERNET: _INTERNET,
-}
 _WORDS = "an address, a subnet, internet, {group: NAME}, {subnet: NAME}, {workload: NAME} or {address_set: NAME}"
 
 
@@ -146,23 +134,23 @@ class _RemoteReader:
                 expect(bool(word), self.place, f"{{}} must be {_WORDS}")
                 for key, named in word.items():
                     self._add_named(key, named)
-            elif word == _INTERNET:
+            elif word == INTERNET:
                 self._has_internet = True
             else:
                 self._add_address(word)
         return Remote(self._plain, self._workloads, self._peer_groups, self._has_internet)
 
     def _add_named(self, key: Any, given: Any) -> None:
-        expect(key in _KINDS, self.place, f"{excerpt(key)} is an unknown key", values.unknown(key, _KINDS))
+        expect(key in KIND_OF_KEY, self.place, f"{excerpt(key)} is an unknown key", values.unknown(key, KIND_OF_KEY))
         expect(bool(listed(given)), self.place, f"{key} has no value", "name one, or remove the key")
         add = {
             "group": self._add_group,
             "subnet": self._add_subnet,
             "workload": self._add_workload,
-            "address": self._add_address,
-            "address_set": self._add_address_set,
-            _INTERNET: self._add_internet,
-        }[_KINDS[key]]
+            ADDRESS: self._add_address,
+            "address set": self._add_address_set,
+            INTERNET: self._add_internet,
+        }[KIND_OF_KEY[key]]
         for name in listed(given):
             add(name)
 

@@ -21,7 +21,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..southbound.ports import DATAPATHS, UNKNOWN_DATAPATH, DatapathInfo, datapath_of, datapath_uuid
 from ..southbound.read import native_rows, where
 from .dhcp import Routes, dhcp_routes
-from .peer_ports import PeerPort, read_peer_ports
+from ..peer_consents import PeerConsent, consents_of
 from .walk import walk
 
 __all__ = ["PORTS", "Address", "Network", "Row", "addresses", "is_address", "is_mac", "link_local"]
@@ -203,9 +203,13 @@ class Network:
         return dhcp_routes(self.northbound)
 
     @cached_property
-    def peer_ports(self) -> dict[str, PeerPort]:
+    def peer_ports(self) -> dict[str, PeerConsent]:
         """The router ports of the links between peers, by name."""
-        return read_peer_ports(self.northbound)
+        if self.northbound is None:
+            return {}
+        with_peer = Select("Logical_Router_Port", (("peer", "!=", ["set", []]),), ("name", "external_ids"))
+        (rows,) = native_rows(self.northbound, with_peer)
+        return {consent.port: consent for consent in consents_of(rows).values()}
 
     def datapath(self, uuid: str) -> DatapathInfo:
         """Return the name, the type (`switch` or `router`) and the Northbound uuid of a datapath."""

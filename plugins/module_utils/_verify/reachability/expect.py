@@ -279,7 +279,7 @@ def _balancers_of_peer(ends: Ends, links: Links, peer: str) -> set[str]:
     if link is None:
         return set()
     addresses: set[str] = set()
-    for name in link.balancers:
+    for name in link.wanted:
         for row in ends.names.named(LOAD_BALANCER).get(name, ()):
             if network_of(row) == peer:
                 addresses.update(map(host, row["vips"]))

@@ -9,7 +9,7 @@ import json
 from dataclasses import replace
 from typing import Optional
 
-from ..._ovn.graph.peer_ports import PeerPort
+from ..._ovn.peer_consents import PeerConsent
 from ..._ovn.graph.ports import Network, Row
 from ..trace.verdict import DROPPED, UNRESOLVED, DropKind, Verdict
 
@@ -19,7 +19,7 @@ class Links:
 
     def __init__(self, network: Network, sender: Row) -> None:
         self._network = network
-        self._ports: list[PeerPort] = []
+        self._ports: list[PeerConsent] = []
         self._own = []  # the addresses of the router
         for router_port, _addresses in network.routers(sender["datapath"]):
             for row in network.members(router_port["datapath"]):
@@ -27,7 +27,7 @@ class Links:
                 if row["logical_port"] in network.peer_ports:
                     self._ports.append(network.peer_ports[row["logical_port"]])
 
-    def to(self, peer: str) -> Optional[PeerPort]:
+    def to(self, peer: str) -> Optional[PeerConsent]:
         """Return the link to a network."""
         return next((port for port in self._ports if port.peer == peer), None)
 

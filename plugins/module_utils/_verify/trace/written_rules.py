@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from typing import Any, Optional
 
-from ..._ovn import marks
+from ..._ovn.rule_marks import mark_of, rule_in
 from ..._ovn.tables.columns import OWNER_KEY
 
 _FIRST_KEYS = ("direction", "action", "protocol", "ports", "from", "to", "except")
@@ -16,18 +16,13 @@ _FIRST_KEYS = ("direction", "action", "protocol", "ports", "from", "to", "except
 
 def written_rule(acl: dict[str, Any]) -> Optional[str]:
     """Return the rule of an ACL as its user has written it, with its group; `None` if the ACL does not have it."""
-    ids = acl["external_ids"]
-    try:
-        rule = json.loads(ids.get(marks.RULE, ""))
-    except ValueError:
+    rule = rule_in(mark_of(acl))
+    if rule is None:
         return None
-    if not isinstance(rule, dict) or "group" not in rule:
-        return None
-    group = rule.pop("group")
-    if OWNER_KEY in ids:
-        group = f"{ids[OWNER_KEY]}/{group}"
-    ordered = {key: rule[key] for key in _FIRST_KEYS if key in rule}
-    return f"rule {_flow_style({**ordered, **rule})} of group {group}"
+    network = acl["external_ids"].get(OWNER_KEY)
+    group = f"{network}/{rule.group}" if network else rule.group
+    ordered = {key: rule.keys[key] for key in _FIRST_KEYS if key in rule.keys}
+    return f"rule {_flow_style({**ordered, **rule.keys})} of group {group}"
 
 
 def _flow_style(value: Any) -> str:

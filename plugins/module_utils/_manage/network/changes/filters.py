@@ -10,11 +10,11 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
+from ...._ovn.peer_consents import peer_link
 from ...._base.addresses import subnet_of
 from ...security_groups.text import ALLOW, DROP
 from ..acls import ABOVE_REFUSALS, ABOVE_RULES
 from ..address_ranges import AddressRanges
-from ..model import peer_link
 from ..policies import link_local_policies
 from .causes import ADDRESS_SETS, EXISTS, REFUSALS, ROUTING, Causes, of_any
 from .describe import DescribedNetwork

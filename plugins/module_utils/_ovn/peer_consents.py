@@ -8,9 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
-from .._manage.network.model import peer_link
-from .._ovn import marks
-from .._ovn.tables.columns import OWNER_KEY
+from .._base.addresses import number_of, subnet_of
+from . import marks
+from .tables.columns import OWNER_KEY
+
+
+def peer_link(network: str, peer: str) -> str:
+    """Return the name of a network's router port for a peer. No name has a colon, so it is never that of a subnet."""
+    return f"{network}-to-peer:{peer}"
 
 
 class PeerConsent(NamedTuple):
@@ -33,6 +38,11 @@ class PeerConsent(NamedTuple):
     def port(self) -> str:
         """The name of its router port."""
         return peer_link(self.network, self.peer)
+
+    def leads_to(self, address: str) -> bool:
+        """Return whether an address is in the `cidr` of the peer."""
+        number = number_of(address)
+        return number is not None and any(cidr.has(number) for cidr in filter(None, map(subnet_of, self.cidrs)))
 
     def place(self, key: str) -> str:
         """Return where the user writes one of its keys."""
