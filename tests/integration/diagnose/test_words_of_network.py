@@ -226,6 +226,7 @@ CAUSES = [
     ("payroll 10.10.1.7", "no_transit", "their links to crm give no transit", "Add peers: {store: {cidr:"),
     ("payroll 10.99.0.1", "no_transit", "has no subnet with 10.99.0.1", "narrow this cidr"),
     ("store/vpn pg-1 source=172.16.0.9", "no_transit", "in routes of vpn", "masquerade"),
+    ("172.16.0.9 pg-1", "no_transit", "in routes of vpn", "masquerade"),
     (
         "red/attacker mirror",
         "no_peer",

@@ -13,8 +13,8 @@ from ..._base.ovsdb.client import Client, Select
 from ..._manage.network.model import group_name
 from ..._ovn import marks
 from ..._ovn.graph.routers import localnet, read_router
-from ..._ovn.southbound.read import native_rows, rows_of, where
 from ..._ovn.peer_consents import PeerConsent
+from ..._ovn.southbound.read import native_rows, rows_of, where
 from .internet import contains, is_internet
 from .networks import MarkedNetworks, NetworkSubnet
 from .path import ConnectionPath

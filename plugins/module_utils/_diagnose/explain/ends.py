@@ -15,6 +15,7 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import ips_of
 from ..._base.errors import Ambiguous, InvalidValue, NotFound, few
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn import marks
 from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network, Row, is_address
 from ..._ovn.graph.routers import localnet
@@ -22,12 +23,13 @@ from ..._ovn.southbound.read import native_rows, where, with_external_id
 from ..._ovn.tables.nearest import suggestion
 from ..._verify.trace.addressing import Request
 from .cluster_names import FORMS, ClusterObject, node_with, port_of_object, receiver_of
-from .internet import OUTSIDE, version_of
+from .internet import OUTSIDE, contains, version_of
 from .network_names import NetworkEnd, find_in_network, networks_with_record
 
 INTERNET = "internet"
 _NEUTRON_KEYS = ("neutron:port_name", "neutron:device_id")
 _PORTS = Select("Port_Binding", (), ("logical_port",))
+_MARKED_PORTS = Select("Port_Binding", (("external_ids", "!=", ["map", []]),), ("logical_port", "external_ids"))
 _RECORDS = Select("DNS", (), ("records", "datapaths"))
 _NAT = Select("NAT", (), ("type", "logical_ip"))
 
@@ -85,12 +87,25 @@ def _sender_with_address(southbound: Client, network: Network, name: str) -> Sen
         node = node_with(southbound, address)
         if node:
             return Sender(node["logical_port"])
+        routing = _ports_with_route_to(southbound, address)
+        if routing:
+            return Sender(_only_port(network, "from", name, routing), address)
         if _is_outside(network, address):
             return Sender(None, address)
 
     virtual = [port for port in ports if port["type"] == "virtual"]  # its parents can list the address as well
     names = [port["logical_port"] for port in virtual or ports]
     return Sender(_only_port(network, "from", name, names), address)
+
+
+def _ports_with_route_to(southbound: Client, address: str) -> list[str]:
+    """Return the ports of the workloads that have an address in `routes`."""
+    (rows,) = native_rows(southbound, _MARKED_PORTS)
+    ports = []
+    for row in rows:
+        if any(contains(cidr, address) for cidr in row["external_ids"].get(marks.ROUTES, "").split()):
+            ports.append(row["logical_port"])
+    return ports
 
 
 def _behind_floating_ip(network: Network, address: str) -> str:

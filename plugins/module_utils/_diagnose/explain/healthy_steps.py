@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import Optional
 
-from ..._ovn.peer_consents import peer_link
 from ..._manage.network.model import group_name
 from ..._ovn.fault import Fault, Trait
+from ..._ovn.peer_consents import peer_link
 from ..marked_rules import marked_rule
 from .path import ConnectionPath
 from .trace import POLICY, ROUTE, FlowRule

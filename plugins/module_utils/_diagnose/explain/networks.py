@@ -11,9 +11,9 @@ from typing import NamedTuple, Optional
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn import marks
 from ..._ovn.graph.ports import Row
+from ..._ovn.peer_consents import Consents, consents_of
 from ..._ovn.southbound.read import native_rows, with_external_id
 from ..._ovn.tables.columns import OWNER_KEY
-from ..._ovn.peer_consents import Consents, consents_of
 from .internet import contains
 
 _SWITCHES = Select("Logical_Switch", (), ("name", "external_ids"))

@@ -12,9 +12,9 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import is_uuid
 from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Switch
 from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, POLICY, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
+from ..._ovn.peer_consents import consents_of
 from ..._ovn.southbound.ports import CHASSIS, PARENTS, is_down
 from ..._ovn.southbound.read import native_rows
-from ..._ovn.peer_consents import consents_of
 
 # Beyond those that the model of switches and routers needs.
 _MORE = {

@@ -15,10 +15,10 @@ from typing import Any
 from ..._base.addresses import subnet_of, text_of
 from ..._base.errors import few
 from ..._ovn import marks
+from ..._ovn.rule_marks import mark_of
 from ..._ovn.values import listed
 from ..security_groups.text import Row
 from .address_ranges import AddressRanges
-from ..._ovn.rule_marks import mark_of
 from .changes.marked_rules import any_rule_of
 from .changes.phrases import rule_text
 from .changes.rules import RuleRecord

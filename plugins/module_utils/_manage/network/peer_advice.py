@@ -63,8 +63,14 @@ def _missing_balancers(network: DesiredNetwork, peer: Peer, side: PeerSide) -> I
             offer = f"it offers {few(side.offered)}" if side.offered else condition
             yield f"{peer.key}.load_balancers: {peer.name} offers no load balancer {name}; {offer}"
     offered = {balancer.name for balancer in offered_balancers(network, peer)}
+    existing = {balancer.name for balancer in network.balancers}
     for name in side.wanted:
-        if name not in offered:
+        if name not in existing:
+            yield (
+                f"{peer.key}: {peer.name} wants the load balancer {name}, which this network does not have; "
+                f"add it, or let {peer.name} correct peers.{network.name}.load_balancers"
+            )
+        elif name not in offered:
             yield f"{peer.key}: {peer.name} wants the load balancer {name}, but cannot use it; {condition}"
 
 

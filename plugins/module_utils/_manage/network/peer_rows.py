@@ -14,9 +14,9 @@ from collections.abc import Mapping
 from ipaddress import IPv6Address
 from typing import NamedTuple, Optional
 
-from ..._ovn.peer_consents import peer_link
 from ..._base.addresses import SubnetRange, text_of
 from ..._ovn import marks
+from ..._ovn.peer_consents import peer_link
 from ..security_groups.text import Row
 from .choices import Choices, mac_of
 from .dns import records_for_peer

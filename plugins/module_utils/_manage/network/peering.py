@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ..._ovn.peer_consents import PeerConsent, consents_of, peer_link
 from ..._base.addresses import SubnetRange, number_of, subnet_of, text_of
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._ovn import marks
+from ..._ovn.peer_consents import PeerConsent, consents_of, peer_link
 from ..._ovn.southbound.read import Row, native_of, native_rows, with_external_id
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.named import NAME_KEY

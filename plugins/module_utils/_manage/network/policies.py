@@ -8,8 +8,8 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from ..._ovn.peer_consents import peer_link
 from ..._base.addresses import SubnetRange
+from ..._ovn.peer_consents import peer_link
 from ..._ovn.values import listed
 from ..security_groups.text import Row, one_of
 from .acls import among

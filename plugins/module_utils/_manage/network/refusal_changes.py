@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from ..._ovn.rule_marks import WrittenRule
 from ..._ovn.values import InvalidPolicy
 from .address_ranges import AddressRanges
-from ..._ovn.rule_marks import WrittenRule
 from .changes.marked_rules import record_of
 from .changes.rules import EndKind, RuleEnd, RuleRecord
 from .model import DesiredNetwork

@@ -12,8 +12,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import product
 
 from ..._base.addresses import SubnetRange, subnet_of
-from ..security_groups.text import Row
 from ..._ovn.rule_marks import mark_of
+from ..security_groups.text import Row
 from .changes.marked_rules import any_rule_of
 from .changes.rules import EndKind, RuleEnd, RuleRecord
 

@@ -13,6 +13,7 @@ from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, few
 from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
+from ..._ovn.rule_marks import mark_of
 from ..rows.current import StoredRow
 from .diff import RowChange
 from .kinds import Kind
@@ -108,12 +109,14 @@ def lost_protections(client: Client, removed: Mapping[str, PrunedRow], changes: 
     """Return warnings that name the removed rules that drop.
 
     A rule that goes with its parent, and is created again in another one, is not lost: this is how a switch gets a new
-    name.
+    name. Neither is the ACL of a network's rule that gets other addresses.
     """
+    rewritten = _acls_of_remaining_rules(changes)
     for table, actions, rules in _PROTECTIONS:
         uuids = []
         for action in actions:
             uuids += _matching(client, removed, table, (("action", "==", action),))
+        uuids = [uuid for uuid in uuids if uuid not in rewritten]
         if not uuids:
             continue
         orphans = _removed_with_their_root(changes)
@@ -123,6 +126,13 @@ def lost_protections(client: Client, removed: Mapping[str, PrunedRow], changes: 
             yield (
                 f"prune removes {rules}, so their traffic may pass: {few(sorted(removed[uuid].label for uuid in lost))}"
             )
+
+
+def _acls_of_remaining_rules(changes: list[RowChange]) -> set[str]:
+    """Return the uuids of the removed ACLs that have the same rule in their mark as a new one."""
+    acls = [change for change in changes if change.entity.table == "ACL"]
+    new_rules = {mark_of(change.after) for change in acls if change.after and change.before is None} - {""}
+    return {change.uuid for change in acls if change.before and mark_of(change.before) in new_rules}
 
 
 def _removed_with_their_root(changes: list[RowChange]) -> set[str]:

@@ -18,10 +18,10 @@ with contextlib.suppress(ImportError):
 from ..._base.addresses import is_address, link_local, parse_entry
 from ..._base.errors import NotFound
 from ..._base.ovsdb.client import Client, Select
+from ..peer_consents import PeerConsent, consents_of
 from ..southbound.ports import DATAPATHS, UNKNOWN_DATAPATH, DatapathInfo, datapath_of, datapath_uuid
 from ..southbound.read import native_rows, where
 from .dhcp import Routes, dhcp_routes
-from ..peer_consents import PeerConsent, consents_of
 from .walk import walk
 
 __all__ = ["PORTS", "Address", "Network", "Row", "addresses", "is_address", "is_mac", "link_local"]

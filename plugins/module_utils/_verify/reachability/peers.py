@@ -9,8 +9,8 @@ import json
 from dataclasses import replace
 from typing import Optional
 
-from ..._ovn.peer_consents import PeerConsent
 from ..._ovn.graph.ports import Network, Row
+from ..._ovn.peer_consents import PeerConsent
 from ..trace.verdict import DROPPED, UNRESOLVED, DropKind, Verdict
 
 

@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
-from ...._ovn.peer_consents import peer_link
 from ...._base.addresses import subnet_of
+from ...._ovn.peer_consents import peer_link
 from ...security_groups.text import ALLOW, DROP
 from ..acls import ABOVE_REFUSALS, ABOVE_RULES
 from ..address_ranges import AddressRanges

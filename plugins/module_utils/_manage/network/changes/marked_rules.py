@@ -11,8 +11,8 @@ from typing import Any, Optional
 
 from ...._base.addresses import subnet_of
 from ...._ovn.mistakes import Mistakes
-from ...._ovn.tables.forms import BOOLEANS
 from ...._ovn.rule_marks import ADDRESS, INTERNET, WrittenRule, mark_of, rule_in
+from ...._ovn.tables.forms import BOOLEANS
 from ...security_groups.security_groups import RulePlace, acl_of, check_rule
 from .rules import EndKind, RuleEnd, RuleRecord, rule_of
 

@@ -14,8 +14,8 @@ from functools import cached_property, partial
 from ipaddress import ip_address
 from typing import Callable, NamedTuple, Optional
 
-from ...._ovn.peer_consents import peer_link
 from ...._ovn import marks
+from ...._ovn.peer_consents import peer_link
 from ...._ovn.tables.named import NAME_KEY
 from ..model import group_name, names_for_peer
 from .causes import EXISTS, REFUSALS, Causes, of_any, of_record, of_rule
