@@ -301,14 +301,14 @@ class NetworkComparison:
         return next((name for name in self.network.rules if self.network.security_group(name) == successor), group)
 
     def _lost_refusals(self) -> Iterator[str]:
-        comparison = RefusalComparison(self.network)
+        comparison = RefusalComparison(self.network, self.choices)
         for rule in self._old_refusals:
             if not comparison.is_kept(rule, [self._new_name_of(rule.group)]):
                 yield f"{rule.group} ({rule_text(rule.without_remarks(), {})})"
 
     def _workloads_without_refusals(self) -> Iterator[str]:
         """Find the workloads that leave a group with a refusal, and have no other group with this refusal."""
-        comparison = RefusalComparison(self.network)
+        comparison = RefusalComparison(self.network, self.choices)
         port_groups = self.exposure.security_groups()
         for rule in self._old_refusals:
             if rule.group not in port_groups or rule.group not in self.network.rules:

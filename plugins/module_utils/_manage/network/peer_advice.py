@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from ..._base.addresses import SubnetRange
+from ..._base.addresses import SubnetRange, text_of
 from ..._base.errors import few
 from ..._ovn.tables.known_bugs import CONFUSES_SWITCHES_OF_BALANCERS
 from ..._ovn.tables.releases import Version
@@ -26,6 +26,7 @@ def peer_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink], releas
             yield f"{peer.key}: waits for {name}; the link carries nothing until peers of {name} has {network.name}"
         else:
             yield from _addresses_that_do_not_fit(network, peer, side)
+            yield from _lost_dns_servers(network, peer, side)
             yield from _missing_balancers(network, peer, side)
             yield from _missing_groups(network, peer, side)
             if CONFUSES_SWITCHES_OF_BALANCERS.affects(release):
@@ -33,9 +34,7 @@ def peer_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink], releas
 
 
 def _addresses_that_do_not_fit(network: DesiredNetwork, peer: Peer, side: PeerSide) -> Iterator[str]:
-    theirs: list[SubnetRange] = []
-    for cidrs in side.subnets.values():
-        theirs += cidrs
+    theirs = side.carried_cidrs()
     own: list[SubnetRange] = []
     for subnet in peer.subnets:
         own += subnet.cidrs.values()
@@ -53,6 +52,20 @@ def _addresses_that_do_not_fit(network: DesiredNetwork, peer: Peer, side: PeerSi
         yield (
             f"{peer.key}: {peer.name} accepts only {few(cidr.text for cidr in side.cidrs)} from this network, so no "
             f"packet passes; correct subnets here, or peers.{network.name}.cidr of {peer.name}"
+        )
+
+
+def _lost_dns_servers(network: DesiredNetwork, peer: Peer, side: PeerSide) -> Iterator[str]:
+    """Warn if a wide `cidr` leads the queries for a DNS server into a link that does not carry them."""
+    servers: list[str] = []
+    for subnet in network.subnets.values():
+        if subnet.at_router:
+            servers += map(text_of, subnet.dns)
+    not_carried = behind_peer(network, peer) - AddressRanges.of_cidrs(side.carried_cidrs())
+    if lost := (AddressRanges.of_texts(servers) & not_carried).texts():
+        yield (
+            f"{peer.key}.cidr: has the DNS server {few(lost)}, so its queries go to {peer.name}, which does not list "
+            "this address; narrow cidr"
         )
 
 

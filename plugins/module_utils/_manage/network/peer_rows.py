@@ -46,6 +46,13 @@ class PeerSide(NamedTuple):
     balancers: set[str]
     has_names: bool
 
+    def carried_cidrs(self) -> list[SubnetRange]:
+        """Return the addresses of all its `subnets`."""
+        cidrs = []
+        for of_subnet in self.subnets.values():
+            cidrs += of_subnet
+        return cidrs
+
 
 class PeerLink(NamedTuple):
     """The link to a peer.

@@ -29,7 +29,7 @@ def read_peer(
     place = f"peers.{name}"
     expect(name != network, place, "is the name of this network", "name the other one")
     entry = OptionReader({} if options is None else options, PEER_KEYS, place, mistakes)
-    cidrs = entry.require("cidr", values.cidrs, f"10.2.0.0/16, the addresses of {name}")
+    cidrs = entry.require("cidr", _cidrs, f"10.2.0.0/16, the addresses of {name}")
     if entry.lacks_value("subnets"):
         mistakes.add(entry.place_of("subnets"), "has no value", "list the own subnets, or omit the key for all")
     own = entry.read("subnets", partial(_carried_subnets, subnets))
@@ -44,6 +44,10 @@ def read_peer(
         is_carried = any(version in subnet.cidrs for subnet in own)
         expect(is_carried, f"{place}.cidr", f"{cidr.text} needs IPv{version} in a subnet that the link carries")
     return Peer(name, place, cidrs, own, balancers or [])
+
+
+def _cidrs(given: Any, place: str) -> list[SubnetRange]:
+    return values.cidrs(given, place, "list the peer's own subnets, since it gives no transit")
 
 
 def _names(given: Any, place: str) -> list[str]:

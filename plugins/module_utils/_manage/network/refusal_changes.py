@@ -6,38 +6,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import NamedTuple
 
 from ..._ovn.rule_marks import WrittenRule
 from ..._ovn.values import InvalidPolicy
 from .address_ranges import AddressRanges
 from .changes.marked_rules import record_of
 from .changes.rules import EndKind, RuleEnd, RuleRecord
-from .model import DesiredNetwork
+from .choices import Choices
+from .model import DesiredNetwork, Remote
+from .rule_addresses import RuleAddresses
 from .values import expand
 
 
-class _Named(NamedTuple):
-    """What some ends of a rule stand for in the new network.
-
-    :param words: the groups, workloads and other ends whose addresses change with the network.
-    """
-
-    addresses: AddressRanges
-    words: frozenset[RuleEnd]
-
-    def is_within(self, other: _Named) -> bool:
-        """Whether the other ends name all of these."""
-        if not AddressRanges.of_versions() - other.addresses:
-            return True
-        return self.words <= other.words and not self.addresses - other.addresses
-
-
 class RefusalComparison:
-    """Compares earlier refusals with those of a network's options."""
+    """Compares earlier refusals with those of a network's options, by the addresses that both name in this network."""
 
-    def __init__(self, network: DesiredNetwork) -> None:
+    def __init__(self, network: DesiredNetwork, choices: Choices) -> None:
         self._network = network
+        self._addresses = RuleAddresses(network, choices)
         self._new_names = {workload.was: name for name, workload in network.workloads.items() if workload.was}
 
     def is_kept(self, old: RuleRecord, groups: Iterable[str]) -> bool:
@@ -50,28 +36,37 @@ class RefusalComparison:
         return False
 
     def _covers_ends(self, new: RuleRecord, old: RuleRecord) -> bool:
-        if not self._named(new.excepted).is_within(self._named(old.excepted)):
+        if _address_sets(old.ends) - _address_sets(new.ends) and new.ends:
             return False
-        if not new.ends:
-            return True
-        return bool(old.ends) and self._named(old.ends).is_within(self._named(new.ends))
+        if _address_sets(new.excepted) - _address_sets(old.excepted):
+            return False
+        return not self._refused(old) - self._refused(new)
 
-    def _named(self, ends: Iterable[RuleEnd]) -> _Named:
+    def _refused(self, rule: RuleRecord) -> AddressRanges:
+        named = AddressRanges.of_versions()
+        if rule.ends:
+            named = self._addresses.of_remote(self._remote(rule.ends), closes=True)
+        return named - self._addresses.of_remote(self._remote(rule.excepted), closes=False)
+
+    def _remote(self, ends: Iterable[RuleEnd]) -> Remote:
         """Resolve some ends. What the network no longer has needs no refusal."""
-        texts = []
-        words: set[RuleEnd] = set()
+        plain: list[object] = []
+        workloads: list[str] = []
+        has_internet = False
         for end in ends:
             if end.kind is EndKind.ADDRESS:
-                texts.append(end.name)
+                plain.append(end.name)
             elif end.kind is EndKind.SUBNET and end.name in self._network.subnets:
-                texts += [cidr.text for cidr in self._network.subnets[end.name].cidrs.values()]
+                plain += [cidr.text for cidr in self._network.subnets[end.name].cidrs.values()]
+            elif end.kind is EndKind.GROUP:
+                plain.append({"group": end.name})
             elif end.kind is EndKind.WORKLOAD:
-                words.update(self._workloads(end.name))
-            elif end.kind in (EndKind.ADDRESS_SET, EndKind.INTERNET) or end.name in self._network.rules:
-                words.add(end)
-        return _Named(AddressRanges.of_texts(texts), frozenset(words))
+                workloads += self._workloads(end.name)
+            elif end.kind is EndKind.INTERNET:
+                has_internet = True
+        return Remote(plain, workloads, [], has_internet)
 
-    def _workloads(self, written: str) -> Iterator[RuleEnd]:
+    def _workloads(self, written: str) -> Iterator[str]:
         try:
             names = expand(written, "")
         except InvalidPolicy:  # a mark that was changed by hand
@@ -79,7 +74,11 @@ class RefusalComparison:
         for name in names:
             new_name = self._new_names.get(name, name)
             if new_name in self._network.workloads:
-                yield RuleEnd(EndKind.WORKLOAD, new_name)
+                yield new_name
+
+
+def _address_sets(ends: Iterable[RuleEnd]) -> set[str]:
+    return {end.name for end in ends if end.kind is EndKind.ADDRESS_SET}
 
 
 def _covers_traffic(new: RuleRecord, old: RuleRecord) -> bool:

@@ -11,8 +11,8 @@ from functools import cached_property
 from ..security_groups.security_groups import traffic_of
 from .address_ranges import PRIVATE, AddressRanges
 from .choices import UPLINK, Choices
-from .destinations import behind_router, inside_subnets
-from .model import DesiredNetwork, Remote, Rule, Workload
+from .destinations import behind_router
+from .model import DesiredNetwork, Remote, Rule, Workload, version_of_text
 
 _UNICAST = ("0.0.0.0/1", "128.0.0.0/2", "192.0.0.0/3", "2000::/3")
 _LOCAL = ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16")
@@ -32,7 +32,7 @@ class RuleAddresses:
         """
         addresses = self.possible_for(rule)
         if rule.remote:
-            addresses &= self._of_remote(rule.remote, closes=rule.is_refusal)
+            addresses &= self.of_remote(rule.remote, closes=rule.is_refusal)
         return addresses
 
     def possible_for(self, rule: Rule) -> AddressRanges:
@@ -47,13 +47,24 @@ class RuleAddresses:
         """
         if rule.excepted is None:
             return AddressRanges()
-        excepted = self._of_remote(rule.excepted, closes=not rule.is_refusal)
+        excepted = self.of_remote(rule.excepted, closes=not rule.is_refusal)
         outside = self.floating_ips_of(excepted)
-        if rule.is_ingress and excepted & inside_subnets(self._network):
-            outside |= AddressRanges.of_texts(self._choices.addresses.get(UPLINK, ()))
+        if rule.is_ingress:
+            outside |= self._snat_addresses_of(excepted)
         return excepted | outside
 
-    def _of_remote(self, remote: Remote, closes: bool) -> AddressRanges:
+    def _snat_addresses_of(self, senders: AddressRanges) -> AddressRanges:
+        """Return the router's addresses in the IP versions in which one of some workloads has no floating IP."""
+        inside = [workload for workload in self._network.workloads.values() if workload.subnet.at_router]
+        shared = []
+        for address in self._choices.addresses.get(UPLINK, ()):
+            version = version_of_text(address)
+            translated = [workload for workload in inside if version not in workload.floating]
+            if any(self.is_among(workload, version, senders) for workload in translated):
+                shared.append(address)
+        return AddressRanges.of_texts(shared)
+
+    def of_remote(self, remote: Remote, closes: bool) -> AddressRanges:
         """Return the addresses of `from`, `to` or `except`.
 
         :param closes: the words take something away, so a workload stands also for its `routes`, and for the single

@@ -144,8 +144,11 @@ def interfaces(given: Any, place: str, example: str) -> dict[int, tuple[int, Sub
     return dict(sorted(by_version.items()))
 
 
-def cidrs(given: Any, place: str) -> list[SubnetRange]:
-    """Return the subnets or single addresses of a route, sorted."""
+def cidrs(given: Any, place: str, instead_of_default: str) -> list[SubnetRange]:
+    """Return the subnets or single addresses of a route, sorted.
+
+    :param instead_of_default: the remedy for a default route.
+    """
     parsed = set()
     for value in listed(given):
         cidr = subnet_of(value) if isinstance(value, str) else None
@@ -156,7 +159,7 @@ def cidrs(given: Any, place: str) -> list[SubnetRange]:
             not is_default_route(cidr),
             place,
             f"{value} would take the place of the default route",
-            "list the subnets that are really there, or use an isolated subnet whose gateway is a workload",
+            instead_of_default,
         )
         expect(
             not any(map(cidr.overlaps, _NEVER)),

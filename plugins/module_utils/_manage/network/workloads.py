@@ -145,7 +145,7 @@ def _refuse_keys_of_one_workload(entry: OptionReader, floating: _Floating) -> No
 
 
 def _routes(own_subnet: Optional[Subnet], given: Any, place: str) -> list[SubnetRange]:
-    routes = values.cidrs(given, place)
+    routes = values.cidrs(given, place, "list the subnets, or use an isolated subnet whose gateway is this workload")
     subnet = readable(own_subnet)
     for route in routes:
         expect(

@@ -410,3 +410,17 @@ def test_random_slips(site: Networks, seed: int) -> None:
             site.undo(options["name"])
         assert site.export() == before, options
     assert min(seen["refused"], seen["changed"]) >= 2, seen
+
+
+def test_refusal_in_other_words_is_no_loss(nb: Ovsdb, sb: Ovsdb) -> None:
+    add_site(sb)
+    site = Networks(nb, sb)
+
+    def refusing(end: dict[str, str]) -> dict[str, Any]:
+        rules = [{"direction": "egress"}, {"direction": "egress", "action": "drop", "to": end}]
+        return shop(security_groups={"web": rules})
+
+    site.apply(refusing({"group": "db"}))
+    for end in ({"workload": "db-1"}, {"subnet": "db"}):
+        assert not warning_texts(site.apply(refusing(end)))
+    assert "narrows" in warning_texts(site.apply(refusing({"group": "db"})))[0]

@@ -158,6 +158,8 @@ def test_sides_that_do_not_fit(site: Networks) -> None:
     site.apply(store(cidr="10.21.0.0/16"), check=True, warns="has no subnet that crm lets the link carry")
     site.apply(store(load_balancers=["sq"]), check=True, warns="crm offers no load balancer sq; it offers sql")
     site.apply({**crm(), "load_balancers": {}}, check=True, warns="sql, which this network does not have")
+    resolving = {**store(), "subnets": {"web": {"cidr": "10.10.1.0/24", "dns": "10.20.9.9"}}}
+    site.apply(resolving, check=True, warns="has the DNS server 10.20.9.9")
     moved = {**store(), "subnets": {"new": {"cidr": "10.11.1.0/24"}}}
     site.apply(moved, check=True, warns="crm accepts only 10.10.0.0/16 from this network")
     same = {**store(load_balancers=[]), "subnets": {"new": {"cidr": "10.20.1.0/24"}}}

@@ -154,15 +154,16 @@ def test_internet_is_what_is_public_and_not_behind_the_router() -> None:
         ({"to": {"workload": "x"}}, {"10.2.0.9"}),
         ({"to": {"workload": "x"}, "action": "drop"}, {"10.2.0.9", "10.2.0.99", "172.16.0.1"}),
         ({"except": {"subnet": "db"}}, {"8.8.8.8", "192.0.2.10", "172.16.0.1"}),
-        ({"direction": "ingress", "except": {"workload": "x"}}, {"8.8.8.8"}),
+        ({"direction": "ingress", "except": {"workload": "x"}}, {"8.8.8.8", "192.0.2.10"}),
+        ({"direction": "ingress", "except": {"subnet": "db"}}, {"8.8.8.8", "172.16.0.1"}),
         (
             {"direction": "ingress", "except": {"workload": "x"}, "action": "drop"},
-            {"8.8.8.8", "10.2.0.99", "172.16.0.1"},
+            {"8.8.8.8", "10.2.0.99", "172.16.0.1", "192.0.2.10"},
         ),
     ],
 )
 def test_addresses_of_a_workload(keys: dict[str, Any], named: set[str]) -> None:
-    """It has an own, a shared, a routed and a floating address, and can appear with that of the router."""
+    """It has an own, a shared, a routed and a floating address. Its neighbor db-1 appears with that of the router."""
     workload = {"subnet": "db", "address": "10.2.0.9", "floating_ip": "192.0.2.20"}
     workload.update(port_security="10.2.0.99", routes="172.16.0.0/16")
     options = shop(
