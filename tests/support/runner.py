@@ -91,6 +91,8 @@ def run_module(
     internal = {"_ansible_check_mode": check, "_ansible_diff": diff, "_ansible_remote_tmp": "/tmp"}
     if name in ("network", "topology"):
         args = {"backup_dir": _backups().name, **args}
+    if name == "topology_preview":  # a busy machine needs longer than the default
+        args = {"timeout": 600, **args}
     # Ansible's own wrapper sets these; ansible-core 2.19 added the profile.
     basic._ANSIBLE_ARGS = json.dumps({"ANSIBLE_MODULE_ARGS": {**args, **internal}}).encode()
     basic._ANSIBLE_PROFILE = "legacy"

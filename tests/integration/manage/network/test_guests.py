@@ -7,6 +7,7 @@ packages.
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -257,3 +258,26 @@ def test_guest_that_may_reach_no_private_address(lab: Lab) -> None:
     for address in WORLD:
         assert "Connection refused" in guest.run("sh", "-c", f"busybox nc -w 60 {address} 80 2>&1", check=False)
     check_renewal(guest)
+
+
+@pytest.mark.slow
+def test_log_of_unmatched_packets_has_a_rate_limit(lab: Lab) -> None:
+    rate = 5
+    network = shop(1, ["vm"])
+    network["security_groups"]["web"] = []
+    mac = lab.apply({**network, "unmatched": {"log": True, "rate": rate}})["workloads"]["vm"]["mac"]
+    guest = lab.boot("vm", SYSTEMS["dhcpcd"], mac)
+    check_route(guest, WORLD[0])
+
+    def logged(destination: str) -> int:
+        lines = lab.host.controller.output.read_text().splitlines()
+        return sum('name="shop-unmatched"' in line and f"nw_dst={destination}," in line for line in lines)
+
+    def later_packet_is_logged() -> bool:
+        guest.run("ping", "-c", "1", "-W", "1", "172.29.99.1", check=False)
+        return logged("172.29.99.1") > 0
+
+    start = time.monotonic()
+    guest.run("ping", "-q", "-i", "0.01", "-w", "3", WORLD[0], check=False)
+    guest.until(later_packet_is_logged, "has a packet in the log")
+    assert 0 < logged(WORLD[0]) <= rate * (time.monotonic() - start + 2)
