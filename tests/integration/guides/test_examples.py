@@ -158,6 +158,8 @@ def _play(
         *INCOMPLETE,
         REMOVED,
         "the task removes workloads",
+        "the task has written a backup",
+        "waits for hub",
         "ovn-controller crashes if the removed variables are created again",
     )
     warnings = [

@@ -35,7 +35,7 @@ _TRANSLATED = Select(
 )
 _MATCHES = Select("Logical_Flow", (), ("match",))
 UNFINISHED = re.compile(r"ct_snat;|commit_lb_aff\(.*")  # actions after which ovn-trace ends the path too early
-_STATE = re.compile(r"(?<!!)\bct\.(?:new|est|rel|rpl|inv)\b")
+_STATE = re.compile(r"(?<!!)\bct\.(?:new|est|rel|rpl|inv|dnat|snat)\b")
 _ELSEWHERE = (
     "the destination is an address of a load balancer template, "
     "and the simulation does not know the chassis whose variables apply"
