@@ -57,8 +57,12 @@ class PacketComparison:
         self._alike = equivalent_senders(models, ports.senders, relevant, version)
         senders = self.sets.rows(row(stored(IN), self._ports.number(name)) for name in self._alike)
         shared = (self.sets, self._ports, self.sets.both(relevant.packets, senders))
-        self.before = IsolationQuestion(before, list(self._alike), ports.receivers, version, deadline, shared)
-        self.after = IsolationQuestion(after, list(self._alike), ports.receivers, version, deadline, shared)
+        # Neighbors could also reach each other through their router, with a MAC address that the proof must assume.
+        # Each
+        # change of a router would then be unknown for them.
+        question = (list(self._alike), ports.receivers, version, deadline, shared)
+        self.before = IsolationQuestion(before, *question, with_loopback=False)
+        self.after = IsolationQuestion(after, *question, with_loopback=False)
         ignored = (
             self.before.astray(models),
             self.before.spoofed(addresses),

@@ -123,6 +123,7 @@ class IsolationQuestion:
     """Whether any IPv4 or IPv6 packet from one of the senders can reach one of the receivers. It needs `many_frames`.
 
     :param shared: what several questions have in common, with the only packets to follow.
+    :param with_loopback: also follow the packets that a router sends back into their subnet.
     :raises TooLarge: the network is too large.
     """
 
@@ -134,11 +135,12 @@ class IsolationQuestion:
         version: int,
         deadline: float,
         shared: Optional[tuple[Sets, PortNumbers, int]] = None,
+        with_loopback: bool = True,
     ) -> None:
         self._model = model
         self.version = version
         self._sets, self._ports, self._among = shared or (Sets(), PortNumbers(sorted(model.ports)), ALL)
-        self._spread = Spread(model, self._sets, self._ports, senders, receivers, deadline, self._among)
+        self._spread = Spread(model, self._sets, self._ports, senders, receivers, deadline, self._among, with_loopback)
         self._header = Header.sent(version)
         self._senders = [name for name in senders if name in model.ports]
         self._receivers = [name for name in receivers if name in model.ports]
