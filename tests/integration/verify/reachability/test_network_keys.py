@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from contextlib import closing
 from pathlib import Path
 from typing import Any
@@ -204,3 +205,18 @@ def test_gateway_serves_no_workload_of_a_peer(directory: Path) -> None:
         ("blue", "outbound", ("blue-target-1",)),
         ("red", "outbound", ("red-target-1",)),
     ]
+
+
+def test_neighbors_do_not_depend_on_their_router(tmp_path: Path) -> None:
+    """The router also forwards packets between them, but a preview must not call their connection unknown."""
+    secured = "02:00:00:00:00:11 10.1.0.11"
+    ports = [
+        {"name": "secured", "addresses": [secured], "port_security": [secured]},
+        {"name": "open", "addresses": ["02:00:00:00:00:12 10.1.0.12"]},
+        {"name": "up", "type": "router", "addresses": ["router"], "options": {"router-port": "down"}},
+    ]
+    router = {"name": "edge", "ports": [{"name": "down", "mac": "02:00:00:00:00:01", "networks": ["10.1.0.1/24"]}]}
+    base = tmp_path / "base.json"
+    base.write_text(json.dumps({"logical_switches": [{"name": "web", "ports": ports}], "logical_routers": [router]}))
+    disabled = {"logical_routers": [{"name": "edge", "enabled": False}]}
+    assert run_module("topology_preview", {"base": str(base), "document": disabled})["summary"] == []
