@@ -36,7 +36,7 @@ class MarkedRule(NamedTuple):
 
     @property
     def packets(self) -> str:
-        """Its packets in words, such as `tcp 22 to 10.0.0.0/8, except workload mirror`."""
+        """A description of its packets, such as `tcp 22 to 10.0.0.0/8, except workload mirror`."""
         preposition = "from" if self.direction == "ingress" else "to"
         text = f"{self.service} {preposition} {', '.join(self.ends) or 'anywhere'}"
         if self.excepted:

@@ -141,7 +141,9 @@ class _RemoteReader:
         return Remote(self._plain, self._workloads, self._peer_groups, self._has_internet)
 
     def _add_named(self, key: Any, given: Any) -> None:
-        expect(key in KIND_OF_KEY, self.place, f"{excerpt(key)} is an unknown key", values.unknown(key, KIND_OF_KEY))
+        if key not in KIND_OF_KEY:
+            remedy = values.unknown(key, KIND_OF_KEY)
+            raise InvalidPolicy(f"{excerpt(key)} is an unknown key", option=self.place, remedy=remedy)
         expect(bool(listed(given)), self.place, f"{key} has no value", "name one, or remove the key")
         add = {
             "group": self._add_group,
@@ -180,8 +182,9 @@ class _RemoteReader:
             values.reference(peer, self.names.peers, self.place, "peers")
             self._peer_groups.append(PeerGroup(peer, values.name(group, self.place)))
             return
-        remedy = values.unknown(group, self.names.groups)
-        expect(group in self.names.groups, self.place, f"there is no security group {given!r}", remedy)
+        if group not in self.names.groups:
+            remedy = values.unknown(group, self.names.groups)
+            raise InvalidPolicy(f"there is no security group {given!r}", option=self.place, remedy=remedy)
         self._plain.append({"group": group})
 
     def _add_subnet(self, given: Any) -> None:
