@@ -11,10 +11,9 @@ two ports, so it does not matter which one comes second.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from ipaddress import IPv6Address
 from typing import NamedTuple, Optional
 
-from ..._base.addresses import SubnetRange, text_of
+from ..._base.addresses import SubnetRange, link_local, text_of
 from ..._ovn import marks
 from ..._ovn.peer_consents import peer_link
 from ..security_groups.text import Row
@@ -24,7 +23,6 @@ from .model import Balancer, DesiredNetwork, Peer, Subnet, names_for_peer, versi
 from .raw import SourcedDocument
 
 LINK_SIZE = 4  # addresses
-_LINK_LOCAL = IPv6Address("fe80::")
 
 
 class PeerSide(NamedTuple):
@@ -113,13 +111,6 @@ def _mac(network: str, other: str) -> str:
     return mac_of(network, "peer", other)
 
 
-def _link_local_address(mac: str) -> str:
-    """Return the IPv6 address that OVN gives to a router port."""
-    octets = bytes.fromhex(mac.replace(":", ""))
-    identifier = bytes([octets[0] ^ 2, *octets[1:3], 0xFF, 0xFE, *octets[3:]])
-    return str(_LINK_LOCAL + int.from_bytes(identifier, "big"))
-
-
 def _port(network: DesiredNetwork, peer: Peer, link: PeerLink, offered: list[Balancer]) -> Row:
     ids = {
         marks.PEER: peer.name,
@@ -144,7 +135,7 @@ def _route(network: DesiredNetwork, peer: Peer, link: PeerLink, cidr: SubnetRang
     if version_of(cidr.first) == 4:
         next_hop = _address(link.first_address, peer.name, network.name)
     else:
-        next_hop = _link_local_address(_mac(peer.name, network.name))
+        next_hop = link_local(_mac(peer.name, network.name))
     return {"ip_prefix": cidr.text, "nexthop": next_hop, "output_port": peer_link(network.name, peer.name)}
 
 
