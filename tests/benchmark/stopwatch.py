@@ -6,38 +6,46 @@
     python stopwatch.py COMMANDS OUTPUT
 
 Each line of COMMANDS is a command as a JSON list. OUTPUT receives the output of the commands. The program prints the
-wall time, the CPU time and the peak memory of the largest process as JSON.
+wall time, the CPU time and the peak memory of the largest process as JSON. It waits for the daemons that a command
+leaves behind, and includes them.
 
 It is a separate small program, since Linux includes the memory of the parent process in the peak of a new one.
 """
 
 from __future__ import annotations
 
+import ctypes
 import json
 import os
+import resource
 import sys
 import time
+from contextlib import suppress
+
+PR_SET_CHILD_SUBREAPER = 36  # orphans become children of this process
 
 
 def main() -> int:
     """Run all commands; stop at the first that fails."""
     commands, output = sys.argv[1:]
-    wall = cpu = 0.0
-    peak = 0
+    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    wall, status = 0.0, 0
     with open(commands, encoding="utf-8") as lines, open(output, "wb") as out:
         for line in lines:
             argv = json.loads(line)
             started = time.perf_counter()
             pid = os.posix_spawnp(argv[0], argv, os.environ, file_actions=[(os.POSIX_SPAWN_DUP2, out.fileno(), 1)])
-            dummy, status, usage = os.wait4(pid, 0)
+            dummy, status = os.waitpid(pid, 0)
             wall += time.perf_counter() - started
-            cpu += usage.ru_utime + usage.ru_stime
-            peak = max(peak, usage.ru_maxrss)
             if status:
                 print(f"{' '.join(argv)[:300]}: exit code {os.waitstatus_to_exitcode(status)}", file=sys.stderr)
-                return 1
-    print(json.dumps({"wall": wall, "cpu": cpu, "peak": peak * 1024}))
-    return 0
+                break
+    with suppress(ChildProcessError):
+        while True:
+            os.wait()
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    print(json.dumps({"wall": wall, "cpu": usage.ru_utime + usage.ru_stime, "peak": usage.ru_maxrss * 1024}))
+    return int(status != 0)
 
 
 if __name__ == "__main__":
