@@ -12,7 +12,7 @@ from itertools import groupby
 from typing import Any, NamedTuple, Optional
 
 from .bdd import ALL, NOTHING, Sets, TooLarge
-from .conditions import Conditions, PortNumbers
+from .conditions import Conditions, Pair, PortNumbers
 from .dead_ends import SENDS, lost_neighbors, neighbor
 from .effects import DNAT, NEXT, OBSTACLE, OUTPUT, Effects
 from .header import IN, OUT, PORT, UNKNOWN, Header, is_sent, width
@@ -219,12 +219,12 @@ class Spread:
             among = sets.both(among, self.at(header, OUT, self._exits[datapath]))
         left = among  # the packets that no flow of a higher priority certainly matches
         of_table: dict[Any, _Group] = {}
-        for _priority, flows in groupby(self._model.flows.get(stage, ()), lambda flow: flow.priority):
+        for _priority, flows in groupby(self._flows(stage), lambda flow: flow.priority):
             of_priority: dict[Any, _Group] = {}
             certain = _Group(sets)
             for flow in flows:
                 row = self.conditions.row(flow.match, header) or None
-                can, must = (ALL, ALL) if row else self.conditions.of(flow.match, header, among)
+                can, must = (ALL, ALL) if row else self._matching(stage, flow, header, among)
                 if can == NOTHING:
                     continue
                 certain.add(must, row)
@@ -237,6 +237,14 @@ class Spread:
                 break
         for group in of_table.values():
             yield group.target, group.header, group.packets()
+
+    def _flows(self, stage: Stage) -> Iterable[LogicalFlow]:
+        """Return the flows of a table, the highest priority first."""
+        return self._model.flows.get(stage, ())
+
+    def _matching(self, _stage: Stage, flow: LogicalFlow, header: Header, among: int) -> Pair:
+        """Return the packets that can match a flow, and those that certainly do."""
+        return self.conditions.of(flow.match, header, among)
 
     def _is_dead_end(self, datapath: str, flow: LogicalFlow) -> bool:
         """Return whether a flow sends its packets to a port or neighbor from which they reach no receiver."""
