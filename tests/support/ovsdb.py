@@ -15,12 +15,14 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.tests.support.dump import canonical
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, MissingRow, run
 from ansible_collections.northbound.ovn.tests.support.programs import program, program_of
 from ansible_collections.northbound.ovn.tests.support.rpc import Row, Rpc
 from ansible_collections.northbound.ovn.tests.support.tls import Identity
 
+WHOLE_TEST = 3600  # seconds; the time limit of a client counts from its creation
 _numbers: Iterator[int] = itertools.count()
 _dice = random.SystemRandom()  # independent of the seeds of tests
 _given: set[int] = set()
@@ -124,6 +126,10 @@ class Ovsdb:
         if self._rpc is None:
             self._rpc = Rpc(self.socket)
         return self._rpc
+
+    def client(self) -> Client:
+        """Return a client of the collection. Its time limit covers a whole test on a busy machine."""
+        return Client(self.database, [self.unix], timeout=WHOLE_TEST)
 
     def stop(self) -> None:
         """Stop the server."""

@@ -21,7 +21,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.query i
     with_set,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.view import Row, View
-from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.ovsdb import WHOLE_TEST, Ovsdb
 
 SWITCH, PORT, ROUTER, ROUTER_PORT = "Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port"
 COLUMNS = {
@@ -51,7 +51,7 @@ class CountingClient(Client):
     """A client that keeps the transactions that it sends."""
 
     def __init__(self, server: Ovsdb) -> None:
-        super().__init__(server.database, server.remotes)
+        super().__init__(server.database, server.remotes, timeout=WHOLE_TEST)
         self.sent: list[list[Operation]] = []
 
     def transact(self, operations: list[Operation]) -> list[dict[str, Any]]:

@@ -101,7 +101,7 @@ def _set(client: Client, db: Ovsdb, table: str, uuid: str, columns: dict[str, An
 def _round_trip(
     db: Ovsdb, table: str, uuid: str, cases: st.SearchStrategy[dict[str, Any]], data: st.DataObject
 ) -> None:
-    with closing(Client(db.database, db.remotes, timeout=120)) as client:
+    with closing(db.client()) as client:
         for dummy in range(2):
             columns = data.draw(cases)
             before = query(client, {table: {"conditions": [["_uuid", "==", uuid]]}})[table][0]
@@ -229,7 +229,7 @@ def test_random_values_are_written_or_refused(db: Ovsdb) -> None:
         columns = st.dictionaries(st.sampled_from(sorted(db.schema["tables"][table]["columns"])), GARBAGE, max_size=3)
         wanted = RowOptions(table, where=data.draw(st.none() | columns), columns=data.draw(columns), overrule=True)
         stamp = db.stamp()
-        with closing(Client(db.database, db.remotes, timeout=120)) as client:
+        with closing(db.client()) as client:
             taken, error = _attempt(client, wanted)
             if taken:
                 assert apply(client, taken).changed is False

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from contextlib import closing
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.chassis import read_chassis, tunnel_mtu
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 
@@ -27,7 +26,7 @@ def test_mtu(sb: Ovsdb) -> None:
         sb.ctl("chassis-add", name, kind, ip, "--", "set", "Chassis", name, f'other_config:ovn-cms-options="{options}"')
     for ipsec, column in (("false", 3), ("true", 4)):
         sb.ctl("set", "SB_Global", ".", f"ipsec={ipsec}")
-        with closing(Client("OVN_Southbound", sb.remotes)) as client:
+        with closing(sb.client()) as client:
             found = read_chassis(client)
         assert {one.name: one.mtu for one in found} == {name: row[column] for name, row in CHASSIS.items()}
         assert tunnel_mtu(found) == CHASSIS["provider"][column]

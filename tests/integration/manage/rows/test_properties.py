@@ -91,7 +91,7 @@ def _round_trip(db: Ovsdb, entity: Entity) -> None:
     build(db)
     if entity.table not in db.schema["tables"]:
         with (
-            closing(Client(entity.database, db.remotes)) as client,
+            closing(db.client()) as client,
             pytest.raises(SchemaMismatch, match=f"needs OVN {entity.since} or newer"),
         ):
             apply(client, desired(entity, {"uuid": db.rows(GLOBAL[db.database])[0]["_uuid"][1]}))
@@ -101,7 +101,7 @@ def _round_trip(db: Ovsdb, entity: Entity) -> None:
         build(db)
         others = db.canonical()
         who = data.draw(identity(entity, db.schema))
-        with closing(Client(entity.database, db.remotes)) as client:
+        with closing(db.client()) as client:
             for number in range(3):
                 arguments = {**who, **data.draw(options(entity, db.schema, required=number == 0))}
                 assume(arguments.get("id") != TAKEN_ID)

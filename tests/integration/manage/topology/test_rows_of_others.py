@@ -15,7 +15,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.apply import apply_topology
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export import export
@@ -112,7 +111,7 @@ TEXTS = st.sampled_from(
 @pytest.mark.generated
 def test_any_rows(bench: Bench) -> None:
     """Rows with any values that the server accepts: their export changes nothing, and nothing in it is refused."""
-    client = Client(bench.db.database, bench.db.remotes, timeout=3600)
+    client = bench.db.client()
     tables = sorted({kind.entity.table for kind in kinds()} & set(bench.db.schema["tables"]))
 
     def cases(data: st.DataObject) -> None:

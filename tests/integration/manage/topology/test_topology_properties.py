@@ -67,7 +67,7 @@ _CLIENTS: dict[str, Client] = {}
 
 def _client(db: Ovsdb) -> Client:
     """Return one client for all cases, since reading the schema takes longer than a case."""
-    return _CLIENTS.setdefault(db.unix, Client(db.database, db.remotes, timeout=3600))
+    return _CLIENTS.setdefault(db.unix, db.client())
 
 
 def _export(db: Ovsdb, owner: str | None = None) -> Document:

@@ -9,7 +9,6 @@ import shlex
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.equal_routes import stored_equal_routes
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
@@ -66,7 +65,7 @@ CASES = [
 @pytest.mark.parametrize("release", ["25.03", "26.03"])
 def test_predictions(directory: Path, release: str) -> None:
     site = Site(directory, release)
-    client = Client("OVN_Northbound", site.nb.remotes)
+    client = site.nb.client()
     stopped = 0
 
     def settled(attempts: int = 5) -> bool:

@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.gateway_services import GatewayServices
 from ansible_collections.northbound.ovn.tests.support.copies import install
@@ -193,8 +192,8 @@ def test_gateway_serves_no_workload_of_a_peer(directory: Path) -> None:
         for network in (HUB, copy("red", 1), copy("blue", 2)):
             run_module("network", {**Networks(site.nb, site.sb).remotes, **network, "wait": "sb"}, warnings=True)
         with (
-            closing(Client("OVN_Northbound", site.nb.remotes)) as northbound,
-            closing(Client("OVN_Southbound", site.sb.remotes)) as southbound,
+            closing(site.nb.client()) as northbound,
+            closing(site.sb.client()) as southbound,
         ):
             homes = dict.fromkeys(["backup", "red-target-1", "blue-target-1"], "hv1")
             services = GatewayServices(northbound, southbound, Network(southbound, northbound), homes, ["gw1"]).find()

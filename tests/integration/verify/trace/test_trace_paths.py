@@ -14,7 +14,6 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request, resolve
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import Program, TracedServer
@@ -121,7 +120,7 @@ def _ends(paths: list[Traced]) -> list[tuple[Any, ...]]:
 
 def test_each_combination_is_traced_with_two_processes(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     with ExitStack() as stack:
-        southbound = stack.enter_context(closing(Client("OVN_Southbound", [site.sb.unix], timeout=120)))
+        southbound = stack.enter_context(closing(site.sb.client()))
         network, program = (
             Network(southbound),
             Program(_run, ovn_trace(site.release), TracedServer((site.sb.unix,)), southbound),
