@@ -403,6 +403,10 @@ uuid:
   sample: 40c3e4b3-3f3c-4b57-8b35-1f4b8f4f7a01
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.acl import ACL
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

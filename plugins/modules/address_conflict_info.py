@@ -61,6 +61,10 @@ summary:
   elements: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

@@ -113,6 +113,10 @@ uuid:
   sample: 2f6b3a0d-9d6f-4b7c-a0f4-2d3bb3b2a9d5
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.address_set import ADDRESS_SET
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -168,6 +168,10 @@ uuid:
   sample: 5d6ec7de-6c5b-4a90-a46f-7e2b0a1b6d3c
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.bfd import BFD
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -97,6 +97,10 @@ vnis:
       sample: ["02:00:00:00:01:11"]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import os
 
 from ansible.module_utils.basic import AnsibleModule

@@ -74,6 +74,10 @@ notes:
   elements: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import ExitStack, closing
 from typing import Any
 

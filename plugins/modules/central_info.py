@@ -133,6 +133,10 @@ backed_up:
   type: bool
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import os
 from typing import Any
 

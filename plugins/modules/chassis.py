@@ -344,6 +344,10 @@ release:
   sample: "25.03"
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule

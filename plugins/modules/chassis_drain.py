@@ -82,6 +82,10 @@ carriers:
   sample: {cr-edge-public: gw2}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

@@ -219,6 +219,10 @@ learned_routes:
   type: bool
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

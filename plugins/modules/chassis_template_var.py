@@ -109,6 +109,10 @@ uuid:
   sample: f6e5d4c3-b2a1-4908-8f7e-6d5c4b3a2907
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.chassis_template_var import (
     CHASSIS_TEMPLATE_VAR,
 )

@@ -126,6 +126,10 @@ uuid:
   sample: 2c8f3a0e-2b39-4d4a-9d0a-1c1b7a1f2a55
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.connection import CONNECTION, IC_CONNECTION
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run_one_of
 

@@ -88,6 +88,10 @@ pause:
   type: float
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.conntrack import (

@@ -62,6 +62,10 @@ containers:
     ports: {description: Names of its logical switch ports., type: list, elements: str, sample: [web-1]}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC, open_vswitch

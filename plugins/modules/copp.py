@@ -115,6 +115,10 @@ uuid:
   sample: 98064511-313a-4752-af6a-f23941afa8d4
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.copp import COPP
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -151,6 +151,10 @@ disk_free:
   sample: 83
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import datetime
 import json
 import os

@@ -138,6 +138,10 @@ uuid:
   sample: 3c1e8e7f-40d6-4fd0-9d1c-1a3c5f5d3c77
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.dhcp_options import DHCP_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -136,6 +136,10 @@ uuid:
   sample: 7c2d9e14-6a3b-4d0f-b1c8-5e4f3a2b1c04
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.dhcp_relay import DHCP_RELAY
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -134,6 +134,10 @@ uuid:
   sample: d1a6c8f3-0b52-4f39-8a55-3f2e1b0c9d03
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.dns import DNS
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

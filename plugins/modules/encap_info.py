@@ -73,6 +73,10 @@ gateways:
   sample: [gw1, gw2]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

@@ -51,6 +51,10 @@ databases:
   sample: {OVN_Northbound: {responds: true, connected: true, leader: false, index: 512}}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule

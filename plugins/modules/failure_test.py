@@ -172,6 +172,10 @@ untested:
   elements: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import time
 from typing import Any
 

@@ -74,6 +74,10 @@ closed:
   sample: [6642/tcp from 192.0.2.11]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule

@@ -147,6 +147,10 @@ uuid:
   sample: 5b8f2f0c-8d0a-4c63-9e6a-7a3c1d9b4e02
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forwarding_group import FORWARDING_GROUP
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

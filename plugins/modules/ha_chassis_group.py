@@ -147,6 +147,10 @@ uuid:
   sample: 2f1c2b64-19a5-4f2c-8a3a-40c4f0a0f6e2
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.ha_chassis_group import HA_CHASSIS_GROUP
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -82,6 +82,10 @@ uuid:
   sample: 4f2d5c53-8a53-44b0-b9ee-1c9e0a7f3d15
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.ic_nb_global import IC_NB_GLOBAL
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

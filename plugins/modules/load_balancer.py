@@ -250,6 +250,10 @@ uuid:
   sample: 9f4d0d1c-52f5-4f2a-8f16-3b7f0b6b8b7e
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.load_balancer import LOAD_BALANCER
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -105,6 +105,10 @@ uuid:
   sample: 0e9d8c7b-5a49-4837-a6b5-c4d3e2f1a005
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.load_balancer_group import LOAD_BALANCER_GROUP
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -129,6 +129,10 @@ uuid:
   sample: 0a0c1b5e-64f4-4b0e-8a55-2a3d7fd6c1ab
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router import LOGICAL_ROUTER
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -249,6 +249,10 @@ uuid:
   sample: 7631f8f0-8bad-488a-ad50-450ed370cbc6
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router_policy import (
     LOGICAL_ROUTER_POLICY,
 )

@@ -280,6 +280,10 @@ uuid:
   sample: 7d8a58f0-6a1e-4a64-8a7b-58f0e7f5d3c2
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router_port import LOGICAL_ROUTER_PORT
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -212,6 +212,10 @@ uuid:
   sample: e6b0f5f4-1b1a-4fd2-8d6e-7a4ab4ed2c11
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_router_static_route import (
     LOGICAL_ROUTER_STATIC_ROUTE,
 )

@@ -360,6 +360,10 @@ uuid:
   sample: 1c4b3f0e-7a63-4f0e-9d0a-4b1f3f6f0d11
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.logical_switch_port import LOGICAL_SWITCH_PORT
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -162,6 +162,10 @@ uuid:
   sample: f986fb03-9e01-4640-b538-758703267aeb
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.meter import METER
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

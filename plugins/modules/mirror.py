@@ -204,6 +204,10 @@ uuid:
   sample: e072a0c7-2531-448a-be89-7f1dcaeb39bd
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.mirror import MIRROR
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -245,6 +245,10 @@ uuid:
   sample: b2a40bb0-6b0c-4df3-8c44-9b1f0c7be6f1
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.nat import NAT
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

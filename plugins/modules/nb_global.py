@@ -97,6 +97,10 @@ uuid:
   sample: 0b0b6f7c-1c0e-4a0d-8f55-5d1f0f0c9f0e
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.nb_global import NB_GLOBAL
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

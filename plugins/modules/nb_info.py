@@ -67,6 +67,10 @@ tables:
         other_config: {subnet: 10.1.0.0/24}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, NORTHBOUND
 from ansible_collections.northbound.ovn.plugins.module_utils._task.run_query import run_query
 

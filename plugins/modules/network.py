@@ -317,6 +317,10 @@ unowned:
   sample: [ACL to-lport 2000 ip4 in Logical_Switch shop-web]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import gc
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import KEYS

@@ -182,6 +182,10 @@ uuid:
   sample: c5e8b1d7-04f9-4d3a-b6a2-1f7c9e5d8036
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.network_function import NETWORK_FUNCTION
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -154,6 +154,10 @@ uuid:
   sample: e1f6a3b9-7c24-4e58-a0d7-6b3f9c2d5184
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.network_function_group import (
     NETWORK_FUNCTION_GROUP,
 )

@@ -243,6 +243,10 @@ default_drop:
   type: bool
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import gc
 from contextlib import closing
 from typing import Any

@@ -118,6 +118,10 @@ damaged:
   sample: {}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import os
 from typing import Any
 

@@ -68,6 +68,10 @@ newest:
       sample: {Logical_Switch: {rows: 2, digest: 5d41402abc4b2a76b9719d911017c592e14f2d1f5e1ee0c6a2e9c4a6f1c2a9d0}}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import calendar
 import re
 import time

@@ -104,6 +104,10 @@ servers:
   sample: ["ac8f at ssl:192.0.2.1:6643", "77f0 at ssl:192.0.2.2:6643"]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import re
 import time
 from typing import Any, Optional

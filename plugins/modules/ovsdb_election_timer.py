@@ -61,6 +61,10 @@ steps:
   sample: [2000, 4000, 8000, 10000]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule

@@ -72,6 +72,10 @@ moved:
   sample: /var/lib/ovn/ovnnb_db.db.replaced-20260102T030405Z
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import os
 from typing import Any
 

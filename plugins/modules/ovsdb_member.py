@@ -153,6 +153,10 @@ moved:
   sample: /var/lib/ovn/ovnnb_db.db.standalone-20260102T030405Z
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import DATABASES, database, observe
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.membership import keep, retire

@@ -86,6 +86,10 @@ seconds:
   sample: 0.4
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import json
 import os
 import shutil

@@ -61,6 +61,10 @@ removed:
   sample: [ovn25.03-25.03.2-9.el9s, ovn25.03-host-25.03.2-9.el9s]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule

@@ -111,6 +111,10 @@ error:
   type: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import base64
 from functools import partial
 from typing import Any

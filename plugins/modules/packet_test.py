@@ -268,6 +268,10 @@ connections:
   sample: {count: 1200, limit: 262144}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import secrets
 from typing import Any
 

@@ -321,6 +321,10 @@ option:
   sample: gateway
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import ExitStack
 from typing import Any
 

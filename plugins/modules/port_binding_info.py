@@ -196,6 +196,10 @@ ports:
         ovn-controller there, or correct the option. Only chassis that it names may claim the port."]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

@@ -107,6 +107,10 @@ uuid:
   sample: 6b5f5f0b-8a35-4b46-8c4e-6c3cf3a6f0aa
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.port_group import PORT_GROUP
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -107,6 +107,10 @@ spared:
   sample: [192.0.2.99 at 6643]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import os
 from typing import Any
 

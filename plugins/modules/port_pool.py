@@ -153,6 +153,10 @@ draining:
   sample: [default_shop-10.1.0.110]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

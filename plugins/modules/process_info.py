@@ -75,6 +75,10 @@ external_ids:
   sample: {system-id: hv1, ovn-encap-ip: 10.1.0.11}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule

@@ -168,6 +168,10 @@ uuid:
   sample: 8f1c0a52-3c0e-4c7c-9d27-2b1f5c6d7e01
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.qos import QOS
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -406,6 +406,10 @@ complaints:
   elements: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from functools import partial
 from typing import Any, Optional
 

@@ -120,6 +120,10 @@ free:
   sample: 85899345920
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import os
 import shutil
 from typing import Any

@@ -226,6 +226,10 @@ uuid:
   sample: 5e3c58ca-2a53-44e7-9b7a-7f8d1a6c7f5e
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.desired import RowOptions, desired_row

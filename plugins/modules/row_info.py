@@ -79,6 +79,10 @@ tables:
         encaps: [geneve 192.0.2.11]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import ANY_SPEC, DATABASE_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.run_query import run_query
 

@@ -78,6 +78,10 @@ senders:
   sample: {no-telnet: {10.1.0.11: 12}}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import LOCAL_SPEC

@@ -111,6 +111,10 @@ uuid:
   sample: 7d0a1c3e-2f5b-4a86-9c1d-5e8f7b6a4031
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.sample_collector import SAMPLE_COLLECTOR
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -95,6 +95,10 @@ uuid:
   sample: b2c94f10-63de-4b7a-8f21-90ab35de7c48
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.sampling_app import SAMPLING_APP
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -157,6 +157,10 @@ uuid:
   sample: 6a1f8f2e-5d3b-4f0c-8a57-0f9f0f2d9c11
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.ssl import IC_SSL, SSL
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run_one_of
 

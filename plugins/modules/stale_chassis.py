@@ -68,6 +68,10 @@ last_seen:
   sample: 1797492000.5
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

@@ -114,6 +114,10 @@ uuid:
   sample: a4b3c2d1-e0f9-4a8b-9c7d-6e5f4a3b2c06
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.static_mac_binding import STATIC_MAC_BINDING
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -92,6 +92,10 @@ certificate:
   type: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import contextlib
 import importlib.util
 import ipaddress

@@ -151,6 +151,10 @@ next:
     accepts_current: {description: Whether the replaced certificate remains valid., type: bool}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import Files, examine
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.handshake import (

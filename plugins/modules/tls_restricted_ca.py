@@ -53,6 +53,10 @@ certificates:
   type: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import importlib.util
 import os
 from typing import Any

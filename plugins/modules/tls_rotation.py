@@ -65,6 +65,10 @@ files:
   sample: [/etc/ovn/tls/cert.pem, /etc/ovn/tls/key.pem]
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import os
 import stat
 import time

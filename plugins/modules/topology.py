@@ -248,6 +248,10 @@ counts:
       sample: {}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import gc
 
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import MATCH_SPEC, REFUSE_SPEC

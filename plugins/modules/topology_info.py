@@ -82,6 +82,10 @@ document:
           - {name: web-1, addresses: ["02:00:00:00:00:01 10.1.0.11"]}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import gc
 from contextlib import closing
 from typing import Any

@@ -97,6 +97,10 @@ repositories:
   sample: {shop: networks}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from contextlib import closing
 from typing import Any
 

@@ -233,6 +233,10 @@ markdown:
   type: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 import time
 from typing import Any
 

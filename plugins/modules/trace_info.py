@@ -357,6 +357,10 @@ complaints:
   elements: str
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue

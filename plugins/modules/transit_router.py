@@ -139,6 +139,10 @@ uuid:
   sample: 0f7f9c5a-7b92-4f66-9f0e-2d9a6c3b8e41
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.transit_router import TRANSIT_ROUTER
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

@@ -143,6 +143,10 @@ uuid:
   sample: 9e1b7d1e-6c9e-4c57-8d8f-5a1d3a4e8b60
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.transit_switch import TRANSIT_SWITCH
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import run
 

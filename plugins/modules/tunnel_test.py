@@ -104,6 +104,10 @@ round_trip_ms:
   sample: {h2: 1}
 """
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
