@@ -25,7 +25,7 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.tests.benchmark.competitors import cpu_seconds
+from ansible_collections.northbound.ovn.tests.benchmark.payload import cpu_seconds
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, answers, free_port
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run

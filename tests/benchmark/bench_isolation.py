@@ -11,16 +11,15 @@ tests/benchmark/bench_isolation.py [--groups N]`.
 from __future__ import annotations
 
 import argparse
-import resource
 import shutil
 import sys
 import tempfile
-import time
 from pathlib import Path
 from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
+from ansible_collections.northbound.ovn.tests.benchmark.payload import build
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
@@ -93,16 +92,14 @@ def main() -> int:
             "executable": ovn_trace(release),
             "timeout": 1200,
         }
-        begin, start = time.process_time(), time.monotonic()
-        (result,) = run_module("reachability", {**options, "expectations": [expectation]}, fails=None)["checks"]
-        used, elapsed = time.process_time() - begin, time.monotonic() - start
+        figure, answer = build("reachability").run({**options, "expectations": [expectation]}, may_fail=True)
     finally:
         site.stop()
         shutil.rmtree(directory)
-    memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1000
+    (result,) = answer["checks"]
     print(f"OVN {release}, {groups * SIZE} ports, {groups * RULES} ACLs: {result['verdict']}")
-    print(f"  {used:.1f} CPU seconds, {elapsed:.1f} s elapsed, {memory:.0f} MB")
-    good = result["verdict"] == "proven" and used < WANTED
+    print(f"  {figure.cpu:.1f} CPU seconds, {figure.wall:.1f} s elapsed, {figure.peak / 1e6:.0f} MB")
+    good = result["verdict"] == "proven" and figure.cpu < WANTED
     print("reached" if good else "MISSED", f"the wanted proof in {WANTED:.0f} CPU seconds")
     return int(not good)
 

@@ -20,7 +20,8 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.tests.benchmark.competitors import Argv, Competitor, Figure, Topology
+from ansible_collections.northbound.ovn.tests.benchmark.competitors import Competitor, Topology
+from ansible_collections.northbound.ovn.tests.benchmark.payload import Argv, Figure
 from ansible_collections.northbound.ovn.tests.support.networks import add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
@@ -68,7 +69,7 @@ class Task(Topology):
     def run(self, name: str, arguments: dict[str, Any]) -> tuple[Figure, dict[str, Any]]:
         """Return the cost and the result of a task."""
         self.task = name, arguments
-        return Competitor.step(self, name), json.loads(self.output.read_bytes())
+        return Competitor.step(self, name), json.loads(self.output)
 
 
 def main() -> int:

@@ -22,7 +22,7 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.tests.benchmark.competitors import cpu_seconds
+from ansible_collections.northbound.ovn.tests.benchmark.payload import cpu_seconds
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module

@@ -10,8 +10,6 @@ Run it with `make bench`, or `tools/env python tests/benchmark/bench_preview.py 
 from __future__ import annotations
 
 import argparse
-import os
-import resource
 import shutil
 import sys
 import tempfile
@@ -20,6 +18,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
 from ansible_collections.northbound.ovn.tests.benchmark.bench_isolation import RULES, SIZE, network
+from ansible_collections.northbound.ovn.tests.benchmark.payload import build
 from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program_of, suites
@@ -49,18 +48,12 @@ def main() -> None:
             "northd": program_of(suite, "ovn-northd"),
             "schema": str(schemas / "ovn-sb.ovsschema"),
         }
-        before = os.times()
-        found = run_module("topology_preview", {**options, **programs, "document": document})
-        after = os.times()
+        figure, found = build("topology_preview").run({**options, **programs, "document": document})
     finally:
         northbound.stop()
         shutil.rmtree(directory)
-    memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1000
     print(f"OVN {release}, {groups * size} ports, {groups * RULES} ACLs: {found['summary']}")
-    print(
-        f"  {after.user + after.system - before.user - before.system:.1f} CPU seconds and {memory:.0f} MB of the module"
-    )
-    print(f"  {after.elapsed - before.elapsed:.1f} s elapsed, with ovn-northd and ovn-trace")
+    print(f"  {figure.cpu:.1f} CPU seconds, {figure.wall:.1f} s elapsed, {figure.peak / 1e6:.0f} MB")
 
 
 if __name__ == "__main__":

@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import argparse
 import itertools
-import json
 import shutil
 import statistics
 import subprocess
@@ -23,6 +22,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
+from ansible_collections.northbound.ovn.tests.benchmark.payload import build
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
@@ -30,12 +30,6 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 PORTS_PER_SWITCH = 100
 NUMBERS = itertools.count(1)
-PROCESS = """
-import json, sys
-sys.path[:0] = json.loads(sys.argv[1])
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
-run_module("logical_switch_port", json.loads(sys.argv[2]))
-"""
 OVSDBAPP = """
 import sys
 from ovsdbapp.backend.ovs_idl import connection
@@ -92,9 +86,9 @@ def again_in_process(server: Ovsdb) -> None:
     run_module("logical_switch_port", {**arguments(server), **known})
 
 
-def fresh_process(server: Ovsdb) -> None:
-    """Run the module with the start of Python and the import of ansible-core."""
-    subprocess.run([sys.executable, "-c", PROCESS, json.dumps(sys.path[:1]), json.dumps(arguments(server))], check=True)
+def as_payload(server: Ovsdb) -> None:
+    """Run the module as a managed host does."""
+    build("logical_switch_port").run(arguments(server))
 
 
 def nbctl(server: Ovsdb) -> None:
@@ -110,7 +104,7 @@ def ovsdbapp(server: Ovsdb) -> None:
 MEASURED: dict[str, tuple[Callable[[Ovsdb], None], int]] = {
     "module, new port (in process)": (in_process, 15),
     "module, no change (in process)": (again_in_process, 15),
-    "module, new port (fresh process)": (fresh_process, 5),
+    "module, new port (payload)": (as_payload, 5),
     "ovn-nbctl --may-exist lsp-add": (nbctl, 5),
     "ovsdbapp script": (ovsdbapp, 1),
 }

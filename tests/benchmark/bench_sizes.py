@@ -22,7 +22,8 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
 from ansible_collections.northbound.ovn.tests.benchmark.bench_chassis import chassis_rows, networks
-from ansible_collections.northbound.ovn.tests.benchmark.competitors import cpu_seconds, peak_memory
+from ansible_collections.northbound.ovn.tests.benchmark.competitors import peak_memory
+from ansible_collections.northbound.ovn.tests.benchmark.payload import cpu_seconds
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for

@@ -8,8 +8,8 @@ removes 10 %, and reads all rows. After each step, the benchmark compares the da
 `tools/env python tests/benchmark/bench_topology.py [--sizes 1000,10000] [--with topology,ovsdbapp]`.
 
 `--keep FILE` stores the figures. Later runs with the same file add theirs, and print and draw all of them. `--docs`
-writes docs/speed.md and its picture. `--against CHECKOUT` compares `exact` here with `prune` in a checkout in which
-`tools/env` has run, such as `.`.
+writes docs/speed.md and its picture. `--against CHECKOUT` compares `exact` here with `prune` in a checkout, such
+as `.`.
 """
 
 from __future__ import annotations
@@ -35,11 +35,13 @@ from ansible_collections.northbound.ovn.tests.benchmark.competitors import (
     COMPETITORS,
     STEPS,
     Competitor,
-    Figure,
+    Profile,
+    Profiled,
     Topology,
 )
 from ansible_collections.northbound.ovn.tests.benchmark.network import OWNER
-from ansible_collections.northbound.ovn.tests.benchmark.report import Figures, document, missed, print_figures
+from ansible_collections.northbound.ovn.tests.benchmark.payload import Figure
+from ansible_collections.northbound.ovn.tests.benchmark.report import PROFILED, Figures, document, missed, print_figures
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 
@@ -121,8 +123,7 @@ def forms(ports: int) -> None:
         Topology(server, ports).step("create")
         print(f"\n{f'{ports} ports, again':24} {'own s':>7} {'own CPU':>8} {'peak MB':>8}")
         for name, (given, pure) in ways.items():
-            figure = Topology(server, ports, given, pure).step("again")
-            assert figure.own
+            figure = Profiled(server, ports, given, pure).step("again")
             print(f"{name:24} {figure.own['wall']:7.2f} {figure.own['cpu']:8.2f} {figure.peak / 1e6:8.0f}", flush=True)
     finally:
         server.stop()
@@ -132,7 +133,7 @@ def forms(ports: int) -> None:
 def against(checkout: Path, ports: int) -> bool:
     """Print the cost of `exact` as a ratio to that of `prune` in a checkout; return whether it is within the limit."""
     known: dict[str, tuple[str, Content]] = {}
-    figures = compete("prune", partial(Topology, scripts=checkout.resolve() / "tests" / "benchmark"), ports, known)
+    figures = compete("prune", partial(Topology, checkout=checkout), ports, known)
     figures.update(compete("exact", partial(Topology, removal="exact"), ports, known))
     print(f"\n{'step':7} {'prune s':>8} {'exact s':>8} {'ratio':>6} {'prune MB':>9} {'exact MB':>9} {'ratio':>6}")
     ratios = []
@@ -170,13 +171,16 @@ def main() -> int:
         return 0 if against(options.against, sizes[-1]) else 1
     figures: Figures = {}
     if options.keep and options.keep.exists():
-        figures = {key: Figure(**value) for key, value in json.loads(options.keep.read_text()).items()}
+        for key, value in json.loads(options.keep.read_text()).items():
+            figures[key] = Profile(**value) if key.endswith(PROFILED) else Figure(**value)
     began = os.getloadavg()[0]
     for size in sizes:
         known: dict[str, tuple[str, Content]] = {}
         for name in options.names.split(","):
             if size <= COMPETITORS[name].largest:
                 figures.update(compete(name, COMPETITORS[name], size, known))
+            if name == "topology":
+                figures.update(compete(PROFILED, Profiled, size, known))
             if options.keep:
                 options.keep.write_text(json.dumps({key: asdict(figure) for key, figure in figures.items()}, indent=1))
     print(f"\n{time.strftime('%Y-%m-%d')}, {os.cpu_count()} CPU cores, load at the start {began:.1f}")

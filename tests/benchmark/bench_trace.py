@@ -13,15 +13,14 @@ import argparse
 import shutil
 import sys
 import tempfile
-import time
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
+from ansible_collections.northbound.ovn.tests.benchmark import payload
 from ansible_collections.northbound.ovn.tests.support.network import build, nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 WANTED = 100  # expectations per second, after the start
 
@@ -46,9 +45,8 @@ def seconds(site: Site, name: str, **args: object) -> float:
         "executable": ovn_trace(site.release),
         "timeout": 600,
     }
-    begin = time.monotonic()
-    run_module(name, {**where, **args})
-    return time.monotonic() - begin
+    figure, _result = payload.build(name).run({**where, **args})
+    return figure.wall
 
 
 def main() -> int:

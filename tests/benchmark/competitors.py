@@ -8,11 +8,10 @@ from __future__ import annotations
 import json
 import os
 import signal
-import subprocess
 import sys
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
 
@@ -26,11 +25,19 @@ from ansible_collections.northbound.ovn.tests.benchmark.network import (
     document,
     network,
 )
+from ansible_collections.northbound.ovn.tests.benchmark.payload import (
+    HERE,
+    ROOT,
+    Argv,
+    Figure,
+    build,
+    cpu_seconds,
+    measure,
+)
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program
 
-HERE = Path(__file__).resolve().parent
 STEPS = ("create", "again", "change", "prune", "export")
 TABLES = (
     "Logical_Switch",
@@ -40,48 +47,23 @@ TABLES = (
     "Logical_Router_Port",
     "Logical_Router_Static_Route",
 )
-Argv = list[str]
 
 
 @dataclass
-class Figure:
-    """The cost of one step.
+class Profile(Figure):
+    """The cost of one step, with the module's own times.
 
-    :param wall: wall time in seconds, for all processes of the competitor.
-    :param cpu: CPU time in seconds, without the server.
-    :param server: CPU time of the ovsdb-server in seconds.
-    :param peak: peak memory of the largest process in bytes.
-    :param own: `wall` and `cpu`, the times without the start of Python and the imports, and the CPU time of parts, if
-        known.
+    :param own: `wall` and `cpu`, the times without the start of Python and the imports, and the CPU time of parts.
     """
 
-    wall: float
-    cpu: float
-    server: float
-    peak: int
-    own: dict[str, float] | None = None
-
-    @property
-    def work(self) -> float:
-        """The CPU time of all processes with the server.
-
-        They wait for each other, so this is the wall time on an idle machine.
-        """
-        return self.cpu + self.server
+    own: dict[str, float]
 
     @property
     def parts(self) -> dict[str, float]:
         """The CPU time of the module and the server, divided by what they did."""
-        own = self.own or {}
-        parts = {name: time for name, time in own.items() if name not in ("wall", "cpu")}
-        rest = own.get("cpu", 0.0) - sum(parts.values())
+        parts = {name: time for name, time in self.own.items() if name not in ("wall", "cpu")}
+        rest = self.own["cpu"] - sum(parts.values())
         return {**parts, "reading": self.server + parts.get("reading", 0.0), "comparing": rest}
-
-
-def cpu_seconds(pid: int) -> float:
-    """Return the CPU time that a running process has used."""
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 def peak_memory(pid: int) -> int:
@@ -100,7 +82,7 @@ class Competitor(ABC):
         self.server = server
         self.ports = ports
         self.directory = server.directory
-        self.output = self.directory / "output"
+        self.output = ""  # of the last step
 
     @abstractmethod
     def commands(self, step: str) -> Iterable[Argv]:
@@ -108,25 +90,10 @@ class Competitor(ABC):
 
     def step(self, step: str) -> Figure:
         """Run a step."""
-        lines = self.directory / "commands"
-        with lines.open("w") as file:
-            file.writelines(json.dumps(argv) + "\n" for argv in self.commands(step))
-        self.output.touch()
-        before = [cpu_seconds(pid) for pid in (self.server.daemon.pid, self.helper) if pid]
-        done = subprocess.run(
-            [sys.executable, "-S", HERE / "stopwatch.py", lines, self.output],
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        if done.returncode:
-            raise RuntimeError(
-                f"{type(self).__name__} {step}: {done.stderr[-2000:]}{self.output.read_text(errors='replace')[-2000:]}"
-            )
-        took = json.loads(done.stdout)
-        figure = Figure(took["wall"], took["cpu"], cpu_seconds(self.server.daemon.pid) - before[0], took["peak"])
+        before = cpu_seconds(self.helper) if self.helper else 0.0
+        figure, self.output = measure(self.commands(step), [self.server.daemon.pid])
         if self.helper:
-            figure.cpu += cpu_seconds(self.helper) - before[1]
+            figure.cpu += cpu_seconds(self.helper) - before
             figure.peak = max(figure.peak, peak_memory(self.helper))
         return figure
 
@@ -153,7 +120,7 @@ class Topology(Competitor):
     :param given: the form of the document: a `json` or `yaml` file, a `dict` or `text` in the task, or a `part` with a
         single port.
     :param removal: the option that removes rows: `prune` or `exact`.
-    :param scripts: this directory, or that of another checkout, whose module then runs.
+    :param checkout: the checkout whose module runs.
     """
 
     def __init__(
@@ -161,15 +128,13 @@ class Topology(Competitor):
         server: Ovsdb,
         ports: int,
         given: str = "json",
-        pure_yaml: bool = False,
         removal: str = "prune",
-        scripts: Path = HERE,
+        checkout: Path = ROOT,
     ) -> None:
         super().__init__(server, ports)
         self.removal = removal
-        self.scripts = scripts
+        self.checkout = checkout
         self.given = given
-        self.pure_yaml = pure_yaml
 
     def commands(self, step: str) -> Iterable[Argv]:
         """Return the one command line of a step."""
@@ -202,29 +167,45 @@ class Topology(Competitor):
 
     def module(self, name: str, arguments: dict[str, Any]) -> Argv:
         """Return the command line that runs a module."""
-        path = self.directory / "arguments"
         arguments = {"remotes": self.server.remotes, "timeout": 3600, **arguments}
-        path.write_text(json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, "_ansible_remote_tmp": "/tmp"}}))
-        options = ["--pure-yaml"] if self.pure_yaml else []
-        return [
-            sys.executable,
-            str(self.scripts / "one_module.py"),
-            *options,
-            name,
-            str(path),
-            str(self.directory / "notes"),
-        ]
+        if name in ("network", "topology"):
+            arguments.setdefault("backup_dir", str(self.directory / "backups"))
+        return self._command(name, arguments)
+
+    def _command(self, name: str, arguments: dict[str, Any]) -> Argv:
+        return build(name, self.checkout).command(self.directory / "payload.py", arguments)
 
     def step(self, step: str) -> Figure:
         """Run a step, and check the module's result."""
         figure = super().step(step)
-        figure.own = json.loads((self.directory / "notes").read_text())
-        result = json.loads(self.output.read_bytes())
+        result = json.loads(self.output)
         if result["changed"] is not (step in ("create", "change", "prune")):
             raise RuntimeError(f"topology {step}: changed is {result['changed']}")
         if step == "export" and len(result["document"]["logical_switches"]) != len(self.state(step)):
             raise RuntimeError("topology_info: switches are missing")
         return figure
+
+
+class Profiled(Topology):
+    """The module topology from compiled files, to measure the parts of its work.
+
+    :param pure_yaml: hide libyaml, which a managed node may lack.
+    """
+
+    def __init__(self, server: Ovsdb, ports: int, given: str = "json", pure_yaml: bool = False) -> None:
+        super().__init__(server, ports, given)
+        self.pure_yaml = pure_yaml
+
+    def _command(self, name: str, arguments: dict[str, Any]) -> Argv:
+        path = self.directory / "arguments"
+        path.write_text(json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, "_ansible_remote_tmp": "/tmp"}}))
+        options = ["--pure-yaml"] if self.pure_yaml else []
+        return [sys.executable, str(HERE / "one_module.py"), *options, name, str(path), str(self.directory / "notes")]
+
+    def step(self, step: str) -> Profile:
+        """Run a step, and read the module's own times."""
+        figure = super().step(step)
+        return Profile(**asdict(figure), own=json.loads((self.directory / "notes").read_text()))
 
 
 class Modules(Competitor):
@@ -235,19 +216,8 @@ class Modules(Competitor):
     def commands(self, step: str) -> Iterable[Argv]:
         """Return one command line for each row."""
         for number, (name, arguments) in enumerate(self._tasks(step)):
-            path = self.directory / f"arguments{number}"
-            path.write_text(
-                json.dumps(
-                    {
-                        "ANSIBLE_MODULE_ARGS": {
-                            "remotes": self.server.remotes,
-                            **arguments,
-                            "_ansible_remote_tmp": "/tmp",
-                        }
-                    }
-                )
-            )
-            yield [sys.executable, str(HERE / "one_module.py"), name, str(path), str(self.directory / "notes")]
+            path = self.directory / f"payload{number}.py"
+            yield build(name).command(path, {"remotes": self.server.remotes, **arguments})
 
     def _tasks(self, step: str) -> Iterable[tuple[str, dict[str, Any]]]:
         if step == "export":

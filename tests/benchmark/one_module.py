@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run one module as Ansible's wrapper does: arguments and result are JSON.
+"""Run one module from compiled files, and measure the parts of its work. Arguments and result are JSON.
 
     python one_module.py [--pure-yaml] MODULE ARGUMENTS NOTES
 

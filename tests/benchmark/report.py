@@ -10,11 +10,13 @@ import re
 import time
 from collections.abc import Iterable
 
-from ansible_collections.northbound.ovn.tests.benchmark.competitors import COMPETITORS, STEPS, Figure
+from ansible_collections.northbound.ovn.tests.benchmark.competitors import COMPETITORS, STEPS, Profile
+from ansible_collections.northbound.ovn.tests.benchmark.payload import Figure
 from ansible_collections.northbound.ovn.tests.benchmark.picture import picture
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 Figures = dict[str, Figure]  # the key is "size step competitor"
+PROFILED = "profiled"  # in place of a competitor: the run of topology that measures its own times
 
 # (step, size, figure, limit); own is the module's own time. The limits are for an idle machine with two cores.
 LIMITS = (
@@ -57,6 +59,12 @@ def measured(figures: Figures) -> Iterable[tuple[int, str, dict[str, Figure]]]:
             )
 
 
+def profile(figures: Figures, size: int, step: str) -> Profile | None:
+    """Return the own times of topology, if they were measured."""
+    figure = figures.get(f"{size} {step} {PROFILED}")
+    return figure if isinstance(figure, Profile) else None
+
+
 def print_figures(figures: Figures) -> None:
     """Print the figures. Ratios compare the wall time with that of topology, both with the start of Python."""
     print(
@@ -65,9 +73,10 @@ def print_figures(figures: Figures) -> None:
     )
     for size, step, found in measured(figures):
         base = found.get("topology")
+        times = profile(figures, size, step)
         for name, figure in found.items():
             ratio = f"{figure.wall / base.wall:7.1f}" if base else f"{'':7}"
-            own = f" {figure.own['wall']:7.2f} {figure.own['cpu']:8.2f}" if figure.own and name == "topology" else ""
+            own = f" {times.own['wall']:7.2f} {times.own['cpu']:8.2f}" if times and name == "topology" else ""
             print(
                 f"{size:7} {step:7} {name:17} {figure.wall:9.2f} {figure.cpu:9.2f} {figure.server:9.2f} "
                 f"{figure.peak / 1e6:8.0f} {ratio}{own}"
@@ -77,7 +86,7 @@ def print_figures(figures: Figures) -> None:
         if left_out:
             print(f"left out, since it takes too long: {name} with {', '.join(left_out)} ports")
     for size in sizes(figures):
-        if again := figures.get(f"{size} again topology"):
+        if again := profile(figures, size, "again"):
             print(f"\n{size} ports, again: own CPU seconds")
             for part, seconds in again.parts.items():
                 print(f"{seconds:7.2f}  {PARTS[part]}")
@@ -96,10 +105,11 @@ def missed(figures: Figures) -> list[str]:
 
     for step, size, what, limit in LIMITS:
         figure = figures.get(f"{size} {step} topology")
-        if figure and figure.own:
+        times = profile(figures, size, step)
+        if figure and times:
             check_limit(
                 f"{size} ports, {step}, {what}",
-                figure.own["wall"] if what == "own seconds" else figure.peak / 1e6,
+                times.own["wall"] if what == "own seconds" else figure.peak / 1e6,
                 limit,
             )
     again = figures.get("10000 again topology")
@@ -107,14 +117,14 @@ def missed(figures: Figures) -> list[str]:
         other = figures.get(f"10000 again {name}")
         if again and other:
             check_limit(f"10000 ports, again, times faster than {name}", other.wall / again.wall, factor, least=True)
-    again = figures.get("100000 again topology")
-    if again and again.own:
+    again = profile(figures, 100_000, "again")
+    if again:
         check_limit(
             "100000 ports, again, times longer than reading", sum(again.parts.values()) / again.parts["reading"], FLOOR
         )
     for step in STEPS[:2]:
-        small, large = (figures.get(f"{size} {step} topology") for size in (10_000, 100_000))
-        if small and large and small.own and large.own:
+        small, large = (profile(figures, size, step) for size in (10_000, 100_000))
+        if small and large:
             check_limit(
                 f"{step}, growth of own seconds from 10000 to 100000 ports",
                 large.own["wall"] / small.own["wall"],
