@@ -222,13 +222,16 @@ def ask(
             by_gateway.setdefault(gateway, []).append(check)
 
     # Hosts have one router at a time, and an address is at one port at a time.
+    earlier_hosts = None
     for gateway, using_gateway in by_gateway.items():
-        for number, turn in enumerate(needed.turns()):
-            if number > 0:
+        for turn in needed.turns(using_gateway):
+            if earlier_hosts not in (None, turn.hosts):
                 copy.forget_neighbors()
+                claim(copy, network, places)  # a sender can have taken the address of a virtual port
+            earlier_hosts = turn.hosts
             # a sender does not ask itself
-            asked = [check for check in using_gateway if not turn.is_at_sender(check, questions[check].destination)]
-            hosts = Population(northbound, network, places, [*needed.external(asked), *turn.hosts], gateway).hosts()
+            asked = [check for check in turn.checks if not turn.is_at_sender(check, questions[check].destination)]
+            hosts = Population(northbound, network, places, turn.hosts, gateway).hosts()
             for check, of_check in zip(asked, copy.examine(hosts, [questions[check] for check in asked])):
                 answers[check] += of_check
 

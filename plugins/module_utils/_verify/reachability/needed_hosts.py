@@ -6,19 +6,20 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 from ipaddress import ip_address, ip_interface
 from itertools import chain
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import Entry, host, is_address, parse_entry
 from ..._base.ovsdb.client import Client, Select
 from ..._base.packets.frames import group_mac
 from ..._ovn.graph.ports import SECURED, Address, Network, Row
 from ..._ovn.graph.walk import walk
-from ..._ovn.southbound.read import native_rows
+from ..._ovn.southbound.read import items, native_rows
 from ..copy.hosts import ExternalHost, next_hops, virtual_addresses
-from .expect import Check
+from .expect import DENY, Check
 
 _ROWS = (
     Select("Load_Balancer", (), ("vips",)),
@@ -26,19 +27,49 @@ _ROWS = (
     Select("Forwarding_Group", (), ("vip", "child_port")),
     SECURED,
 )
+_RELAYS = Select("DHCP_Relay", (), ("servers",))
 FOREIGN = ("remote", "vtep")  # types of ports whose hosts are behind another zone or a hardware switch
 _WORKLOADS = ("", "localport", "external", "virtual", *FOREIGN)
 _PHYSICAL = ("localnet", "l2gateway")
 _GUESSES = 8  # ports at which the copy puts one address, one after the other
 
 
+class _Assumed(NamedTuple):
+    """The hosts that only exist because of some packets.
+
+    :param senders: those with a given address that their port does not list.
+    :param receivers: the destinations whose port must be guessed.
+    """
+
+    senders: frozenset[ExternalHost] = frozenset()
+    receivers: frozenset[str] = frozenset()
+
+    def joined(self, other: _Assumed) -> _Assumed:
+        """Return the hosts of both."""
+        return _Assumed(self.senders | other.senders, self.receivers | other.receivers)
+
+
+class _Batch(NamedTuple):
+    """The packets of one expectation, or of one of its senders, which share their assumed hosts."""
+
+    expectation: int
+    sender: Optional[str] = None
+
+
+def _batch(check: Check, assumed: _Assumed) -> _Batch:
+    if assumed.senders and check.expect != DENY:  # a reply reaches only one of the ports with the same address
+        return _Batch(check.number, check.request.sender)
+    return _Batch(check.number)
+
+
 class Turn(NamedTuple):
-    """One placement of the addresses that no port lists.
+    """One placement of the addresses that no port lists, and the packets that are sent with it.
 
     :param hosts: a host for each of these addresses.
     :param movable: the port and address of those hosts that are at another port in another turn.
     """
 
+    checks: list[Check]
     hosts: list[ExternalHost]
     movable: set[tuple[Optional[str], str]]
 
@@ -60,7 +91,9 @@ class NeededHosts:
         for row in network.load():
             if network.datapath(row["datapath"]).kind == "switch":
                 self._switches[row["datapath"]].append(row)
-        self._reached = _unicast(network, _reached_addresses(checks, _translations(balancers, nats)))
+        self._translations = _translations(balancers, nats)
+        self._dhcp_servers = _dhcp_servers(northbound)
+        self._reached = _unicast(network, self._destinations(checks))
         self._hops = set(next_hops(northbound, network))
         # for each address that no port lists, the hosts that can have it
         self.guesses = list(self._all_guesses())
@@ -75,16 +108,92 @@ class NeededHosts:
                 if 0 < len(hosts) <= _GUESSES:
                     yield hosts
 
-    def turns(self) -> Iterator[Turn]:
-        """Yield at least one turn, and so many that each address has been at each port that can have it."""
-        for number in range(max(map(len, self.guesses), default=1)):
-            turn = Turn([], set())
-            for candidates in self.guesses:
-                guess = candidates[number % len(candidates)]
-                turn.hosts.append(guess)
-                if len(candidates) > 1:
-                    turn.movable.add((guess.port, guess.address))
-            yield turn
+    def _destinations(self, checks: Iterable[Check]) -> set[str]:
+        """Return the destination addresses that packets have, when they are sent and after each translation."""
+        sent = set()
+        for check in checks:
+            request = check.request
+            if request.protocol == "dhcp":
+                sent.update(self._dhcp_servers)
+            elif request.to and is_address(request.to):
+                sent.add(_canonical(request.to))
+        return set(walk(sent, lambda address: self._translations.get(address, ())))
+
+    def turns(self, checks: Sequence[Check]) -> Iterator[Turn]:
+        """Yield so many turns that each packet has found its destination at each port that can have it.
+
+        A host that one expectation assumes is absent while the packets of another one are sent. It would answer their
+        ARP requests, take their replies, or give their sender another source address.
+        """
+        in_physical_networks = [ExternalHost(address) for address in sorted(self._reached)]
+        for assumed, together in self._by_assumption(checks).items():
+            senders = sorted(assumed.senders, key=str)
+            addresses = assumed.receivers | self._hops
+            guesses = [candidates for candidates in self.guesses if candidates[0].address in addresses]
+            for number in range(max(map(len, guesses), default=1)):
+                turn = Turn(together, [*senders, *in_physical_networks], set())
+                for candidates in guesses:
+                    guess = candidates[number % len(candidates)]
+                    turn.hosts.append(guess)
+                    if len(candidates) > 1:
+                        turn.movable.add((guess.port, guess.address))
+                yield turn
+
+    def _by_assumption(self, checks: Sequence[Check]) -> dict[_Assumed, list[Check]]:
+        """Group the packets that can be sent together.
+
+        Those without assumptions come last, so that a later simulation finds no false neighbors in the copy.
+        """
+        guessed = {candidates[0].address for candidates in self.guesses} - self._hops
+        ordinary = []
+        batches = defaultdict[_Batch, list[Check]](list)
+        of_batch = defaultdict[_Batch, _Assumed](_Assumed)
+        for check in checks:
+            assumed = _Assumed(frozenset(self._senders(check)), frozenset(self._destinations([check]) & guessed))
+            if assumed.senders or assumed.receivers:
+                batch = _batch(check, assumed)
+                batches[batch].append(check)
+                of_batch[batch] = of_batch[batch].joined(assumed)
+            else:
+                ordinary.append(check)
+
+        groups: dict[_Assumed, list[Check]] = {}
+        for batch, together in batches.items():
+            groups.setdefault(of_batch[batch], []).extend(together)
+        if ordinary:
+            groups[_Assumed()] = ordinary
+        return groups
+
+    def _senders(self, check: Check) -> list[ExternalHost]:
+        """Return the hosts that `source` and `source_mac` add to the port of a sender."""
+        request = check.request
+        if not request.source and not request.source_mac:
+            return []
+        port = self._network.port(request.sender, "from")
+        mac = request.source_mac.lower() if request.source_mac else None
+        sources = [request.source] if request.source else self._own(port)
+        hosts = [ExternalHost(_canonical(source), mac, request.sender) for source in sources]
+        return [sender for sender in hosts if not self._exists_anyway(port, sender)]
+
+    def _exists_anyway(self, port: Row, sender: ExternalHost) -> bool:
+        """Return whether a port lists a sender, or the router of its physical network sends for it."""
+        if port["type"] not in _PHYSICAL:
+            listed = self._network.addresses(port)
+            macs = [address.mac for address in listed if address.ip == sender.address]
+            return bool(macs) and (sender.mac or listed[0].mac) in macs
+        if any(sender.address in subnet for subnet in self._subnets):
+            return False
+        version = ip_address(sender.address).version
+        for _port, addresses in self._network.routers(port["datapath"]):
+            if any(address.version == version and not address.is_link_local for address in addresses):
+                return True
+        return False
+
+    @cached_property
+    def _subnets(self) -> set[Any]:
+        """The networks of all router ports."""
+        addresses = chain.from_iterable(map(self._network.addresses, self._network.load()))
+        return {address.network.cidr for address in addresses if address.network is not None}
 
     def ports(self) -> list[str]:
         """Return the ports of the hosts."""
@@ -107,18 +216,16 @@ class NeededHosts:
         addresses = self._own(row)
         if not self._reached.isdisjoint(addresses):
             return True
-        return row["type"] not in ("virtual", "external") and not self._hops.isdisjoint(addresses)
+        return not self._hops.isdisjoint(addresses) and self._can_have_host(row)
 
-    def external(self, checks: Sequence[Check]) -> Iterator[ExternalHost]:
-        """Return the hosts that OVN need not know: given senders, and addresses to which packets go."""
-        for request in dict.fromkeys(check.request for check in checks):
-            mac = request.source_mac.lower() if request.source_mac else None
-            if request.source:
-                yield ExternalHost(_canonical(request.source), mac, request.sender)
-            elif mac:
-                for source in self._own(self._network.port(request.sender, "from")):
-                    yield ExternalHost(_canonical(source), mac, request.sender)
-        yield from map(ExternalHost, sorted(self._reached))
+    def _can_have_host(self, row: Row) -> bool:
+        """Return whether the ports exist through which the host of a port is reached."""
+        if row["type"] == "virtual":
+            parents = items(row["options"].get("virtual-parents"))
+            return bool(parents) and all(map(self._network.find, parents))
+        if row["type"] == "external":
+            return any(port["type"] == "localnet" for port in self._switches[row["datapath"]])
+        return True
 
     def is_unused(self, router_port: str, address: str) -> bool:
         """Return whether no host behind a router port can have an address."""
@@ -221,10 +328,12 @@ def _translations(balancers: list[Row], nats: list[Row]) -> dict[str, set[str]]:
     return translations
 
 
-def _reached_addresses(checks: Sequence[Check], translations: dict[str, set[str]]) -> set[str]:
-    """Return the destination addresses that the packets have, when they are sent and after each translation."""
-    sent = {_canonical(check.request.to) for check in checks if check.request.to and is_address(check.request.to)}
-    return set(walk(sent, lambda address: translations.get(address, ())))
+def _dhcp_servers(northbound: Client) -> list[str]:
+    """Return the addresses to which routers relay DHCP requests."""
+    if not northbound.schema.has(_RELAYS.table):
+        return []
+    (relays,) = native_rows(northbound, _RELAYS)
+    return [_canonical(row["servers"]) for row in relays if is_address(row["servers"] or "")]
 
 
 def _unicast(network: Network, addresses: set[str]) -> set[str]:
