@@ -10,14 +10,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._ovn.match.check import check
 from ..._ovn.match.fields import OMITTED
 from ..._ovn.match.lexer import IPV4, IPV6, MAC, NumberToken
 from ..._ovn.match.tree import And, Cmp, Expression, Name, Node, Not, Or, Truth
 from .bdd import ALL, NOTHING, Sets
-from .header import PORT, Bits, Header, place
+from .header import IN, OUT, PORT, Bits, Header, place
 
 Pair = tuple[int, int]  # the packets that can match, and those that certainly match
 MAYBE: Pair = (ALL, NOTHING)
@@ -68,6 +68,21 @@ class PortNumbers:
         return list(self._numbers)[number]
 
 
+class Crossing(NamedTuple):
+    """How packets get from the ingress pipeline of a switch to its egress pipeline on another chassis.
+
+    :param bound: the ports that are on one chassis, and `by_chassis` those whose chassis is known.
+    :param at_receiver: the ports whose packets never change the chassis.
+    :param localnets: the ports that can take the place of the sender.
+    """
+
+    bound: set[str]
+    at_receiver: set[str]
+    by_chassis: dict[str, list[str]]
+    localnets: set[str]
+    has_vxlan: bool
+
+
 class Conditions:
     """The evaluation of matches.
 
@@ -83,6 +98,8 @@ class Conditions:
         addresses: Mapping[str, Iterable[NumberToken]],
     ) -> None:
         self.datapath = ""  # the datapath whose flows are evaluated
+        self.crossing: Optional[Crossing] = None  # before their table, if it matters there
+        self._crossed: dict[tuple[str, Bits, Bits], Pair] = {}
         self._sets = sets
         self._ports = ports
         self._groups = groups
@@ -165,11 +182,62 @@ class Conditions:
         if known is None:
             known = self._measured(bits, relation, cmp) if field.width else self.named(bits, relation, cmp.constants)
             self._known[key] = known
+        if root == IN and self.crossing and known != MAYBE:
+            return self._sender(self.crossing, cmp, header, known)
         if not field.needs:
             return known
         if relation == "!=" and all(map(self._is_empty_set, cmp.constants)):
             return known  # comparing with an empty address set is true for every packet
         return self._joined(known, self._predicate(field.needs, header), True)
+
+    def _sender(self, crossing: Crossing, cmp: Cmp, header: Header, local: Pair) -> Pair:
+        """Compare `inport` of packets that can come from another chassis. OVN only allows a test for equality.
+
+        :param local: the result within one chassis.
+        """
+        sets = self._sets
+        can_local, must_local = local
+        can_remote, must_remote = self._remote_sender(crossing, cmp, header)
+        can_cross, must_cross = self._crossing_packets(crossing, header)
+        can = sets.either(sets.without(can_local, must_cross), sets.both(can_remote, can_cross))
+        can_fail_remotely = sets.without(can_cross, must_remote)
+        return can, sets.without(sets.either(must_local, must_cross), can_fail_remotely)
+
+    def _remote_sender(self, crossing: Crossing, cmp: Cmp, header: Header) -> Pair:
+        """Compare `inport` on another chassis than that of the sender."""
+        names: set[str] = set()
+        for constant in cmp.constants:
+            if isinstance(constant, Name):
+                names |= set(self._groups[self.datapath][constant.name]) - crossing.bound
+            else:
+                names.add(str(constant))
+        can, must = self.named(header.read(IN, 0, PORT), "==", names)
+        if crossing.localnets & names:
+            can = ALL
+        if crossing.has_vxlan or crossing.localnets - names:
+            must = NOTHING
+        return can, must
+
+    def _crossing_packets(self, crossing: Crossing, header: Header) -> Pair:
+        """Return the packets that can have changed the chassis, and those that certainly have."""
+        sets = self._sets
+        sender = header.read(IN, 0, PORT)
+        receiver = header.read(OUT, 0, PORT)
+        key = (self.datapath, sender, receiver)
+        if key not in self._crossed:
+            staying = self._at(sender, crossing.at_receiver)
+            placed = []
+            for ports in crossing.by_chassis.values():
+                staying = sets.either(staying, sets.both(self._at(sender, ports), self._at(receiver, ports)))
+                placed += ports
+            to_bound, _certain = self.named(receiver, "==", crossing.bound)
+            between_placed = sets.both(self._at(sender, placed), self._at(receiver, placed))
+            self._crossed[key] = sets.without(to_bound, staying), sets.without(between_placed, staying)
+        return self._crossed[key]
+
+    def _at(self, bits: Bits, names: Iterable[str]) -> int:
+        _possible, certain = self.named(bits, "==", names)
+        return certain
 
     def _is_empty_set(self, constant: object) -> bool:
         return isinstance(constant, Name) and constant.name in self._addresses and not self._addresses[constant.name]
@@ -198,7 +266,7 @@ class Conditions:
         if cmp.relation != "==" or len(cmp.constants) != 1 or field.predicate or field.name in OMITTED:
             return False
         constant = cmp.constants[0]
-        if isinstance(constant, Name):
+        if isinstance(constant, Name) or (field.name == IN and self.crossing):
             return False
         if field.needs and self._predicate(field.needs, header) != (ALL, ALL):
             return False

@@ -64,7 +64,7 @@ _ORDER = [  # a root, and whether its value is a written one
 ]
 _RANK = {field: rank for rank, field in enumerate(_ORDER, 1)}
 _COPIES = 8  # values that a field can have at one time: the one that was sent, and others
-_KEPT = (*PACKET, OUT, "eth.type")
+_KEPT = (*PACKET, OUT, "eth.type", "pkt.mark")  # later datapaths can read them
 _TYPES = {4: 0x800, 6: 0x86DD}  # eth.type
 _ABSENT = ("arp.", "rarp.", "nd.")  # fields of packets that are not followed
 

@@ -55,6 +55,8 @@ class Model:
     :param flows: by stage.
     :param origins: the uuid of the Northbound row of each datapath.
     :param evpn: the switches that EVPN connects to a network which OVN does not control. They have no port for it.
+    :param chassis: the chassis of ports. Other ports can be on any chassis.
+    :param has_vxlan: whether some chassis use VXLAN among themselves.
     """
 
     ports: dict[str, DatapathPort]
@@ -64,6 +66,8 @@ class Model:
     flows: Mapping[Stage, list[LogicalFlow]] = field(default_factory=dict)
     origins: Mapping[str, str] = field(default_factory=dict)
     evpn: Collection[str] = ()
+    chassis: Mapping[str, str] = field(default_factory=dict)
+    has_vxlan: bool = False
 
 
 def ends(ports: Iterable[DatapathPort]) -> list[str]:

@@ -11,8 +11,10 @@ from collections.abc import Collection, Iterable, Iterator
 from itertools import groupby
 from typing import Any, NamedTuple, Optional
 
+from ..._ovn.match.locality import MARK
 from .bdd import ALL, NOTHING, Sets, TooLarge
-from .conditions import Conditions, Pair, PortNumbers
+from .chassis import crossing_before
+from .conditions import Conditions, Crossing, Pair, PortNumbers
 from .dead_ends import SENDS, lost_neighbors, neighbor
 from .effects import DNAT, NEXT, OBSTACLE, OUTPUT, Effects
 from .header import IN, OUT, PORT, UNKNOWN, Header, is_sent, width
@@ -137,6 +139,7 @@ class Spread:
         self._lost = lost_neighbors(model, self._exits)
         self._used = read_from(model.flows, with_loopback)
         self._stages: dict[tuple[Stage, Any], list[tuple[tuple[Any, ...], Header, int]]] = {}
+        self._crossings: dict[Stage, Optional[Crossing]] = {}
         self.closed = False  # whether packets that leave to other networks never return
         self._doubts: Optional[list[LogicalFlow]] = None
         self.arrived: list[Arrival] = []
@@ -176,7 +179,8 @@ class Spread:
             elif target[0] != OUTPUT:
                 yield from self._leave(after, moved)
             elif pipeline == INGRESS:
-                yield from self._switched(datapath, after, moved)
+                for marked, part in self._with_marks(datapath, after, moved):
+                    yield from self._switched(datapath, marked, part)
             else:
                 yield from self._delivered(datapath, after, moved)
 
@@ -189,13 +193,21 @@ class Spread:
         return list(dict.fromkeys(flows))
 
     def _doubtful(self, stage: Stage, header: Header, packets: int) -> Iterator[LogicalFlow]:
-        self.conditions.datapath = stage[0]
+        self._enter(stage)
         for flow in self._model.flows.get(stage, ()):
             can, must = self.conditions.of(flow.match, header, packets)
             if can != must or (can != NOTHING and _LEARNED.search(flow.actions)):
                 yield flow
             if must == packets:
                 return
+
+    def _enter(self, stage: Stage) -> None:
+        """Evaluate the following matches as those of a table."""
+        datapath, _pipeline, _table = stage
+        if stage not in self._crossings:
+            self._crossings[stage] = crossing_before(self._model, stage, self._of_datapath[datapath])
+        self.conditions.datapath = datapath
+        self.conditions.crossing = self._crossings[stage]
 
     def _move(self, packets: int, condition: int, before: Header, after: Header) -> tuple[Header, int]:
         """Return the packets that meet a condition, without values that no field has any more, and their header."""
@@ -213,7 +225,7 @@ class Spread:
     def _decide(self, stage: Stage, header: Header) -> Iterator[tuple[tuple[Any, ...], Header, int]]:
         sets = self._sets
         datapath, pipeline, _table = stage
-        self.conditions.datapath = datapath
+        self._enter(stage)
         among = self._among
         if pipeline == EGRESS and datapath in self._exits:
             among = sets.both(among, self.at(header, OUT, self._exits[datapath]))
@@ -285,6 +297,15 @@ class Spread:
         numbers = ((self._ports.number(name), None) for name in names)
         possible, _certain = self.conditions.equal(header.read(root, 0, PORT), numbers)
         return possible
+
+    def _with_marks(self, datapath: str, header: Header, packets: int) -> list[tuple[Header, int]]:
+        """Return the packets that keep `pkt.mark`, and those that can lose it on their path to another chassis."""
+        mark = header.read(MARK, 0, width(MARK))
+        if not any(mark):
+            return [(header, packets)]
+        staying = self.at(header, OUT, [port.name for port in self._of_datapath[datapath] if port.type == "patch"])
+        uncertain = header.write(MARK, 0, [UNKNOWN if bit else 0 for bit in mark])
+        return [(header, self._sets.both(packets, staying)), (uncertain, self._sets.without(packets, staying))]
 
     def _switched(self, datapath: str, header: Header, packets: int) -> Iterator[tuple[Stage, Header, int]]:
         """Hand packets to the egress pipeline of their output port, or of each port of a multicast group."""

@@ -11,6 +11,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.match.lexer import NUMBER, NumberToken, tokens
 from ..._ovn.southbound.ports import DATAPATHS, datapath_of
 from ..._ovn.southbound.read import Row, native_rows, where
+from ..._ovn.southbound.vxlan import uses_vxlan
 from .model import DatapathPort, LogicalFlow, Model, datapaths_between, ends
 from .translated_acls import TAG, is_uncertain
 
@@ -59,6 +60,7 @@ class FlowSource:
         self._addresses = {row["name"]: [_address(text) for text in row["addresses"]] for row in addresses}
         by_uuid = {row["_uuid"]: self._ports[row["logical_port"]] for row in ports}
         self._multicast = _multicast_groups(multicast, by_uuid)
+        self._has_vxlan = uses_vxlan(client)
         self._flows: dict[str, Row] = {}
         self._read: set[str] = set()  # datapaths whose logical flows are known
 
@@ -88,7 +90,14 @@ class FlowSource:
             of_stage.sort(key=lambda flow: (-flow.priority, flow.match))
         ports = {name: port for name, port in self._ports.items() if port.datapath in datapaths}
         return Model(
-            ports, self._groups, self._addresses, self._multicast, flows, self._origins, sorted(self._evpn & datapaths)
+            ports,
+            self._groups,
+            self._addresses,
+            self._multicast,
+            flows,
+            self._origins,
+            sorted(self._evpn & datapaths),
+            has_vxlan=self._has_vxlan,
         )
 
     def _load(self, datapaths: Collection[str]) -> None:

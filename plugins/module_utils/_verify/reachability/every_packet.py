@@ -16,6 +16,7 @@ from ..._ovn.graph.names import INTERNET
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.southbound.read import items
 from ..proof.bdd import TooLarge
+from ..proof.chassis import dependent_flows
 from ..proof.model import OUTSIDE, LogicalFlow, Model
 from ..proof.question import Example, IsolationQuestion, many_frames
 from ..proof.source import FlowSource
@@ -133,7 +134,7 @@ def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: i
     versions = [entry["ip_version"]] if entry.get("ip_version") else [4, 6]
     mirrors = {port: sink for port, sink in ends.network.mirrors.items() if sink in receivers}
     receivers |= mirrors.keys()
-    model = source.model(senders, receivers)
+    model = _placed(source.model(senders, receivers), tracer)
 
     for version in versions:
         try:
@@ -154,6 +155,14 @@ def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: i
             proof.result = UNKNOWN
             proof.reason = reason(model, question.doubts(unconfirmed[0]), unconfirmed[0])
     return proof
+
+
+def _placed(model: Model, tracer: Tracer) -> Model:
+    """Return the model with the known chassis of its ports, if a rule depends on them."""
+    if not dependent_flows(model):
+        return model
+    planned = {name: tracer.places.planned(name) for name in model.ports}
+    return replace(model, chassis={name: chassis for name, chassis in planned.items() if chassis})
 
 
 def _sides(ends: Ends, entry: Row, where: str) -> tuple[_Side, _Side]:
@@ -275,6 +284,10 @@ def reason(model: Model, flows: Optional[list[LogicalFlow]], example: Example) -
         if model.evpn:
             outside.append("EVPN")
         return f"the networks behind {', '.join(outside[:3])} can return packets ({sent})"
+    dependent = dependent_flows(model)
+    for flow in flows:
+        if flow in dependent:
+            return f"{dependent[flow][0].value} (table {flow.stage}; {sent})"
     for pattern, words in _REASONS:
         for flow in flows:
             if pattern.search(f"{flow.match} {flow.actions}"):

@@ -16,17 +16,18 @@ from typing import Any, Optional
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.graph.ports import Network
-from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, native_rows, where
+from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, where
 from .parse import Step
 
 Row = dict[str, Any]
-CHASSIS = Select("Chassis", (), ("_uuid", "name"))
+CHASSIS = Select("Chassis", (), ("_uuid", "name", "hostname"))
 TEMPLATES = Select("Chassis_Template_Var", (), ("_uuid", "chassis", "variables"))
 _FLOWS = Select("Logical_Flow", (), ("match", "actions"))
 _WORD = re.compile(r"[\w^.:]+")
 NAME = r'"(?:[^"\\]|\\.)*"'
 RESIDENT = re.compile(rf"(?<!!)is_chassis_resident\(({NAME})\)")
 GROUP = 'outport = "_MC_'
+REQUESTS_CHASSIS = ("requested-chassis", "l3gateway-chassis", "l2gateway-chassis")  # options of port bindings
 
 
 def moves(stage: str) -> bool:
@@ -52,6 +53,7 @@ class PortLocations:
         self._variables: dict[Optional[str], dict[str, str]] = {}
         (chassis,) = native_rows(southbound, CHASSIS)
         self.names: dict[str, str] = {row["_uuid"]: row["name"] for row in chassis}
+        self._by_hostname: dict[str, str] = {row["hostname"]: row["name"] for row in chassis}
 
     def variables(self, chassis: Optional[str]) -> dict[str, str]:
         """Return the template variables of a chassis."""
@@ -119,6 +121,22 @@ class PortLocations:
         if bound:
             return bound
         return self._preferred.get(row["ha_chassis_group"]) if row["ha_chassis_group"] else None
+
+    def planned(self, port: str) -> Optional[str]:
+        """Return the chassis that a port has, or else the only one that it requests; `None` if it can be on any."""
+        row = self._network.find(port)
+        if row and row["parent_port"]:
+            row = self._network.find(row["parent_port"])
+        if row is None:
+            return None
+        bound = self.of(row["logical_port"])
+        if bound:
+            return bound
+        for option in REQUESTS_CHASSIS:
+            requested = items(row["options"].get(option))
+            if len(requested) == 1:
+                return self._by_hostname.get(requested[0], requested[0])
+        return None
 
     def port_type(self, port: str) -> str:
         """Return the type of a port."""
