@@ -28,7 +28,6 @@ _VLANS = 4094
 _SHARED = 100
 # The daemons are busy at times, and never lose a connection.
 _SETTINGS = {
-    "ovn-encap-type": "geneve",
     "ovn-monitor-all": "true",
     "ovn-openflow-probe-interval": "0",
     "ovn-remote-probe-interval": "0",
@@ -52,6 +51,7 @@ class Place:
     networks: Sequence[str]
     hostname: str
     has_router_macs: bool = True
+    tunnel: str = "geneve"
 
 
 class CopyChassis:
@@ -142,6 +142,7 @@ class CopyChassis:
             "system-id": self.name,
             "hostname": self._place.hostname,
             "ovn-remote": southbound,
+            "ovn-encap-type": self._place.tunnel,
             "ovn-encap-ip": self.ip,
             "ovn-bridge-mappings": ",".join(f"{name}:{bridge}" for name, bridge in bridges.items()),
         }
