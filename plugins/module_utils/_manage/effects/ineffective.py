@@ -5,6 +5,9 @@
 
 The databases show them: for an ignored row, ovn-northd creates no logical flows, and an address that it could not
 assign is missing.
+
+A flow names the row for which it was first created, even if that is gone or belongs to another router with an equal
+flow. So a row that no flow names only gets a warning if the Northbound shows the reason.
 """
 
 from __future__ import annotations
@@ -13,18 +16,19 @@ import time
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import closing, suppress
-from ipaddress import ip_address, ip_interface
 from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.commit import Done
+from ..._base.ovsdb.view import Row as ViewRow
 from ..._base.ovsdb.view import View
 from ..._ovn.southbound.learned_routes import cannot_learn
 from ..._ovn.southbound.read import GLOBAL, Row, native_rows, rows_of, where, with_external_id
 from ..._ovn.southbound.wait import PAUSE, incremented, synchronise, wait_for
 from ..._ovn.tables.named import label_of
+from ..rows.nat_ports import ROUTER_COLUMNS, gateway_ports, port_with_network_of
 from .duplicate_claims import CLAIMING, taken_keys, taken_tunnel_keys
 from .missing_chassis import REFERRING, missing_chassis
 from .offline_backends import wait_for_backends
@@ -36,6 +40,7 @@ ROUTES = "Logical_Router_Static_Route"
 POLICIES = "Logical_Router_Policy"
 LOG = "the log of ovn-northd"
 SHOWN = 20
+_ECMP_MEMBER = "reg8[16..31]"  # the register for the number of a next hop
 FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))  # a reply has equal rows only once
 _BINDINGS = Select("Port_Binding", (), ("logical_port", "datapath", "tunnel_key"))
 _HELD_IN = {ROUTES: "static_routes", POLICIES: "policies"}  # the columns of a router
@@ -169,13 +174,14 @@ def _without_flows(
     expected = TABLES[table]
     with_flows, hops_with_flows = _count_flows(southbound, expected, uuids)
     suspects = {uuid for uuid in uuids if _hint(uuid) not in with_flows or hops_with_flows[_hint(uuid)]}
-    view = View(northbound, {ROUTERS: ("ports", "enabled"), ROUTER_PORTS: ("networks",)})
+    view = View(northbound, ROUTER_COLUMNS)
     for row in _rows(northbound, table, suspects):
-        if any(hop in reported_next_hops for hop in _next_hops(row)) or _may_lack_flows(view, table, row):
+        if any(hop in reported_next_hops for hop in _next_hops(row)) or _can_work(view, table, row):
             continue
         hint = _hint(row["_uuid"])
         given = len(row.get("nexthops", ()))
-        if hint not in with_flows:
+        is_shared = hops_with_flows[hint] > 0 and _has_selecting_flow(southbound, row)
+        if hint not in with_flows and not is_shared:
             yield (
                 f"{table} {label_of(table, row)} has no effect, since ovn-northd creates no logical flows for it: "
                 f"{expected.reason}"
@@ -213,26 +219,57 @@ def _next_hops(row: Row) -> list[Any]:
     return row.get("nexthops") or [row.get("nexthop")]
 
 
-def _may_lack_flows(view: View, table: str, row: Row) -> bool:
-    """Whether a route or policy can work although no logical flow names it."""
-    has_session = row.get("bfd") or row.get("bfd_sessions")
-    needs_no_next_hop = row.get("action") in ("allow", "drop") or row.get("nexthop") == "discard"
-    if not has_session and not needs_no_next_hop:
-        return False
-    router = view.find(ROUTERS, _HELD_IN[table], [row["_uuid"]])[0]
-    if has_session and _has_path(row, [port.networks for port in router.ports]):
-        return True  # the flows depend on the state of the session
-    # Routers share equal flows, whose hint names only one of the rows.
-    return needs_no_next_hop and router.enabled is not False
+def _has_selecting_flow(southbound: Client, policy: Row) -> bool:
+    """Whether a flow selects among the next hops of a policy. It does not name them, so routers can share it."""
+    conditions = (("match", "==", policy["match"]), ("priority", "==", policy["priority"]))
+    (flows,) = native_rows(southbound, Select("Logical_Flow", conditions, ("actions",)))
+    return any(_ECMP_MEMBER in flow["actions"] for flow in flows)
 
 
-def _has_path(row: Row, networks_of_ports: list[list[str]]) -> bool:
-    """Whether a port of the router has a network that contains a next hop of a route or policy."""
-    networks = [ip_interface(network).network for network in chain(*networks_of_ports)]
-    hops = [ip_address(hop) for hop in _next_hops(row)]
-    if row.get("output_port"):
+def _can_work(view: View, table: str, row: Row) -> bool:
+    """Whether the router of a route, policy or NAT rule has all that this row needs."""
+    routers = view.find(ROUTERS, _HELD_IN.get(table, "nat"), [row["_uuid"]])
+    if not routers:  # another task has removed the row
         return True
-    return any(hop.is_link_local or any(hop in network for network in networks) for hop in hops)
+    router = routers[0]
+    if router.enabled is False:
+        return False
+    if table == "NAT":
+        return _has_gateway(router, row)
+    if row.get("action") == "jump":
+        return any(policy.chain == row["jump_chain"] for policy in router.policies)
+    if row.get("action") in ("allow", "drop") or row.get("nexthop") == "discard":
+        return True
+    paths = [_has_path(router, hop or "", row.get("output_port")) for hop in _next_hops(row)]
+    if row.get("bfd") or row.get("bfd_sessions"):  # the flows depend on the states of the sessions
+        return any(paths)
+    return all(paths)
+
+
+def _has_gateway(router: ViewRow, nat: Row) -> bool:
+    """Whether a router has a place at which it can apply a NAT rule."""
+    gateways = gateway_ports(router)
+    if nat["gateway_port"]:
+        return any(port.uuid == nat["gateway_port"] for port in gateways)
+    if router.options.get("chassis") or len(gateways) == 1:
+        return True
+    return port_with_network_of(gateways, nat["external_ip"]) is not None
+
+
+def _has_path(router: ViewRow, hop: str, output_port: Optional[str]) -> bool:
+    """Whether a port of a router leads to a next hop.
+
+    :param output_port: the name of a port for a route, and its uuid for a policy.
+    """
+    if not output_port:
+        if hop.lower().startswith("fe80:"):
+            return bool(router.ports)
+        return port_with_network_of(router.ports, hop) is not None
+    for port in router.ports:
+        if output_port in (port.name, port.uuid):
+            needs_ipv4 = bool(hop) and ":" not in hop  # each port has a link-local IPv6 address
+            return not needs_ipv4 or any(":" not in network for network in port.networks)
+    return False
 
 
 # -- port bindings ---------------------------------------------------------------------

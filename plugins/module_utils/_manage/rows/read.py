@@ -15,11 +15,13 @@ from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
+from ..._base.ovsdb.view import View
 from ..._ovn.tables.declare import Attachment, Child, Column, Entity, Parent, Ref
 from .current import Current, StoredRow
 from .desired import Desired, within
 from .expected import ExpectedRows
 from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references, uuids_of
+from .nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
 from .other_owners import owner
 from .parents import held_by, holding, places
 from .text_names import TextNames, text_references
@@ -119,7 +121,7 @@ def _candidates(client: Client, desired: Desired, current: Current, present: boo
         siblings = list(chain.from_iterable(client.select(*selects)))
         fitting = _fitting(desired, siblings, current, schema)
         if present and not fitting:
-            _refuse_rival(desired, siblings, current, schema)
+            _refuse_rival(client, desired, siblings, current)
         return fitting
     select = _whole_rows(desired.entity, conditions(desired, schema), schema)
     (rows,) = client.select(select)
@@ -142,7 +144,7 @@ def _fitting(desired: Desired, rows: list[WireRow], current: Current, schema: Sc
     return [row for row in rows if matches(desired, row, current, schema) and not _is_ignored(desired, row, schema)]
 
 
-def _refuse_rival(desired: Desired, siblings: list[WireRow], current: Current, schema: Schema) -> None:
+def _refuse_rival(client: Client, desired: Desired, siblings: list[WireRow], current: Current) -> None:
     """Refuse a new row if a sibling has values that must be unique for OVN."""
     entity = desired.entity
     unique_values = entity.rivals(desired.columns) if entity.rivals else {}
@@ -150,7 +152,7 @@ def _refuse_rival(desired: Desired, siblings: list[WireRow], current: Current, s
         return
     rival = replace(desired, identity=unique_values)
     for row in siblings:
-        if matches(rival, row, current, schema):
+        if matches(rival, row, current, client.schema) and not _is_at_other_port(client, desired, row, current):
             uuid = row["_uuid"][1]
             values = " ".join(str(value) for value in unique_values.values() if value)
             raise Conflict(
@@ -160,6 +162,15 @@ def _refuse_rival(desired: Desired, siblings: list[WireRow], current: Current, s
                 object=str(desired),
                 details=uuid,
             )
+
+
+def _is_at_other_port(client: Client, desired: Desired, sibling: WireRow, current: Current) -> bool:
+    """Whether two rows are NAT rules that OVN applies at different gateway ports."""
+    if desired.entity.table != "NAT" or desired.columns.get("gateway_port"):
+        return False
+    routers = View(client, ROUTER_COLUMNS).get("Logical_Router", [str(current.parent)])
+    addresses = (desired.columns["external_ip"], sibling["external_ip"])
+    return any(are_at_different_ports(gateway_ports(router), *addresses) for router in routers)
 
 
 def _needs_siblings(desired: Desired) -> bool:

@@ -29,6 +29,7 @@ from .journal import Journal
 from .kinds import Branch
 from .noncanonical import changed
 from .options import Ownership
+from .rivals import Rivalry
 from .shared import is_shared
 from .snapshot import RowIndex
 
@@ -99,6 +100,7 @@ class TreePlanner:
         self.adopt = adopt
         self.problems = problems
         self.removed = removed
+        self.rivalries: list[Rivalry] = []
         self.compare = RowComparison(plan.current, schema)
         self._literally = RowComparison(plan.current, schema, literal=True)
         self._symbols: dict[int, Named] = {}  # the symbolic uuids of new rows, by node
@@ -176,7 +178,7 @@ class TreePlanner:
             same_identity = Select(entity.table, tuple(conditions(desired, self.schema)), ("_uuid",))
             self.plan.guards.append(guard(same_identity, []))
         for branch, below in node.branches.items():
-            self._refuse_rivals(branch, below, [])
+            self._check_siblings(str(symbol), branch, below, [])
             wire[branch.column] = ["set", self._put_all(below, {**values, "_uuid": symbol})]
         insert = {"op": "insert", "table": entity.table, "row": wire, "uuid-name": str(symbol)}
         if desired.uuid:
@@ -286,7 +288,7 @@ class TreePlanner:
         if not branch.kind.entity.identity and not node.exact:
             for inline_row, member in zip(below, match(below, members, self._holds, change=True)):
                 inline_row.row = member
-        self._refuse_rivals(branch, below, members)
+        self._check_siblings(row.uuid, branch, below, members)
         if branch.parent and not self.adopt:  # settled rows are already below their parent
             below = [inner for inner in below if not inner.settled]
         wanted = self._put_all(below, {**row.values, "_uuid": row.uuid})
@@ -315,10 +317,8 @@ class TreePlanner:
             where = (*node.where, branch.option, label(branch.kind.entity, member))
             self.plan.changes.append(RowChange(branch.kind.entity, where, member.values, None))
 
-    def _refuse_rivals(self, branch: Branch, below: list[Node], members: list[StoredRow]) -> None:
-        """Refuse new rows that this release supports only once, or that OVN cannot tell from another one beside
-        them.
-        """
+    def _check_siblings(self, parent: str, branch: Branch, below: list[Node], members: list[StoredRow]) -> None:
+        """Refuse new rows that this release supports only once, and note those that OVN may not tell apart."""
         entity = branch.kind.entity
         new = [node for node in below if node.row is None]
         if new and (problem := second_row(entity, len(members) + len(new), self.schema)):
@@ -329,20 +329,14 @@ class TreePlanner:
         listed = RowIndex([self._as_row(node, position) for position, node in enumerate(below)], self.current)
         for position, node in enumerate(below):
             rival = replace(node.desired, uuid=None, identity=entity.rivals(node.desired.columns))
-            if rival.identity:
-                earlier = [below[int(row.uuid)] for row in listed.find(rival) if int(row.uuid) < position]
-                self._refuse_rival(node, rival, earlier, existing)
-
-    def _refuse_rival(self, node: Node, rival: Desired, earlier: list[Node], existing: RowIndex) -> None:
-        """Refuse a row if an earlier one of the document or an existing one has the identity of `rival`."""
-        names = [other.path for other in earlier]
-        if node.row is None:
-            remaining = [row for row in existing.find(rival) if row.uuid not in self.removed]
-            names += [f"the existing row {label(node.kind.entity, row)}" for row in remaining]
-        if names:
-            values = " ".join(str(value) for value in rival.identity.values() if value)
-            problem = f"{names[0]} already has {values}; OVN cannot distinguish the two rows"
-            self.problems.refuse(DocumentProblem(node.path, problem), node, *earlier)
+            if not rival.identity:
+                continue
+            earlier = [below[int(row.uuid)] for row in listed.find(rival) if int(row.uuid) < position]
+            remaining = []
+            if node.row is None:
+                remaining = [row for row in existing.find(rival) if row.uuid not in self.removed]
+            if earlier or remaining:
+                self.rivalries.append(Rivalry(node, parent, rival.identity, earlier, remaining))
 
     def _as_row(self, node: Node, position: int) -> StoredRow:
         """Return a row of the document as if it existed, with its position in its list as uuid."""

@@ -37,6 +37,7 @@ from .plan import TreePlan, TreePlanner
 from .pool_ports import keep_pool_ports
 from .prune import Pruner
 from .references import find, references, refuse_without_vital_rows, texts
+from .rivals import refuse_rivals
 from .snapshot import Snapshot
 from .taken_names import refuse_taken_names, reused_port_names
 from .unowned import added_by_hand, added_by_hand_warning, rows_not_reset
@@ -180,6 +181,7 @@ class _Planning:
         refuse_duplicates(client, self._kinds, self._removed, problems)
         self._read_guards += refuse_clashes(client, self._kinds, self._removed, problems)
         planner.rows(self._kinds)
+        refuse_rivals(client, planner.rivalries, self._plan.operations, self._removed, problems)
         # only now is the existing row of each inline row known
         for rows in self._kinds.values():
             for node in rows:

@@ -136,6 +136,32 @@ def test_routers_that_share_a_flow(site: Site, module: str, row: Args) -> None:
     assert "has no effect" in warning
 
 
+def test_equal_routers_and_recreated_rows(site: Site) -> None:
+    """Their flows name the rows of the first router, or rows that are gone."""
+    policies = [{"priority": 5, "match": "udp", "action": "reroute", "nexthops": ["10.66.0.8", "10.66.0.9"]}]
+    if site.release != "23.03":
+        policies += [
+            {"priority": 6, "match": "tcp", "action": "jump", "jump_chain": "guests"},
+            {"priority": 7, "match": "tcp", "action": "drop", "chain": "guests"},
+        ]
+    for number in (1, 2):
+        router = {
+            "name": f"equal-{number}",
+            "options": {"chassis": "gw1"},
+            "ports": [{"name": f"equal-{number}-a", "mac": f"02:00:00:00:66:0{number}", "networks": ["10.66.0.1/24"]}],
+            "nat": [{"type": "snat", "external_ip": "10.66.0.2", "logical_ip": "10.67.0.0/24"}],
+            "static_routes": [{"ip_prefix": "10.67.0.0/24", "nexthop": "10.66.0.9"}],
+            "policies": policies,
+        }
+        assert not [
+            text for text in run(site, "topology", {"document": {"logical_routers": [router]}}) if "no effect" in text
+        ]
+    site.nb.ctl("lr-route-del", "equal-1", "--", "lr-route-add", "equal-1", "10.67.0.0/24", "10.66.0.9")
+    recreated = route("10.67.0.0/24", "10.66.0.9", router="equal-1", external_ids={"only": "a note"})
+    assert run(site, "logical_router_static_route", recreated) == []
+    site.nb.ctl("lr-del", "equal-1", "--", "lr-del", "equal-2")
+
+
 def test_some_next_hops_without_a_path(site: Site) -> None:
     policy = {
         "router": "edge",

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 MODULE = "nat"
@@ -202,3 +203,32 @@ def test_wrong_input(bench: Bench) -> None:
     bench.refused(MODULE, {**snat, "logical_port": "p", "external_mac": "02:00:00:00:00:01"}, "logical_port", "snat")
     bench.refused(MODULE, {"router": "edge", "type": "snat"}, "external_ip", "logical_ip")
     bench.refused(MODULE, {**FLOATING, "gateway_port": "nowhere"}, "gateway_port", "'nowhere'", code="not_found")
+
+
+def test_snat_of_one_subnet_at_each_gateway_port(bench: Bench) -> None:
+    """OVN finds the port of a rule by its external address."""
+
+    def port(number: int) -> dict[str, object]:
+        gateway = {"gateway_chassis": [{"chassis_name": "gw1", "priority": 1}]} if number < 5 else {}
+        return {
+            "name": f"up{number}",
+            "mac": f"02:00:00:00:09:0{number}",
+            "networks": [f"172.16.{number}.1/24"],
+            **gateway,
+        }
+
+    def snat(address: str) -> dict[str, str]:
+        return {"type": "snat", "external_ip": address, "logical_ip": "10.1.0.0/24"}
+
+    def document(ports: list[int], *addresses: str) -> dict[str, object]:
+        router = {"name": "multi", "ports": [*map(port, ports)], "nat": [*map(snat, addresses)]}
+        return {"remotes": bench.db.remotes, "document": {"logical_routers": [router]}}
+
+    first = document([1, 2, 3, 5], "172.16.1.1", "172.16.2.1")
+    assert run_module("topology", first)["changed"]
+    assert not run_module("topology", first)["changed"]
+    assert run_module(MODULE, {"remotes": bench.db.remotes, "router": "multi", **snat("172.16.3.1")})["changed"]
+    assert run_module("topology", document([4], "172.16.4.1"))["changed"]
+    for address in ("172.16.2.2", "172.16.5.1"):  # at a port with a rule, and at one that is no gateway
+        bench.refused(MODULE, {"router": "multi", **snat(address)}, "already has snat", code="conflict")
+        assert "cannot distinguish" in run_module("topology", document([], address), fails=True)["msg"]
