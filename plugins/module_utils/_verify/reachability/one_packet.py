@@ -19,7 +19,7 @@ from ..trace import report
 from ..trace.addressing import Request, resolve
 from ..trace.rows import rows_met
 from ..trace.tracer import Tracer
-from ..trace.verdict import ANSWERED, Verdict
+from ..trace.verdict import ANSWERED, UNRESOLVED, Verdict
 from .expect import ALLOW, Check
 from .explanation import Explainer
 from .outcomes import Outcome, Simulation, Tools, combine, observe, simulated
@@ -92,7 +92,8 @@ class OnePacket:
         """
         check = Check(0, "", self._request, ALLOW, None)
         (seen,) = observe(self._tools, [check], [Simulation(self._packet, [self._traced])])
-        if self._tools.is_copy and not all(observation.is_evident for observation in seen):
+        is_incomplete = self._traced.verdict.verdict == UNRESOLVED
+        if self._tools.is_copy and (is_incomplete or not all(observation.is_evident for observation in seen)):
             self._trace()  # only now, the databases have chassis and what these have learned
         outcomes = combine(self._network, Simulation(self._packet, [self._traced]), seen[:1])
         if len(seen) > 1:
@@ -159,7 +160,8 @@ class OnePacket:
         if outcome.answered_by != PACKETS or not seen or outcome.verdict.verdict in STOPPED:
             return outcome
         expects_no_reply = self._packet.is_flooded and verdict.verdict != ANSWERED
-        if outcome.path is self._traced.path and (seen.connects or expects_no_reply):
+        is_confirmed = outcome.path is self._traced.path and verdict.verdict != UNRESOLVED
+        if is_confirmed and (seen.connects or expects_no_reply):
             return replace(outcome, verdict=verdict, end=[])
         answer = None if seen.arrived else _ANSWERS.get(self._request.protocol)
         return replace(outcome, verdict=replace(outcome.verdict, answer=answer))

@@ -37,7 +37,7 @@ from ..trace.verdict import (
     translated,
 )
 from .expect import Check
-from .peers import at_waiting_link
+from .peers import at_dead_end
 from .rule import PACKETS, SIMULATION, STOPPED, Observation, who_is_right
 
 Observe = Callable[[Sequence[Check]], list[list[Observation]]]
@@ -252,7 +252,9 @@ def combine(network: Network, simulation: Simulation, seen: Sequence[Observation
         if seen:
             simulation.error.notes.append(f"real packets cannot answer either: {seen[0].doubt}")
         raise simulation.error
-    traced = [replace(outcome, verdict=at_waiting_link(network, outcome.verdict)) for outcome in simulation.outcomes]
+    traced = [
+        replace(outcome, verdict=at_dead_end(network, outcome.verdict, outcome.path)) for outcome in simulation.outcomes
+    ]
     if not seen:
         return traced
     outcomes = []

@@ -6,12 +6,12 @@
 from __future__ import annotations
 
 import json
-from dataclasses import replace
 from typing import Optional
 
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.peer_consents import PeerConsent
-from ..trace.verdict import DROPPED, UNRESOLVED, DropKind, Verdict
+from ..trace.parse import Output, Step
+from ..trace.verdict import DELIVERED, DROPPED, UNRESOLVED, DropKind, Verdict
 
 
 class Links:
@@ -43,15 +43,27 @@ class Links:
         return owner in peers or len(self._network.with_address(address)) <= 1
 
 
-def at_waiting_link(network: Network, verdict: Verdict) -> Verdict:
-    """Return a verdict, or a drop if the router waits for the MAC address of a peer that has no side of the link."""
-    if verdict.verdict != UNRESOLVED or len(verdict.outputs) != 1 or verdict.outputs[0].type != "patch":
+def at_dead_end(network: Network, verdict: Verdict, path: list[Step]) -> Verdict:
+    """Return a verdict, or a drop if the packet or the request for its next hop only reaches ports without a peer."""
+    if verdict.verdict not in (DELIVERED, UNRESOLVED) or not verdict.outputs:
         return verdict
-    port = network.peer_ports.get(verdict.outputs[0].port)
-    if port is None:
+    if not all(_has_no_peer(network, output) for output in verdict.outputs):
         return verdict
-    reason = f"{port.network} waits for {port.peer}, which does not have it in peers"
-    return replace(verdict, verdict=DROPPED, outputs=[], reason=reason, drop=DropKind.UNKNOWN_NEXT_HOP)
+    output = verdict.outputs[0]
+    step = verdict.step or next(step for step in path if output in step.outputs)
+    link = network.peer_ports.get(output.port)
+    if link:
+        reason = f"{link.network} waits for {link.peer}, which does not have it in peers"
+        return Verdict(DROPPED, [], step, reason, drop=DropKind.UNKNOWN_NEXT_HOP)
+    reason = f"the port {output.port} has no peer, so it is connected to nothing"
+    return Verdict(DROPPED, [], step, reason, drop=DropKind.NO_PEER)
+
+
+def _has_no_peer(network: Network, output: Output) -> bool:
+    if output.type not in ("patch", "l3gateway"):
+        return False
+    port = network.find(output.port)
+    return port is not None and not network.find(port["options"].get("peer", ""))
 
 
 def reason_of_policy(network: Network, match: str) -> Optional[str]:

@@ -13,6 +13,7 @@ from ..._base.addresses import host
 from ..._ovn.graph.ports import Network
 from ..proof.source import FlowSource
 from ..trace.addressing import Request
+from ..trace.causes import UnclaimedVirtualAddress
 from ..trace.rows import rows_met
 from ..trace.verdict import ANSWERED, DELIVERED, DROPPED, UNKNOWN, UNRESOLVED, Verdict
 from .ends import Ends
@@ -20,6 +21,7 @@ from .every_packet import PROVEN, Proof, check_options, prove, summary
 from .expect import ANY, DENY, Check, expand, named
 from .explanation import Explainer
 from .outcomes import Outcome, Simulation, Tools, combine, observe, simulate
+from .returned import is_returned
 from .rule import STOPPED, Observation
 
 Row = dict[str, Any]
@@ -33,6 +35,7 @@ class _Result(NamedTuple):
     check: Check
     outcome: Outcome
     passed: bool
+    is_returned: bool = False  # by a router that does not lead to the receiver
 
 
 def check(tools: Tools, expectations: list[Row], state: str, member: int = 1) -> tuple[list[Row], list[str], list[str]]:
@@ -89,6 +92,7 @@ def _decisive(connection: Sequence[Check], of_packets: Iterator[_Result]) -> _Re
         passed = first.expect == DENY and first.no_path.verdict in STOPPED
         return _Result(first, Outcome(first.no_path), passed)
     results = list(islice(of_packets, len(connection)))
+    results = [result for result in results if not result.is_returned] or results
     if first.expect == DENY:
         return min(results, key=lambda result: result.passed)
     return max(results, key=lambda result: result.passed)
@@ -115,13 +119,21 @@ def _result(
 ) -> _Result:
     """Return the outcome that tells most about a packet, and whether all of its paths meet the expectation."""
     with named(entry):
-        outcomes = [*map(explainer.allow_for_learning, combine(network, simulation, seen))]
+        outcomes = [*map(explainer.allow_for_learning, _outcomes(network, simulation, seen))]
     if entry.backends:
         to_target = [outcome for outcome in outcomes if not outcome.backend or host(outcome.backend) in entry.backends]
         outcomes = to_target or outcomes
     is_flood = simulation.packet is not None and simulation.packet.is_flooded
     results = [_Result(entry, outcome, meets(entry, outcome, is_flood)) for outcome in outcomes]
-    return min(results, key=_rank)
+    return min(results, key=_rank)._replace(is_returned=is_returned(network, entry, outcomes))
+
+
+def _outcomes(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:
+    """Return the outcome of each path. A virtual port that waits for its parent is no mistake of the task."""
+    try:
+        return combine(network, simulation, seen)
+    except UnclaimedVirtualAddress as e:
+        return [Outcome(Verdict(UNKNOWN, reason=e.problem))]
 
 
 def _rank(result: _Result) -> tuple[bool, bool, bool]:
@@ -160,7 +172,7 @@ def _report(explainer: Explainer, workloads: Mapping[str, str], result: _Result)
 
     :param workloads: the names to use for ports.
     """
-    entry, outcome, passed = result
+    entry, outcome, passed = result.check, result.outcome, result.passed
     explanation = explainer.explain(outcome, workloads)
     sentence = explanation.sentence(entry.connection.sender, entry.destination)
     rows = [] if passed else rows_met([*outcome.path, *outcome.end], explainer.rows)

@@ -57,6 +57,7 @@ class DropKind(Enum):
     INVALID_CONNECTION = auto()
     NO_BACKEND = auto()
     QOS = auto()
+    NO_PEER = auto()
     OTHER = auto()
 
     # In a switch
