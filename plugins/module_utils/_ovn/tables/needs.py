@@ -10,6 +10,7 @@ error.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from ipaddress import IPv4Interface
 from typing import Any, Callable
 
 from .dhcp_options import missing_options
@@ -101,7 +102,24 @@ def _router(row: Row) -> Iterator[str]:
         yield "options: lb_force_snat_ip: router_ip is only for gateway routers; set chassis, too"
 
 
+def _reserved_address(network: str) -> Iterator[str]:
+    """Warn if a router port has the first or last address of its IPv4 subnet."""
+    try:
+        interface = IPv4Interface(network)
+    except ValueError:
+        return
+    subnet = interface.network
+    if subnet.num_addresses > 2 and interface.ip in (subnet.network_address, subnet.broadcast_address):
+        role = "network" if interface.ip == subnet.network_address else "broadcast"
+        yield (
+            f"networks: {network} gives the router the {role} address of its subnet; "
+            f"write the address of the router, such as {subnet[1]}/{subnet.prefixlen}"
+        )
+
+
 def _router_port(row: Row) -> Iterator[str]:
+    for network in row.get("networks") or ():
+        yield from _reserved_address(network)
     advertisement = row.get("ipv6_ra_configs", {})
     if advertisement and not advertisement.get("address_mode"):
         yield (

@@ -126,7 +126,7 @@ class Witness:
         return PacketPath(
             arrives=arrives,
             rules=[row for row in rows_met(reversed(steps), rows) if row["table"] in _RULES],
-            end=rows.get(last.flow or "") if last else None,
+            end=rows.get(last.key) if last else None,
             source=source,
             waits=traced.verdict.verdict == UNRESOLVED,
         )

@@ -15,7 +15,7 @@ from ..._ovn.graph.ports import Network
 from ..._ovn.southbound.read import native_rows
 from ..copy.learned_routes import can_learn
 from ..trace import report
-from ..trace.parse import Step
+from ..trace.parse import FlowKey, Step
 from ..trace.rows import hints, rows_of
 from ..trace.verdict import DELIVERED, DROPPED, REJECTED, UNKNOWN, DropKind, Verdict, drop_kind, drop_reason
 from .outcomes import Outcome
@@ -63,7 +63,7 @@ class Explainer:
         self._network = network
         self._knows_learned = knows_learned
         self.names = network.datapath_names()
-        self.rows: dict[str, Row] = {}  # by flow
+        self.rows: dict[FlowKey, Row] = {}
 
     def read(self, outcomes: Iterable[Outcome], whole: Iterable[Outcome]) -> None:
         """Read the Northbound rows that have decided some outcomes, and all rows on the paths of others."""
@@ -74,7 +74,7 @@ class Explainer:
         for outcome in outcomes:
             steps += _deciding_steps(outcome)
             known_hints.update(outcome.hints)
-        steps = list({(step.datapath, step.flow): step for step in steps}.values())
+        steps = list({step.key: step for step in steps}.values())
         if self._northbound and steps:
             self.rows = rows_of(self._northbound, steps, {**hints(self._southbound, steps), **known_hints})
 

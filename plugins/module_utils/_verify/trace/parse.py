@@ -32,7 +32,7 @@ _PIPELINE = re.compile(
 _OUTPUT = re.compile(r'/\* output to "(.*)", type "(.*)" \*/')
 _REDIRECT = re.compile(r'/\* Replacing type "chassisredirect" outport "(.*)" with distributed port "(.*)"\. \*/')
 
-
+FlowKey = tuple[str, Optional[str]]  # a datapath and a flow
 _LEADS_ON = re.compile(r"(?:next(?:\(.*\))?|output);")  # actions after which a trace always has another line
 
 
@@ -82,6 +82,11 @@ class Step:
         while step:
             yield step
             step = step.before
+
+    @property
+    def key(self) -> FlowKey:
+        """What tells the flow from all others. Several datapaths can share one logical flow."""
+        return self.datapath, self.flow
 
     @property
     def generated(self) -> bool:

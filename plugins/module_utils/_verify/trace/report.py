@@ -12,7 +12,7 @@ from ..._base.addresses import host
 from ..._ovn.graph.names import INTERNET
 from ..._ovn.graph.ports import Network
 from .balancers import balanced
-from .parse import Step
+from .parse import FlowKey, Step
 from .rows import title_of
 from .verdict import (
     DELIVERED,
@@ -30,7 +30,7 @@ from .verdict import (
 Row = dict[str, Any]
 
 
-def to_result(step: Step, names: dict[str, tuple[str, str]], rows: dict[str, Row]) -> Row:
+def to_result(step: Step, names: dict[str, tuple[str, str]], rows: dict[FlowKey, Row]) -> Row:
     """Return one table of the path as a result."""
     name, kind = names.get(step.datapath, (step.datapath, ""))
     return {
@@ -49,21 +49,21 @@ def to_result(step: Step, names: dict[str, tuple[str, str]], rows: dict[str, Row
         "within": list(step.within),
         "flow": step.flow,
         "source": step.source or None,
-        "row": rows.get(step.flow or ""),
+        "row": rows.get(step.key),
     }
 
 
-def deciding_step(steps: list[Step], last: Optional[Step], rows: dict[str, Row]) -> Optional[Step]:
+def deciding_step(steps: list[Step], last: Optional[Step], rows: dict[FlowKey, Row]) -> Optional[Step]:
     """Return the step whose rule decided that the path ends at `last`.
 
     In newer releases, one table evaluates the ACLs and stores the verdict, and a later table acts on it.
     """
-    if last is None or last.flow in rows or not last.stage.endswith("_action"):
+    if last is None or last.key in rows or not last.stage.endswith("_action"):
         return last
     stage = last.stage.removesuffix("_action")
     for step in reversed(steps[: steps.index(last)]):
         if step.datapath == last.datapath and step.pipeline == last.pipeline and step.stage in (f"{stage}_eval", stage):
-            row = rows.get(step.flow or "")
+            row = rows.get(step.key)
             if row and row["row"].get("action") != "pass":  # after "pass", the default action decides
                 return step
             break
@@ -87,13 +87,13 @@ def explain_acl(verdict: Verdict, by: Optional[Row], northbound_read: bool) -> N
         verdict.reason += f"; {NOT_NOTIFIED}"
 
 
-def balancing(steps: list[Step], backend: Optional[str], rows: dict[str, Row]) -> list[Row]:
+def balancing(steps: list[Step], backend: Optional[str], rows: dict[FlowKey, Row]) -> list[Row]:
     """Return the load balancers that the packet met. `backend` is the backend that ovn-trace was told to choose."""
     balancers = []
     for step in steps:
         backends = list(balanced(step))
         if backends and not step.generated:
-            row = rows.get(step.flow or "")
+            row = rows.get(step.key)
             name = row["name"] if row else None
             balancers.append({"backend": _chosen(backends, backend), "backends": backends, "load_balancer": name})
     return balancers
@@ -107,13 +107,13 @@ def _chosen(backends: list[str], wanted: Optional[str]) -> Optional[str]:
     return backends[0] if len(backends) == 1 else None
 
 
-def nats(steps: list[Step], rows: dict[str, Row]) -> list[Row]:
+def nats(steps: list[Step], rows: dict[FlowKey, Row]) -> list[Row]:
     """Return the address translations in their order."""
     translations = []
     for step in steps:
         if step.generated:
             continue
-        row = rows.get(step.flow or "")
+        row = rows.get(step.key)
         rule = row["name"] if row and row["table"] == "NAT" else None
         for change in translated(step):
             translations.append({**change, "rule": rule})

@@ -17,7 +17,8 @@ from typing import Any
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.southbound.read import native_rows, of_uuid
 from ..._ovn.tables.named import label_of
-from .parse import Step
+from .parse import FlowKey, Step
+from .shared_flows import OwnRules
 from .written_rules import written_rule
 
 Row = dict[str, Any]
@@ -74,7 +75,7 @@ def _select_flow(step: Step) -> Select:
     return FLOWS._replace(where=conditions)
 
 
-def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> dict[str, Row]:
+def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> dict[FlowKey, Row]:
     """Return the Northbound rows by their flows, each with its table, uuid, name and parent."""
     wanted: dict[str, set[str]] = {}
     ports: dict[str, set[str]] = {}
@@ -86,8 +87,15 @@ def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> d
             wanted.setdefault(table, set()).add(hint)
         ports.setdefault(hint, set()).update(_ports_of(step))
     uuids = {**_by_prefix(northbound, wanted), **_by_name(northbound, ports)}
-    rows = read_rows(northbound, set(uuids.values()))
-    return {flow: rows[uuids[hint]] for flow, hint in of_flow.items() if hint in uuids and uuids[hint] in rows}
+    own_rules = OwnRules(northbound)
+    met = {}
+    for step in steps:
+        hint = of_flow.get(step.flow or "")
+        row = own_rules.of(step, uuids.get(hint)) if hint else None
+        if row:
+            met[step.key] = row
+    rows = read_rows(northbound, set(met.values()))
+    return {flow: rows[row] for flow, row in met.items() if row in rows}
 
 
 def title_of(row: Row) -> str:
@@ -99,11 +107,11 @@ def title_of(row: Row) -> str:
     return f"{title} of {row['of']['name']}" if row["of"] else title
 
 
-def rows_met(steps: Iterable[Step], rows: dict[str, Row]) -> list[Row]:
+def rows_met(steps: Iterable[Step], rows: dict[FlowKey, Row]) -> list[Row]:
     """Return the rows of `rows_of` that the packet itself meets in some steps, each once."""
     by_uuid = {}
     for step in steps:
-        row = rows.get(step.flow or "")
+        row = rows.get(step.key)
         if row and not step.generated:
             by_uuid[row["uuid"]] = row
     return list(by_uuid.values())

@@ -214,6 +214,11 @@ def test_values_of_earlier_releases(protocols: str, removed: bool) -> None:
             "address_mode is missing",
         ),
         (
+            "Logical_Router_Port",
+            {"router": "edge", "name": "e", "networks": ["10.1.0.0/24", "10.2.0.0/31", "fd00::/64"]},
+            "10.1.0.0/24 gives the router the network address of its subnet",
+        ),
+        (
             "Load_Balancer",
             {"name": "www", "options": {"template": True, "add_route": True}},
             "add_route: OVN does not support true for templates",
