@@ -254,8 +254,8 @@ quick_start()
 
 import gc
 
-from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import MATCH_SPEC, REFUSE_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage_document import manage_document
+from ansible_collections.northbound.ovn.plugins.module_utils._task.match_options import MATCH_SPEC, REFUSE_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NB_SPEC,
     OWNER_SPEC,

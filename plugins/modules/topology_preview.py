@@ -244,7 +244,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_copies import compare_copies
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC, CopyChange
 from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import read
-from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import MATCH_SPEC, checked_matches
+from ansible_collections.northbound.ovn.plugins.module_utils._task.match_options import MATCH_SPEC, checked_matches
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NB_SPEC,
     OWNER_SPEC,

@@ -12,7 +12,6 @@ import json
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
-from ansible.module_utils.common.yaml import HAS_YAML
 
 from .._base.errors import InvalidValue
 from .._base.untrusted_files import read_file
@@ -47,6 +46,8 @@ def read(module: AnsibleModule, path: str, option: str = "src") -> Any:
                 raise InvalidValue(problem, option=option, remedy="merge the documents into one") from e
         except (ValueError, RecursionError):
             pass
+    from ansible.module_utils.common.yaml import HAS_YAML
+
     if not HAS_YAML:
         module.fail_json(msg=missing_required_lib("PyYAML"))
     return parsed_yaml(text, f"{option}: {path}")

@@ -20,9 +20,9 @@ from .._manage.rows.apply import apply
 from .._manage.rows.desired import Desired, desired
 from .._manage.rows.expected import ExpectedRows
 from .._manage.rows.unchanged import KNOWN, REFUSALS, changing
-from .._ovn.match.acl_safety import CHECKS
-from .._ovn.match.task import Matches, has_matches
+from .._ovn.match.columns import has_matches
 from .._ovn.tables.declare import Entity
+from .match_options import MATCH_SPEC, REFUSE_SPEC, checked_matches
 from .module import (
     ANY_SPEC,
     IC_WAIT_SPEC,
@@ -38,10 +38,6 @@ from .module import (
     warn,
 )
 from .outcome import guarded
-
-MATCH_SPEC: dict[str, Any] = {"check_match": {"type": "bool", "default": True}}
-# for modules of ACLs
-REFUSE_SPEC: dict[str, Any] = {"refuse": {"type": "list", "elements": "str", "choices": list(CHECKS), "default": []}}
 
 
 def run(entity: Entity) -> None:
@@ -116,11 +112,6 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
         result = attempt(options, label)
         warn(module, [f"{refusal.message}; {KNOWN}"])
         return result
-
-
-def checked_matches(params: dict[str, Any]) -> Matches | None:
-    """Return the checks for a task's match expressions; `None` if it disables them or removes the row."""
-    return Matches() if params.get("check_match") and params.get("state") != "absent" else None
 
 
 def manage(

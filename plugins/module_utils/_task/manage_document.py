@@ -31,7 +31,7 @@ from .._manage.topology.record import Record, check_site, last_change
 from .._manage.topology.spoofing import spoofing_warnings
 from .._manage.topology.undo import undo_command
 from .document_file import read
-from .manage import checked_matches
+from .match_options import checked_matches
 from .module import BACKUP_DIR, northbound, southbound, warn
 
 _GUARDS = ("digest", "site", "prune_limit", "only_own")  # an empty variable must not turn these options off

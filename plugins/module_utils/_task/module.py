@@ -22,7 +22,6 @@ from .._base.errors import InvalidValue, printable
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
 from .._manage.topology.repeated_keys import RepeatedKey, json_load
-from .._ovn.southbound.wait import refuse_wait
 from .outcome import TOO_DEEP
 from .time_limit import limit_work
 
@@ -149,6 +148,8 @@ def northbound(params: dict[str, Any], database: str = NORTHBOUND) -> Client:
 
 def any_database(params: dict[str, Any], database: str) -> Client:
     """Return a client for a module that works with several databases."""
+    from .._ovn.southbound.wait import refuse_wait
+
     if params["remotes"] is None:
         socket, variable = LOCAL[database]
         params["remotes"] = os.environ.get(variable, socket).split(",")

@@ -34,7 +34,7 @@ def guarded(module: AnsibleModule, work: Callable[[], dict[str, Any]]) -> None:
         for text in e.warnings:
             module.warn(printable(text))
         module.fail_json(msg=e.message, failure=e.failure(), **e.results)
-    except NameError as e:  # the files that use this library load without it
+    except (NameError, ImportError) as e:  # the files that use this library load without it
         if "netaddr" not in str(e):
             raise
         module.fail_json(msg=missing_required_lib("netaddr"))

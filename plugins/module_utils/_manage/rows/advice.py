@@ -11,8 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Optional
 
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.match.acl_conflicts import STOPS
-from ..._ovn.match.warnings import only_exempt
+from ..._ovn.match.acl_terms import STOPS
 from ..._ovn.tables.declare import Column, Entity
 from ..._ovn.tables.keys import Addition, Key
 from ..._ovn.tables.needs import NEEDS
@@ -29,9 +28,11 @@ def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = 
     """
     entity = desired.entity
     yield from _ignored_values(desired, schema)
-    is_stopping_acl = entity.table == "ACL" and desired.columns.get("action") in STOPS
-    if is_stopping_acl and only_exempt(desired.columns.get("match") or ""):
-        yield "match: OVN always allows neighbor discovery and MLD of IPv6, so this rule drops nothing; remove it"
+    if entity.table == "ACL" and desired.columns.get("action") in STOPS:
+        from ..._ovn.match.warnings import only_exempt
+
+        if only_exempt(desired.columns.get("match") or ""):
+            yield "match: OVN always allows neighbor discovery and MLD of IPv6, so this rule drops nothing; remove it"
     if entity.table in NEEDS:
         yield from NEEDS[entity.table]({**desired.columns, **desired.children} if row is None else row)
     for option, children in desired.children.items():

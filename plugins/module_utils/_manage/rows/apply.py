@@ -13,11 +13,7 @@ from ..._base.errors import OvsdbError
 from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import commit
-from ..._ovn.match.acl_conflicts import STOPS
-from ..._ovn.match.acl_safety import NO_DEFAULT, check_acls
-from ..._ovn.southbound.wait import increment
-from ..address_conflicts.rows import COLUMNS
-from ..effects.ineffective import wait_for_effect
+from ..._ovn.match.acl_terms import NO_DEFAULT, STOPS
 from .current import Current
 from .desired import Desired
 from .expected import ExpectedRows
@@ -76,7 +72,9 @@ def apply(
         current, step = _plan_or_keep(client, desired, present, expected)
         acl_guards = _check_acls(client, step, current, present, refuse)
         operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
-        if step.changed:
+        if step.changed and wait != "none":
+            from ..._ovn.southbound.wait import increment
+
             operations += increment(client, wait)
         return _Attempt(current, step, operations)
 
@@ -86,12 +84,16 @@ def apply(
     done = commit(client, attempt, request, str(desired), desired.entity.table)
     current = done.last.current
     uuid = current.row.uuid if current.row else _inserted(done.last.operations, done.results or [])
-    rows = _written_rows(desired, current, uuid, present)
-    try:
-        warnings = wait_for_effect(client, done, wait, southbound, rows, current.warnings, current.reported_next_hops)
-    except OvsdbError as e:
-        e.written = done.changed
-        raise
+    warnings = current.warnings
+    if done.changed and wait != "none":
+        from ..effects.ineffective import wait_for_effect
+
+        rows = _written_rows(desired, current, uuid, present)
+        try:
+            warnings = wait_for_effect(client, done, wait, southbound, rows, warnings, current.reported_next_hops)
+        except OvsdbError as e:
+            e.written = True
+            raise
     committed = (done.lost or done.last).plan
     return RowResult(committed.changed, committed.before, committed.after, done.last.plan.row, uuid, warnings)
 
@@ -123,12 +125,20 @@ def _plan_checked(
     problems, warnings = problems_and_warnings(client, step.operations, {desired.entity.table})
     refuse_problems(problems, str(desired))
     current.warnings += warnings
-    if present and step.changed and desired.entity.table in COLUMNS:
-        from ..address_conflicts.check import contradictions  # other tasks start faster without this code
+    if present and step.changed:
+        _check_addresses(client, desired.entity.table, step, current)
+    return current, step
+
+
+def _check_addresses(client: Client, table: str, step: Plan, current: Current) -> None:
+    """Add the warnings about addresses that contradict each other after the change."""
+    from ..address_conflicts.rows import COLUMNS
+
+    if table in COLUMNS:
+        from ..address_conflicts.check import contradictions
 
         texts, current.reported_next_hops = contradictions(client, step.operations)
         current.warnings += texts
-    return current, step
 
 
 def _check_acls(
@@ -140,6 +150,8 @@ def _check_acls(
         refuse = [check for check in refuse if check == NO_DEFAULT and stops]
     if not refuse:
         return []
+    from ..._ovn.match.acl_safety import check_acls
+
     return check_acls(client, step.operations, [uuid for _holder, uuid in current.holders], refuse)
 
 

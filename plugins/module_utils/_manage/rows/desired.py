@@ -8,15 +8,18 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import Any, Callable, Optional
+from typing import TYPE_CHECKING, Any, Callable, Optional
 
 from ..._base.errors import InvalidValue
 from ..._base.ovsdb.schema import is_uuid
-from ..._ovn.match.task import Matches, matches_in
+from ..._ovn.match.columns import matches_in
 from ..._ovn.tables import syntax
 from ..._ovn.tables.declare import Child, Column, Entity, Parent
 from ..._ovn.tables.forms import whole_number
 from .typed import number, too_long
+
+if TYPE_CHECKING:
+    from ..._ovn.match.task import Matches
 
 Native = Callable[[Entity, Column, Any, str], Any]
 OTHERS = "*"  # with the value null, this key removes all keys of a map that are not given

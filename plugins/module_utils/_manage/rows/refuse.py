@@ -16,7 +16,6 @@ from .current import Current
 from .desired import Desired
 from .names import name_of, naming
 from .parents import held_by
-from .removal import check_removal
 from .templates import missing_variables
 from .validate import second_row
 
@@ -41,6 +40,8 @@ def refuse_to_remove(client: Client, desired: Desired, current: Current) -> None
     :raises ConstraintViolation: it is the last row in a set that must not be empty.
     """
     if current.row:
+        from .removal import check_removal
+
         _refuse_if_used(client, desired, current.row.uuid)
         _refuse_to_empty(client, desired, current.holders)
         check_removal(client, desired, current)

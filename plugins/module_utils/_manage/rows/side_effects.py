@@ -15,9 +15,6 @@ from ..._base.ovsdb.changes import Changes
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, having, including
 from ..._base.ovsdb.view import Row, View
-from ..._ovn.match.check import check
-from ..._ovn.match.parser import excerpt
-from ..._ovn.match.warnings import needing_ports
 from ..._ovn.southbound.equal_routes import is_within
 from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
 from ..._ovn.tables.releases import needs, northd_version, older, parse_version
@@ -82,6 +79,8 @@ def _rules_without_ports(client: Client, changes: Changes) -> Iterator[str]:
             needed_groups[match] = names
     if not needed_groups:
         return
+    from ..._ovn.match.parser import excerpt
+
     skipping = _skipping_switches(View(client, _RULE_COLUMNS, changes), needed_groups)
     for (group, match), switches in sorted(skipping.items()):
         more = f" and {len(switches) - 1} more" if len(switches) > 1 else ""
@@ -95,6 +94,9 @@ def _needed_groups(match: str) -> list[str]:
     """Return the port groups without whose ports OVN skips a match that packets can fit nevertheless."""
     if "@" not in match or not _CHOICE.search(match):
         return []
+    from ..._ovn.match.check import check
+    from ..._ovn.match.warnings import needing_ports
+
     try:
         expression = check(match)
     except ValueError:

@@ -15,9 +15,6 @@ from typing import Any, Callable, NamedTuple, Optional
 from ..._base.errors import Conflict, GuardFailed, InvalidValue
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import Done, commit
-from ..._ovn.match.acl_safety import check_acls
-from ..._ovn.southbound.wait import increment
-from ..effects.ineffective import wait_for_effect
 from ..rows.expected import ExpectedRows
 from ..rows.operations import Operation
 from .addresses import address_warnings
@@ -106,8 +103,11 @@ def apply_source(
     effects = dict.fromkeys(chain.from_iterable(plan.effects for plan in plans))
     current = transactions[-1].last.current
     warnings = [*effects, *current.warnings, *record.warnings]
-    written = _written_rows(transactions)
-    warnings = wait_for_effect(client, newest, wait, southbound, written, warnings, current.reported_next_hops)
+    if newest.changed and wait != "none":
+        from ..effects.ineffective import wait_for_effect
+
+        written = _written_rows(transactions)
+        warnings = wait_for_effect(client, newest, wait, southbound, written, warnings, current.reported_next_hops)
     return TopologyOutcome(plans, warnings)
 
 
@@ -149,6 +149,8 @@ class _Writer:
         warnings, plan.current.reported_next_hops = address_warnings(self.client, plan.document, plan.operations)
         plan.current.warnings += warnings
         if self.refuse:
+            from ..._ovn.match.acl_safety import check_acls
+
             plan.acl_guards = check_acls(self.client, plan.operations, _acl_holders(plan), self.refuse)
         self.record.review(self.client, plan, self.check)
         return plan
@@ -164,7 +166,9 @@ class _Writer:
             return []
         request = [*plan.guards, *plan.operations, *plan.acl_guards, *journal_operations]
         request.append(logged(self.record.text, self.record.user))
-        if plan.changes:
+        if plan.changes and self.wait != "none":
+            from ..._ovn.southbound.wait import increment
+
             request += increment(self.client, self.wait)
         return request
 

@@ -13,7 +13,8 @@ from typing import Any, Callable, NamedTuple, Optional
 
 from ..._base.errors import InvalidValue, OvsdbError, printable
 from ..._base.ovsdb.schema import is_uuid
-from ..._ovn.match.task import Matches, matches_in
+from ..._ovn.match.columns import matches_in
+from ..._ovn.match.task import Matches
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.declare import Child, Column
 from ..._ovn.tables.named import NAMED
@@ -21,11 +22,10 @@ from ..rows.current import StoredRow
 from ..rows.desired import Desired, put_option
 from ..rows.result import identity_label
 from ..rows.typed import kind_of, typed
-from .kinds import ROOTS, Branch, Kind, plural
+from .kinds import ROOTS, UUID, Branch, Kind, plural
 from .noncanonical import SuspectValue, check_match, validate
 from .wording import Wording
 
-UUID = "uuid"  # identifies a row whose name is missing or not unique
 BACKUP = "backup"  # the key of a backup that is not a table, and says whose it is
 _NAMES = Column("names", "list")
 SHOWN = 50  # maximum number of errors in a message

@@ -18,14 +18,12 @@ from ..._ovn.tables.named import NAMED
 from ..rows.names import names_of
 from ..rows.other_owners import is_made_by_program, is_marked
 from ..rows.read import canonical_or_raw, columns_of
-from .document import UUID
-from .journal import Journal
-from .kinds import BY_TABLE, DYNAMIC_ADDRESSES, ROOTS, Branch, Kind
-from .ownership import owned_names
+from .kinds import BY_TABLE, DYNAMIC_ADDRESSES, ROOTS, UUID, Branch, Kind
 
 Document = dict[str, Any]
 Values = dict[str, Any]  # a row's native values by column
 _PORTS = "Logical_Switch_Port"
+_PLAIN = ("name", "addresses", "port_security", "external_ids")  # a plain port has values only in these columns
 
 
 def export(client: Client, owner: Optional[str] = None, roots: Optional[Mapping[str, list[str]]] = None) -> Document:
@@ -60,6 +58,7 @@ class Export:
         self._rows: dict[str, dict[str, Values]] = {}
         self._names: dict[str, str] = {}  # unique names by uuid
         self._nameless: set[str] = set()
+        self._plain_ports: set[str] = set()
         # the options that a row does not show if their column has this value
         self._unset: dict[Kind, dict[str, Any]] = {}
         self._listed: dict[str, list[str]] = {}  # the owner's rows in tables without external_ids
@@ -71,6 +70,9 @@ class Export:
         for table in self._rows:
             self._name(table)
         if self._owner is not None:
+            from .journal import Journal
+            from .ownership import owned_names
+
             self._listed = owned_names(Journal(self._client).keys, self._owner)
             self._name_ports_of_others()
         document: Document = {}
@@ -95,12 +97,37 @@ class Export:
         table = kind.entity.table
         if table not in self._rows and schema.has(table):
             branches = [branch.column for branch in kind.branches.values() if schema.has(table, branch.column)]
-            columns = ("_uuid", *dict.fromkeys([*columns_of(kind.entity, schema), *branches]))
-            self._rows[table] = {}
-            for wires in self._client.select(*(Select(table, where, columns) for where in self._conditions(table))):
-                self._rows[table].update(schema.rows(table, wires))
+            columns = list(dict.fromkeys([*columns_of(kind.entity, schema), *branches]))
+            if table == _PORTS and self._owner is None:
+                self._rows[table] = self._read_all_ports(columns)
+            else:
+                self._rows[table] = self._read_table(table, columns)
         for branch in kind.branches.values():
             self._read(branch.kind)
+
+    def _read_table(self, table: str, columns: list[str]) -> dict[str, Values]:
+        selects = [Select(table, where, ("_uuid", *columns)) for where in self._conditions(table)]
+        rows: dict[str, Values] = {}
+        for wires in self._client.select(*selects):
+            rows.update(self._client.schema.rows(table, wires))
+        return rows
+
+    def _read_all_ports(self, columns: list[str]) -> dict[str, Values]:
+        """Read the ports, and note the plain ones. Most columns are empty, so only those with a value are requested."""
+        schema = self._client.schema
+        empty = {name: schema.column(_PORTS, name).empty for name in columns if name not in _PLAIN}
+        selects = [Select(_PORTS, (), ("_uuid", *_PLAIN))]
+        for name, value in empty.items():
+            has_value = (name, "!=", schema.column(_PORTS, name).to_wire(value))
+            selects.append(Select(_PORTS, (has_value,), ("_uuid", name)))
+        all_ports, *by_column = self._client.select(*selects)
+        ports = {uuid: {**empty, **values} for uuid, values in schema.rows(_PORTS, all_ports)}
+        self._plain_ports = set(ports)
+        for wires in by_column:
+            for uuid, values in schema.rows(_PORTS, wires):
+                ports[uuid].update(values)
+                self._plain_ports.discard(uuid)
+        return ports
 
     def _conditions(self, table: str) -> list[tuple[tuple[str, str, Any], ...]]:
         """Return the conditions of the selects for a table.
@@ -135,18 +162,19 @@ class Export:
         if not all(self._client.schema.has(table, column) for column in ref.columns()):
             return
         column, _sep, key = ref.key.partition(":")
+        columns = ref.columns()
         rows = self._rows[table]
         names = {}
         for uuid, values in rows.items():
             if key:
                 names[uuid] = values[column].get(key, "")
             else:
-                names[uuid] = " ".join(str(values.get(part) or "") for part in ref.columns())
+                names[uuid] = " ".join([str(values.get(part) or "") for part in columns])
         counts = Counter(names.values())
         for uuid, name in names.items():
             if name and counts[name] == 1 and name not in rows:  # the uuid of another row has precedence
                 self._names[uuid] = name
-            elif key or ref.columns() == ("name",):
+            elif key or columns == ("name",):
                 self._nameless.add(uuid)
 
     def _wanted(self, table_name: str, kind: Kind) -> list[tuple[str, Values]]:
@@ -175,6 +203,8 @@ class Export:
 
         :param alike: another row beside it has the same identity.
         """
+        if uuid in self._plain_ports and uuid in self._names:
+            return self._plain_port(kind, values)
         if is_made_by_program(kind.entity, values):
             return None
         is_theirs = not kind.inline and self._is_theirs(kind, uuid, values)
@@ -188,6 +218,13 @@ class Export:
             return None
         shown.update(branches)
         return shown
+
+    def _plain_port(self, kind: Kind, values: Values) -> Document:
+        """Return a port whose columns are its options. Most rows of a large network take this path."""
+        marks = values["external_ids"]
+        if marks.keys() - {OWNER_KEY}:
+            values = {**values, "external_ids": self._value(kind, "external_ids", marks)}
+        return {name: values[name] for name in _PLAIN if values[name]}
 
     def _options(self, kind: Kind, values: Values, only_identity: bool) -> Document:
         """Return the options of a row that have a value, or that a document needs."""

@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Callable, Optional
 
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.match.task import matches_in
+from ..._ovn.match.columns import matches_in
 from ..._ovn.tables.declare import Column, Entity
 from ..._ovn.tables.forms import Check
 from ..rows import typed

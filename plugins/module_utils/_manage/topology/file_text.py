@@ -11,7 +11,6 @@ from typing import Any
 
 from ..._base.errors import InvalidValue
 from .repeated_keys import RepeatedKey
-from .yaml import yaml_load
 
 # Byte order marks, with which Windows begins files. The longer ones come first, since one begins like another.
 _MARKS = (
@@ -48,6 +47,8 @@ def decoded(data: bytes, file: str) -> str:
 
 def parsed_yaml(text: str, file: str) -> Any:
     """Return the value of a YAML text."""
+    from .yaml import yaml_load
+
     try:
         return yaml_load(text)
     except RepeatedKey as e:

@@ -81,6 +81,7 @@ _BRANCHES = (
     QOS,
     FORWARDING_GROUP,
 )
+UUID = "uuid"  # identifies a row whose name is missing or not unique
 # ovn-northd writes it; documents have it so that a port gets the same addresses again
 DYNAMIC_ADDRESSES = "dynamic_addresses"
 _ALREADY_MANY = {"NB_Global": "nb_global", "DHCP_Options": "dhcp_options", "DNS": "dns", "BFD": "bfd"}

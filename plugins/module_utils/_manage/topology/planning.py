@@ -14,8 +14,9 @@ from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Ref
 from ..rows.current import Current
 from ..rows.expected import ExpectedRows
+from ..rows.plan_problem import PlanProblem
 from ..rows.removal import Removed, dependents, warnings
-from ..rows.rules import PlanProblem, problems_and_warnings, refuse_problems
+from ..rows.rules import problems_and_warnings, refuse_problems
 from ..rows.templates import missing_variables
 from ..rows.text_names import TextNames
 from ..rows.validate import check_release
@@ -26,7 +27,6 @@ from .claims import Claims, claims_of
 from .diff import read_names
 from .document import Kinds, Node, Problems, by_kind, nodes_of
 from .duplicates import refuse_clashes, refuse_duplicates
-from .exact import ExactState
 from .journal import Journal
 from .kinds import Kind
 from .losses import PrunedRow, check_losses, lost_protections, running_ports
@@ -40,7 +40,6 @@ from .references import find, references, refuse_without_vital_rows, texts
 from .rivals import refuse_rivals
 from .snapshot import Snapshot
 from .taken_names import refuse_taken_names, reused_port_names
-from .unowned import added_by_hand, added_by_hand_warning, rows_not_reset
 
 
 def plan_topology(
@@ -143,6 +142,8 @@ class _Planning:
         if not (ownership.exact and ownership.prune):
             self._plan.claims |= self._old_claims
         if ownership.exact:
+            from .exact import ExactState
+
             exact = ExactState(
                 self._client, self._current, owner, self._old_claims, ownership.elsewhere, self._problems
             )
@@ -203,6 +204,8 @@ class _Planning:
         self._pruner.add_to(plan)
         self._check_effects_of_removals()
         if ownership.exact:
+            from .unowned import added_by_hand, added_by_hand_warning, rows_not_reset
+
             plan.unowned = added_by_hand(self._client, self._kinds, self._pruner.known, ownership.elsewhere)
             self._current.warnings += added_by_hand_warning(plan.unowned, ownership.wording)
             if ownership.restored is None:  # a backup has rows of others on purpose

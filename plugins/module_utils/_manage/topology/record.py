@@ -20,7 +20,6 @@ from ..._base.ovsdb.client import Client, invoking_user
 from ..._base.ovsdb.schema import check_text
 from ..._ovn.marks import CLUSTER_OWNER
 from ..rows.operations import Operation
-from .backup import backup, deserves_backup
 from .backup_files import BackupFailed, Backups, discard
 from .diff import count, digest
 from .footprint import later_changes
@@ -158,6 +157,8 @@ class Record:
     def _write_backup(self, client: Client, plan: TreePlan) -> None:
         if self.backups is None:
             return
+        from .backup import backup, deserves_backup
+
         if not self.requires_backup and not deserves_backup(plan):
             return
         try:

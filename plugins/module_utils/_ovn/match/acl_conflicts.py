@@ -11,10 +11,10 @@ from functools import cached_property
 from itertools import chain, combinations
 from typing import Any, Optional
 
+from .acl_terms import STOPS
 from .check import check
 from .satisfiable import MANY, UNKNOWN, Contents, Way, intersection, together, ways
 
-STOPS = ("drop", "reject")
 _THROUGH = ("allow", "allow-related", "allow-stateless")
 Pair = tuple["AclRule", "AclRule"]
 

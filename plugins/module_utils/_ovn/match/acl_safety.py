@@ -20,14 +20,12 @@ from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.ovsdb.query import all_rows, by_uuid, including
 from ..._base.ovsdb.view import View
 from .acl_conflicts import AclRule, contradictions, unprotected
+from .acl_terms import CONTRADICTING, NO_DEFAULT
 from .lexer import SET, tokens
 from .parser import excerpt
 from .satisfiable import Contents
 from .tree import Name
 
-NO_DEFAULT = "no_default_drop"
-CONTRADICTING = "contradicting_rules"
-CHECKS = (NO_DEFAULT, CONTRADICTING)
 SWITCHES = "Logical_Switch"
 GROUPS = "Port_Group"
 _COLUMNS = {

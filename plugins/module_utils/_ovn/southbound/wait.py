@@ -15,7 +15,6 @@ from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, 
 from ..._base.ovsdb.client import Client, Select
 from ..tables.releases import needs, older
 from .read import GLOBAL, native_rows
-from .rejected import rejected
 
 
 class Counter(NamedTuple):
@@ -195,6 +194,8 @@ def _unwritten(client: Client, target: int, claimed: bool) -> Timeout:
     :param claimed: ovn-northd reports that it has written the change. Otherwise, it has at least tried if it has noted
         a later time for the Northbound's change than for its last one to the Southbound.
     """
+    from .rejected import rejected
+
     rows: list[str] = []
     with suppress(OvsdbError):
         client.deadline = time.monotonic() + SEARCH

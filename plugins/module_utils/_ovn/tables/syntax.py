@@ -10,13 +10,13 @@ raise ValueError if the value is not valid. Those of the class `Form` also accep
 
 from __future__ import annotations
 
-import contextlib
 import re
+from typing import TYPE_CHECKING
 
 from .forms import Form, unless
 
-# a module reports a missing library when it runs; its documentation must work without
-with contextlib.suppress(ImportError):
+# Functions import the library when a value needs it. If it is missing, the module reports that.
+if TYPE_CHECKING:
     import netaddr
 
 _MAC = re.compile(r"[0-9A-Fa-f]{1,2}([:-])[0-9A-Fa-f]{1,2}(?:\1[0-9A-Fa-f]{1,2}){4}")
@@ -40,6 +40,8 @@ def _mac(text: str) -> str:
         return text
     if not is_mac(text):
         raise ValueError(f'"{text}" is not a valid MAC address, such as 02:00:00:00:00:01')
+    import netaddr
+
     return str(netaddr.EUI(text, dialect=netaddr.mac_unix_expanded))
 
 
@@ -257,6 +259,8 @@ mac_prefix = unless("-", _mac_prefix)  # the first three bytes of MAC addresses,
 
 
 def _address(text: str, expected: str = "IPv4 or IPv6 address") -> netaddr.IPAddress:
+    import netaddr
+
     try:
         return netaddr.IPAddress(text, flags=netaddr.INET_PTON)
     except (netaddr.AddrFormatError, ValueError, TypeError):
@@ -264,6 +268,8 @@ def _address(text: str, expected: str = "IPv4 or IPv6 address") -> netaddr.IPAdd
 
 
 def _network(text: str) -> netaddr.IPNetwork:
+    import netaddr
+
     address, _slash, length = text.partition("/")
     try:
         _address(address)

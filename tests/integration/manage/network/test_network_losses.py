@@ -19,7 +19,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectionLost
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import apply, backup_files, journal
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects import ineffective
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import backup_files, journal
 from ansible_collections.northbound.ovn.tests.support.networks import UPLINK, Networks, add_site, shop, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
@@ -307,8 +308,9 @@ def test_failure_after_the_change(site: Networks, monkeypatch: pytest.MonkeyPatc
         raise ConnectionLost("the connection broke")
 
     site.apply(shop())
-    monkeypatch.setattr(apply, "wait_for_effect", lost)
-    result = run_module("network", {**site.remotes, **shop(workloads={"db-1": None})}, fails=True, warnings=True)
+    monkeypatch.setattr(ineffective, "wait_for_effect", lost)
+    task = {**site.remotes, **shop(workloads={"db-1": None}), "wait": "sb"}
+    result = run_module("network", task, fails=True, warnings=True)
     assert (result["changed"], result["msg"]) == (
         True,
         "the change was written, but then the task failed: the connection broke",

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import cache
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows import apply
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match import acl_safety
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 Args = dict[str, Any]
@@ -166,15 +166,15 @@ def test_acls_without_effect_are_ignored(bench: Bench) -> None:
 def test_concurrent_change(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
     """Each of two tasks is safe, but not both together."""
     put(bench, DEFAULT)
-    check_acls = apply.check_acls
+    check_acls = acl_safety.check_acls
 
     def with_concurrent_write(*args: Any) -> Any:
-        monkeypatch.setattr(apply, "check_acls", check_acls)
+        monkeypatch.setattr(acl_safety, "check_acls", check_acls)
         guards = check_acls(*args)
         bench.db.ctl("--type=port-group", "acl-add", "web", "to-lport", "1001", "tcp", "drop")
         return guards
 
-    monkeypatch.setattr(apply, "check_acls", with_concurrent_write)
+    monkeypatch.setattr(acl_safety, "check_acls", with_concurrent_write)
     result = bench.module("acl", {**HTTPS, **BOTH}, fails=True)
     assert CONTRADICTING in result["msg"]
     assert [row["action"] for row in bench.db.rows("ACL")] == ["drop", "drop"]
