@@ -5,11 +5,12 @@
 
 tools/test and pytest put this directory in PYTHONPATH.
 
-Ansible compiles the code of a collection at each import, reads the routing tables at each start, and parses all
-module_utils of a module in each playbook run. The results are cached here by the hash of the source, so a changed file
-is never stale.
+Ansible compiles the code of a collection at each import, reads the routing tables at each start, and finds and parses
+all module_utils of a module in each playbook run. The results are cached here by the hash of the source, so a changed
+file is never stale.
 """
 
+import atexit
 import gc
 import marshal
 import os
@@ -19,6 +20,7 @@ from importlib.util import source_hash
 
 _ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
 _CACHE = os.path.join(sys.pycache_prefix or os.path.expanduser("~/.cache"), "archives")
+_COLLECTION = "ansible_collections.northbound.ovn"
 _execute = SourceFileLoader.exec_module
 
 
@@ -59,6 +61,46 @@ def _parse_for_imports(source, *arguments):
     )
 
 
+def _module_utils(package):
+    """Return the source of the module_utils of Ansible or of a collection, by their paths in a payload."""
+    root = sys.modules[package].__path__[0]
+    sources = {}
+    for directory, _below, names in os.walk(f"{root}/{'' if package == 'ansible' else 'plugins/'}module_utils"):
+        for name in names:
+            if name.endswith(".py"):
+                with open(f"{directory}/{name}", "rb", buffering=0) as file:
+                    sources[f"{package.replace('.', '/')}{directory.removeprefix(root)}/{name}"] = file.read()
+    return sources
+
+
+def _with_cached_search(search):
+    """Wrap the function that adds the imported module_utils to a payload, and cache which files it finds."""
+    import io
+    import pickle
+    import zipfile
+
+    def add_files(name, full_name, source, archive, *arguments):
+        if not full_name.startswith(f"{_COLLECTION}.") or _COLLECTION not in sys.modules:
+            return search(name, full_name, source, archive, *arguments)
+        sources = {**_module_utils("ansible"), **_module_utils(_COLLECTION)}
+
+        def find():
+            with zipfile.ZipFile(io.BytesIO(), "w") as found:
+                metadata = search(name, full_name, source, found, *arguments)
+                paths = found.namelist()
+                generated = {path: found.read(path) for path in paths if found.read(path) != sources.get(path)}
+            return metadata, paths, generated
+
+        hashes = sorted((path, source_hash(text)) for path, text in sources.items())
+        metadata, paths, generated = _cached("payload", repr((full_name, bytes(source), hashes)), pickle, find)
+        sources.update(generated)
+        for path in paths:
+            archive.writestr(path, sources[path], compresslevel=1)
+        return metadata
+
+    return add_files
+
+
 def _execute_with_cache(loader, module):
     if module.__name__ == "ansible.utils.collection_loader._collection_finder":
         module.compile = _compile_plugin
@@ -66,7 +108,10 @@ def _execute_with_cache(loader, module):
         module.compile = _parse_for_imports
         os.environ.pop("PYTHONUNBUFFERED", None)  # with it, Python reads a module from standard input byte by byte
     _execute(loader, module)
-    if module.__name__ == "ansible.utils.collection_loader._collection_meta":
+    if module.__name__ == "ansible.executor.module_common":
+        module.recursive_finder = _with_cached_search(module.recursive_finder)
+        atexit.register(gc.freeze)  # otherwise, Python searches all objects for garbage when it exits
+    elif module.__name__ == "ansible.utils.collection_loader._collection_meta":
         import pickle
 
         load = module._meta_yml_to_dict
