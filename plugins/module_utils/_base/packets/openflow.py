@@ -115,7 +115,10 @@ class Flow(NamedTuple):
 
     def reporting(self, group: int) -> bytes:
         """Return the message after which the flow first reports each packet, with the number of a group."""
-        actions = _REPORT + struct.pack("!I", group) + self.actions
+        return self.with_actions(_REPORT + struct.pack("!I", group) + self.actions)
+
+    def with_actions(self, actions: bytes) -> bytes:
+        """Return the message that gives the flow other actions."""
         head = struct.pack("!16xBB4xHIII4x", self.table, 2, self.priority, _ANY, _ANY, _ANY)
         return message(14, head + self.match + struct.pack("!HH4x", 4, 8 + len(actions)) + actions)
 

@@ -54,7 +54,16 @@ def match_warnings(
         table = root.kind.entity.table
         if table in _MEMBERS and _MEMBERS[table] in root.desired.columns:
             members[table, root.label] = root.desired.columns[_MEMBERS[table]]
-    return matches.warnings(client, names, members)
+    return matches.warnings(client, names, members, _port_types(roots) if matches.with_sender_groups else None)
+
+
+def _port_types(roots: list[Node]) -> dict[str, str]:
+    """Return the types that a document gives to switch ports."""
+    types = {}
+    for node in walk(roots):
+        if node.kind.entity.table == "Logical_Switch_Port" and "type" in node.desired.columns:
+            types.update(dict.fromkeys(node.names, node.desired.columns["type"]))
+    return types
 
 
 def _suspect_matches_with_field(roots: list[Node], error: SchemaMismatch) -> None:

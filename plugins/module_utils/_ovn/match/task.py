@@ -17,9 +17,12 @@ from ..tables.releases import needs, release
 from .check import check
 from .fields import Field
 from .lexer import GROUP, SET
+from .locality import sender_groups
 from .parser import excerpt
 from .ports import NamedPorts
+from .sender_groups import SenderGroups
 from .set_types import SetTypes
+from .tree import Expression
 from .warnings import mentioned, needing_ports, warnings
 
 _SETS, _GROUPS = "Address_Set", "Port_Group"
@@ -73,6 +76,7 @@ class Matches:
         self._fields: dict[Field, _Use] = {}
         self._ports = NamedPorts()
         self._set_types = SetTypes()
+        self.with_sender_groups: dict[str, Expression] = {}  # to-lport rules, by their labels
         # forms without warnings, with their direction, and whether they are in a router
         self._good: set[tuple[str, Optional[str], bool]] = set()
 
@@ -112,7 +116,9 @@ class Matches:
         label = f'{where}"{excerpt(text)}"'
         doubts = [f"{label}: {warning}" for warning in warnings(expression, direction, in_router)]
         self._warnings += doubts
-        if not doubts:
+        if direction == "to-lport" and sender_groups(expression):
+            self.with_sender_groups[label] = expression
+        elif not doubts:
             self._good.add(form)
         self._set_types.add(expression, label)
         for name in mentioned(expression):
@@ -158,12 +164,17 @@ class Matches:
             )
 
     def warnings(
-        self, client: Client, own: Collection[Name] = (), members: Optional[Mapping[Name, Sequence[str]]] = None
+        self,
+        client: Client,
+        own: Collection[Name] = (),
+        members: Optional[Mapping[Name, Sequence[str]]] = None,
+        port_types: Optional[Mapping[str, str]] = None,
     ) -> list[str]:
         """Return the warnings about all matches.
 
         :param own: names of rows that the task itself creates.
         :param members: the addresses of the address sets, and the ports of the port groups, that it writes.
+        :param port_types: the types of the switch ports that it writes.
         """
         members = members or {}
         foreign = [name for name in self._names if name != _MONITOR and not _is_among(name, own)]
@@ -183,9 +194,21 @@ class Matches:
         sets = {name: addresses for (table, name), addresses in members.items() if table == _SETS}
         messages += self._set_types.warnings(client, sets)
         messages += self._ports.warnings(client, own)
+        messages += self._about_senders(client, members, port_types or {})
         if len(messages) > _SHOWN:
             return [*messages[:_SHOWN], f"{len(messages) - _SHOWN} more warnings about matches"]
         return messages
+
+    def _about_senders(
+        self, client: Client, members: Mapping[Name, Sequence[str]], port_types: Mapping[str, str]
+    ) -> Iterator[str]:
+        if not self.with_sender_groups:
+            return
+        groups = {name: ports for (table, name), ports in members.items() if table == _GROUPS}
+        senders = SenderGroups(client, groups, port_types)
+        for label, expression in self.with_sender_groups.items():
+            for warning in senders.warnings(expression):
+                yield f"{label}: {warning}"
 
 
 def _form(text: str) -> str:

@@ -12,6 +12,7 @@ from typing import Optional
 from .check import check
 from .fields import OMITTED
 from .lexer import GROUP
+from .locality import Dependence, dependences
 from .parser import Parser
 from .satisfiable import Contents, together, ways
 from .tree import Expression, Name, Truth
@@ -51,6 +52,13 @@ def warnings(expression: Expression, direction: Optional[str] = None, in_router:
                 "routers do not know port groups, so OVN skips the whole rule; "
                 f"compare addresses with ${group}_ip4 or ${group}_ip6 instead of @{group}"
             )
+    if direction == "to-lport" and Dependence.PACKET_MARK in dependences(
+        expression, is_egress=True, loses_inport=False
+    ):
+        yield (
+            f"{Dependence.PACKET_MARK.value}, so it is 0 for senders there; "
+            "compare the addresses and ports of the packets that get the mark instead"
+        )
     if has_outport and direction == "from-lport":
         yield (
             "outport is not known yet in the direction from-lport, so it cannot match; use inport, "

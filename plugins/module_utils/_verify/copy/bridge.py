@@ -13,6 +13,7 @@ from ..._base.packets import openflow, openflow_groups
 from ..._base.packets.openflow_groups import Group
 from ..._base.program.daemons import DaemonFailed
 from .chassis import CopyChassis
+from .marked_packets import unmark_at_tunnels
 
 MOST_BUCKETS = 256  # of a group that is read and pinned; so many fit into one message
 _AT_ONCE = 500  # requests; more could fill the socket, because Open vSwitch stops reading while its replies wait
@@ -37,7 +38,7 @@ class Bridge:
         for body in self._connection.exchange(openflow.LIST_FLOWS):
             flows += openflow.flows(body)
         self._learn_groups(flows, options)
-        changes = []
+        changes = list(unmark_at_tunnels(flows))
         for flow in flows:
             number = flow.group if flow.cookie in options else None
             if (flow.cookie in cookies or number in self._options) and flow.can_report:

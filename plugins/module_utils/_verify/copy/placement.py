@@ -15,6 +15,7 @@ from ..._base.packets.formats import BFD
 from ..._ovn.graph.ports import Network
 from ..._ovn.inside_host import inside
 from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, pairs
+from ..._ovn.southbound.vxlan import uses_vxlan
 from .chassis import Place
 from .learned_routes import learned_routes
 from .wire import VlanLink
@@ -48,6 +49,7 @@ class SiteBindings:
         chassis, ports, sessions, monitors = native_rows(southbound, _CHASSIS, _PORTS, *_ALIVE)
         self.closed = _dead(sessions, monitors)  # addresses and ports
         self.learned = learned_routes(southbound)
+        self.has_vxlan = uses_vxlan(southbound)
 
         self.hostnames: dict[str, str] = {}
         self.networks: dict[str, list[str]] = {}  # the physical networks of each chassis
@@ -153,6 +155,8 @@ class Layout:
     :param failed: ports without a host, since their chassis has failed, and the name of this chassis.
     :param homes: the chassis of each workload and gateway.
     :param closed: addresses and ports that OVN has found dead in the running site.
+    :param movable: the workloads that are not bound to a chassis, and request none.
+    :param everywhere: the ports that each chassis has.
     """
 
     chassis: list[Place] = field(default_factory=list)
@@ -162,6 +166,8 @@ class Layout:
     failed: dict[str, str] = field(default_factory=dict)
     homes: dict[str, str] = field(default_factory=dict)
     closed: Collection[tuple[str, int]] = ()
+    movable: frozenset[str] = frozenset()
+    everywhere: frozenset[str] = frozenset()
 
     def host_port(self, port: str) -> str:
         """Return the port at which the hosts of a port are in the copy."""
@@ -191,12 +197,20 @@ def layout(
     plugged = _attach_ports(places, network, needed, site)
     gateway_ports = [row for row in _gateway_ports(network) if within is None or row["datapath"] in within]
     places.homes = _homes(southbound, [*plugged.values(), *gateway_ports], site, failed)
+    places.everywhere = frozenset(name for name, row in plugged.items() if row["type"] == "localport")
+    places.movable = frozenset(name for name, row in plugged.items() if _is_movable(row, site))
     if gateways:
         places.homes = _on_fewer_chassis(places.homes, gateways, site)
     _remove_failed_hosts(places, plugged, failed)
     running = [name for name in dict.fromkeys([*places.homes.values(), *gateways]) if name not in failed]
     places.chassis = [_place(name, places, plugged, site) for name in running or [HYPERVISOR]]
     return places
+
+
+def _is_movable(port: Row, site: Optional[SiteBindings]) -> bool:
+    if site and port["logical_port"] in site.chassis:
+        return False
+    return port["type"] == "" and not port["options"].get("requested-chassis")
 
 
 def _attach_ports(

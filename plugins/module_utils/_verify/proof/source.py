@@ -17,10 +17,10 @@ from .translated_acls import TAG, is_uncertain
 
 _PORTS = Select("Port_Binding", (), ("_uuid", "logical_port", "type", "datapath", "options", "port_security", "mac"))
 _GROUPS = Select("Port_Group", (), ("name", "ports"))
-_ADDRESSES = Select("Address_Set", (), ("name", "addresses"))
+ADDRESSES = Select("Address_Set", (), ("name", "addresses"))
 _MULTICAST = Select("Multicast_Group", (), ("name", "datapath", "ports"))
-_DATAPATH_GROUPS = Select("Logical_DP_Group", (), ("_uuid", "datapaths"))
-_FLOWS = Select(
+DATAPATH_GROUPS = Select("Logical_DP_Group", (), ("_uuid", "datapaths"))
+FLOWS = Select(
     "Logical_Flow",
     (),
     (
@@ -50,14 +50,14 @@ class FlowSource:
         # OVN 22.03 has these rules only as logical flows
         self.has_security = client.schema.has(_PORTS.table, "port_security")
         datapaths, ports, groups, addresses, multicast, self._sharing = native_rows(
-            client, DATAPATHS, _PORTS, _GROUPS, _ADDRESSES, _MULTICAST, _DATAPATH_GROUPS
+            client, DATAPATHS, _PORTS, _GROUPS, ADDRESSES, _MULTICAST, DATAPATH_GROUPS
         )
         self._switches = {row["_uuid"] for row in datapaths if datapath_of(row)[1] == "switch"}
         self._evpn = {row["_uuid"] for row in datapaths if "dynamic-routing-vni" in row["external_ids"]}
         self._origins = {row["_uuid"]: datapath_of(row)[2] or row["_uuid"] for row in datapaths}
         self._ports = {row["logical_port"]: _port(row) for row in ports}
         self._groups = _port_groups(groups, self._ports)
-        self._addresses = {row["name"]: [_address(text) for text in row["addresses"]] for row in addresses}
+        self._addresses = {row["name"]: [address_of(text) for text in row["addresses"]] for row in addresses}
         by_uuid = {row["_uuid"]: self._ports[row["logical_port"]] for row in ports}
         self._multicast = _multicast_groups(multicast, by_uuid)
         self._has_vxlan = uses_vxlan(client)
@@ -106,9 +106,9 @@ class FlowSource:
             return
         self._read |= missing
         sharing = [row["_uuid"] for row in self._sharing if not missing.isdisjoint(row["datapaths"])]
-        selects = [where(_FLOWS, "logical_datapath", ["uuid", uuid]) for uuid in missing]
-        selects += [where(_FLOWS, "logical_dp_group", ["uuid", uuid]) for uuid in sharing]
-        for rows in native_rows(self._client, *(selects if len(selects) <= _MANY else [_FLOWS])):
+        selects = [where(FLOWS, "logical_datapath", ["uuid", uuid]) for uuid in missing]
+        selects += [where(FLOWS, "logical_dp_group", ["uuid", uuid]) for uuid in sharing]
+        for rows in native_rows(self._client, *(selects if len(selects) <= _MANY else [FLOWS])):
             self._flows.update((row["_uuid"], row) for row in rows)
 
 
@@ -155,6 +155,7 @@ def _port(row: Row) -> DatapathPort:
     )
 
 
-def _address(text: str) -> NumberToken:
+def address_of(text: str) -> NumberToken:
+    """Return an entry of an address set."""
     token = tokens(text)[0]
     return token.value if token.kind == NUMBER else NumberToken(0, 0, "", 0)

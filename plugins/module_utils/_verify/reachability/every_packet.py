@@ -153,8 +153,18 @@ def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: i
             proof.reason = f"the effect of the action {question.obstacles[0].actions!r} is not known"
         elif unconfirmed and proof.result == PROVEN:
             proof.result = UNKNOWN
-            proof.reason = reason(model, question.doubts(unconfirmed[0]), unconfirmed[0])
+            first = unconfirmed[0]
+            proof.reason = _chassis_reason(tracer, first) or reason(model, question.doubts(first), first)
     return proof
+
+
+def _chassis_reason(tracer: Tracer, example: Example) -> str:
+    """Return why ovn-trace cannot confirm a packet between two chassis; empty if they do not matter."""
+    for traced in traces(tracer, example):
+        doubt = traced.chassis_doubt
+        if doubt:
+            return f"{doubt.reason} (table {doubt.step.stage}; {example.sender} sends {example})"
+    return ""
 
 
 def _placed(model: Model, tracer: Tracer) -> Model:
@@ -261,9 +271,9 @@ def traces(tracer: Tracer, example: Example) -> list[Traced]:
 def _arrives(tracer: Tracer, example: Example, receivers: set[str], mirrors: Mapping[str, str]) -> Optional[Traced]:
     """Return the trace of a packet if it arrives at one of the ports, or a mirror copies it there."""
     for traced in traces(tracer, example):
-        verdict = traced.verdict
+        verdict = traced.on_one_chassis or traced.verdict
         if verdict.verdict in (DELIVERED, ANSWERED) and any(output.port in receivers for output in verdict.outputs):
-            return traced
+            return replace(traced, verdict=verdict)
         for output in _outputs(traced):
             if output.port in mirrors:
                 at_sink = replace(output, port=mirrors[output.port], type="")
@@ -309,6 +319,8 @@ def summary(proof: Proof, rows: Iterable[Row]) -> str:
     ports = ", ".join(dict.fromkeys(receivers))
     sender = proof.names.get(proof.example.sender, proof.example.sender)
     because = _why_it_arrives(proof.traced, rows)
+    if proof.traced.chassis_doubt:
+        because += f" if {' and '.join(proof.traced.chassis_doubt.ports)} share a chassis"
     spoofing = "" if proof.secured else f"; {sender} has no port_security, so it can send from any address"
     return f"{who}: deny expected, but {ports} receives {proof.example}, which {sender} sends; {because}{spoofing}"
 

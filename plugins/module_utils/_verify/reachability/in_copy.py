@@ -23,13 +23,16 @@ from ..copy.fewer_chassis import merge_chassis
 from ..copy.flow_reports import FlowReport
 from ..copy.hosts import Population
 from ..copy.network_copy import NetworkCopy
+from ..copy.other_placements import remove_chassis
 from ..copy.placement import Layout, SiteBindings, layout
 from ..copy.site import CompiledSite
 from ..trace.addressing import destination_of
 from ..trace.causes import unannounced
+from ..trace.chassis_rules import ChassisRules
 from .expect import DENY, Check
 from .needed_hosts import FOREIGN, NeededHosts
 from .observation import observation
+from .placements import Placements, Round
 from .rule import Observation
 
 _NO_PORT = "0e:04:00:00:00:01"  # a MAC address
@@ -67,14 +70,27 @@ class Tester(NamedTuple):
                 northbound.transact([{**_ORDINARY, "where": [["name", "==", name]]} for name in foreign])
                 synchronise(northbound, "sb", lambda: self.databases.client("OVN_Southbound"))
                 network = Network(southbound, northbound)
-            places = self._layout(northbound, southbound, network, ports, checks)
-            with closing(NetworkCopy(self.daemons, self.programs, self.schema, self.databases, places)) as copy:
-                answers = ask(copy, northbound, southbound, places, checks, needed)
-            observer = _Observer(network, places, needed, foreign, self.site, self.failed)
-            observations = []
-            for check, of_check in zip(checks, answers):
-                observations.append([observer.observation(check, answer) for answer in of_check])
-            return observations
+            rules = ChassisRules(southbound, network, bool(self.site and self.site.has_vxlan))
+            placements = Placements(rules, network, checks)
+            usual = self._layout(northbound, southbound, network, [*ports, *placements.residents], checks)
+            usual = placements.with_tunnels(usual)
+
+            def send(daemons: Daemons, places: Layout, asked: Sequence[Check]) -> Round:
+                with closing(NetworkCopy(daemons, self.programs, self.schema, self.databases, places)) as copy:
+                    answers = ask(copy, northbound, southbound, places, asked, needed)
+                observer = _Observer(network, places, needed, foreign, self.site, self.failed)
+                seen = {}
+                for check, of_check in zip(asked, answers):
+                    seen[check] = [observer.observation(check, answer) for answer in of_check]
+                return Round(places, seen)
+
+            others = []
+            for other in placements.others(usual):
+                with self.daemons.inner() as inner:
+                    others.append(send(inner, other, list(placements.reasons)))
+                remove_chassis(southbound)
+            last = send(self.daemons, usual, checks)  # its chassis remain, for later traces
+            return [placements.joined(check, last, others) for check in checks]
 
     def _layout(
         self, northbound: Client, southbound: Client, network: Network, ports: list[str], checks: Sequence[Check]

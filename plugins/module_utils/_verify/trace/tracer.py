@@ -19,6 +19,8 @@ from ..proof.translated_acls import REASON, TAG, is_uncertain
 from . import choices
 from .balancers import balanced
 from .causes import add_routes_down
+from .chassis_doubts import ChassisDoubt, ChassisDoubts
+from .chassis_rules import ChassisRules
 from .corrections import STATIC_MACS, CorrectedTracers, omits
 from .doubts import PORT_RANGE, doubted
 from .neighbors import NeighborReply, Neighbors
@@ -40,6 +42,7 @@ _ELSEWHERE = (
     "the destination is an address of a load balancer template, "
     "and the simulation does not know the chassis whose variables apply"
 )
+_MARKED = "a rule compares pkt.mark, which is not simulated on this path"
 _TOO_MANY = (
     f"load balancers and ECMP routes give the packet more paths than the simulation follows (at most {2**choices.BITS})"
 )
@@ -55,6 +58,8 @@ class Traced:
     :param any_backend: whether ovn-trace has chosen one of several.
     :param backend: the backend of the first load balancer on this path; `None` without a load balancer, and with
         `any_backend`.
+    :param chassis_doubt: why the verdict is `unknown`, if it depends on the chassis of ports.
+    :param on_one_chassis: the verdict in that case if the ports share a chassis, provided that they can.
     """
 
     path: list[Step]
@@ -63,6 +68,8 @@ class Traced:
     backends: list[str] = field(default_factory=list)
     any_backend: bool = False
     backend: Optional[str] = None
+    chassis_doubt: Optional[ChassisDoubt] = None
+    on_one_chassis: Optional[Verdict] = None
 
 
 class _Fork(NamedTuple):
@@ -104,6 +111,7 @@ class Tracer:
         self._states = states
         self._hosts = Neighbors(southbound, network)
         self._neighbors: dict[tuple[str, str], Optional[NeighborReply]] = {}
+        self._rules = ChassisRules(southbound, network)
         self._exact = CorrectedTracers(program, southbound, self.places, states, member)
 
     def neighbor(self, request: Packet) -> Optional[NeighborReply]:
@@ -128,7 +136,25 @@ class Tracer:
             return self._corrected(packet, chassis)
         if self._is_wrong(traced, packet.inport):
             return self._corrected(packet, chassis)
-        return traced
+        return self._across_chassis(traced, packet)
+
+    def _across_chassis(self, traced: Traced, packet: Packet, is_corrected: bool = False) -> Traced:
+        """Return a trace with the verdict `unknown` if it is only right for ports that share a chassis."""
+        if traced.verdict.verdict == UNKNOWN:
+            return traced
+        of_packet = ChassisDoubts(self._rules, self._network, self.places, packet)
+        if is_corrected and of_packet.reads_mark(traced.path):  # the corrections use this field
+            return replace(traced, verdict=Verdict(UNKNOWN, reason=_MARKED))
+        doubts = list(of_packet.of(traced.path))
+        if not doubts:
+            return traced
+        doubt = min(doubts, key=lambda doubt: doubt.can_share_chassis)
+        return replace(
+            traced,
+            verdict=Verdict(UNKNOWN, [], doubt.step if doubt.step.flow else None, doubt.reason),
+            chassis_doubt=doubt,
+            on_one_chassis=traced.verdict if doubt.can_share_chassis else None,
+        )
 
     def _trace_to_backend(self, packet: Packet, chassis: Optional[str], backend: str) -> Traced:
         def pick(step: Step, _count: int) -> list[int]:
@@ -218,7 +244,8 @@ class Tracer:
         return self.places.of(packet.inport) or self.places.with_variable(packet.destination)
 
     def _corrected(self, packet: Packet, chassis: Optional[str], chosen: int = 0) -> Traced:
-        return self._read(self._exact.trace(packet.microflow(), chassis, chosen), packet, chassis, is_corrected=True)
+        traced = self._read(self._exact.trace(packet.microflow(), chassis, chosen), packet, chassis, is_corrected=True)
+        return self._across_chassis(traced, packet, is_corrected=True)
 
     def _usable(self, step: Step, chassis: Optional[str]) -> list[str]:
         """Return the backends of a step that a chassis uses."""

@@ -142,7 +142,7 @@ def _warnings(bench: Bench, module: str, args: dict[str, Any]) -> list[str]:
             {"match": "tcp && ip.dscp == 32"},
             "OVN does not compare ip.dscp, so the rule applies to packets with any value",
         ),
-        ({"match": "inport == @group || tcp"}, "port group group has no ports; OVN skips the whole rule"),
+        ({"match": "outport == @group || tcp"}, "port group group has no ports; OVN skips the whole rule"),
     ],
 )
 def test_matches_with_warnings(bench: Bench, args: dict[str, str], words: str) -> None:
@@ -165,7 +165,7 @@ def test_matches_without_warnings(bench: Bench) -> None:
 def test_port_groups_without_ports(bench: Bench) -> None:
     """Only the ports of a group after the task count, and only if other packets fit the match, too."""
     bench.both("lsp-add web web-1", "pg-add old web-1", "pg-add new")
-    match = "inport == @old || (inport == @new && tcp)"
+    match = "outport == @old || (outport == @new && tcp)"
     (warning,) = _warnings(bench, "acl", {**ACL, "match": match})
     assert "port group new has no ports" in warning
     rules = [
@@ -259,6 +259,26 @@ def test_address_set_of_another_type(bench: Bench) -> None:
     }
     (warning,) = _warnings(bench, "topology", {"document": document})
     assert "new contains IPv6 addresses, but the match needs IPv4 addresses" in warning
+
+
+def test_rules_that_only_work_within_one_chassis(bench: Bench) -> None:
+    bench.both("lsp-add web vm", "lsp-add web wire", "lsp-set-type wire localnet", "pg-add vms vm", "pg-add wires wire")
+    (warning,) = _warnings(bench, "acl", {**ACL, "match": "inport == {@vms, @wires} && outport == @vms"})
+    assert "write (ip4.src == $vms_ip4 || ip6.src == $vms_ip6) instead" in warning
+    (warning,) = _warnings(bench, "acl", {**ACL, "match": "pkt.mark == 7"})
+    assert "pkt.mark does not reach another chassis" in warning
+    for rule in (
+        {"match": "inport == @wires"},
+        {"match": 'inport == @vms && outport == "wire"'},
+        {"match": "inport == @vms && pkt.mark == 7", "direction": "from-lport"},
+    ):
+        assert "warnings" not in bench.module("acl", {**ACL, **rule}, warnings=True)
+
+    drop = {"direction": "to-lport", "priority": 1, "action": "drop"}
+    rules = [{**drop, "match": f'inport == @vms && outport == "{port}"'} for port in ("metadata", "db")]
+    switch = {"name": "lab", "ports": [{"name": "metadata", "type": "localport"}, {"name": "db"}], "acls": rules}
+    (warning,) = _warnings(bench, "topology", {"document": {"logical_switches": [switch]}})
+    assert "acls[1]" in warning
 
 
 def test_port_that_does_not_exist(bench: Bench) -> None:
