@@ -82,12 +82,10 @@ def expectation(sender: str, receiver: str, expect: str = "deny", packets: str =
 
 def checks(answer_by: str, expectations: Sequence[Row], **source: Any) -> list[Row]:
     """Return the results of expectations, whether they are met or not."""
-    # One of these two always fails, and so does the task.
-    contradiction = [expectation("a", "far", "allow"), expectation("a", "far")]
-    args = {**source, "answer_by": answer_by, "timeout": 300, "expectations": [*expectations, *contradiction]}
-    result = run_module("reachability", args, fails=True, warnings=True)
+    args = {**source, "answer_by": answer_by, "timeout": 300, "expectations": list(expectations)}
+    result = run_module("reachability", args, fails=None, warnings=True)
     assert "checks" in result, result["msg"]
-    return list(result["checks"][: len(expectations)])
+    return list(result["checks"])
 
 
 def _random_acls(dice: random.Random) -> list[Row]:

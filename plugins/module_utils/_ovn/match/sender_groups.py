@@ -69,6 +69,8 @@ class SenderGroups:
     def _ports(self, group: str) -> Collection[str]:
         if group not in self._groups:
             (rows,) = self._client.select(Select("Port_Group", (("name", "==", group),), ("ports",)))
-            kind, value = rows[0]["ports"] if rows else ("set", [])
+            if not rows:
+                return ()
+            kind, value = rows[0]["ports"]
             self._groups[group] = [value] if kind == "uuid" else [uuid for _kind, uuid in value]
         return self._groups[group]

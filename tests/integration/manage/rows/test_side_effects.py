@@ -79,12 +79,15 @@ def test_port_groups_of_other_switches(bench: Bench) -> None:
     rule = {"direction": "to-lport", "priority": 7, "action": "drop"}
     told = 'port group db has no port in switch "web", so OVN skips the whole rule'
     for owner in ({"switch": "web"}, {"port_group": "both"}):
-        (warning,) = _warnings(bench, "acl", {**owner, **rule, "match": "inport == @both || inport == {@db, @both}"})
+        (warning,) = _warnings(bench, "acl", {**owner, **rule, "match": "outport == @both || outport == {@db, @both}"})
         assert warning.startswith(told)
-        assert not _warnings(bench, "acl", {**owner, **rule, "match": "(inport == @db || inport == @db) && tcp"})
+        assert not _warnings(bench, "acl", {**owner, **rule, "match": "(outport == @db || outport == @db) && tcp"})
     document = {
         "logical_switches": [
-            {"name": "web", "qos_rules": [{**rule, "action": {"dscp": 1}, "match": "inport == @web || inport == @db"}]}
+            {
+                "name": "web",
+                "qos_rules": [{**rule, "action": {"dscp": 1}, "match": "outport == @web || outport == @db"}],
+            }
         ]
     }
     (warning,) = _warnings(bench, "topology", {"document": document, "batch": 1})
