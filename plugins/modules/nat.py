@@ -18,7 +18,8 @@ description:
   - To change one of these options, remove the rule and create another one, or give O(uuid). With O(uuid) they are set
     like all other options.
   - A second rule that differs from an existing one only in O(logical_ip) (for V(snat) only in O(external_ip)) is
-    rejected, as by C(ovn-nbctl), because OVN could apply either of them.
+    rejected, as by C(ovn-nbctl), because OVN could apply either of them. Each gateway port can have its own rule.
+    O(gateway_port) selects the port, or else the network that contains O(external_ip).
   - OVN applies NAT rules only on a gateway router or at a gateway port, and ignores them elsewhere. For a gateway
     router, set C(chassis) in O(northbound.ovn.logical_router#module:options). For a gateway port, set
     O(northbound.ovn.logical_router_port#module:gateway_chassis).

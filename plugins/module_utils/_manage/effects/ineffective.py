@@ -24,11 +24,11 @@ from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.commit import Done
 from ..._base.ovsdb.view import Row as ViewRow
 from ..._base.ovsdb.view import View
+from ..._ovn.nat_ports import ROUTER_COLUMNS, gateway_ports, port_with_network_of
 from ..._ovn.southbound.learned_routes import cannot_learn
 from ..._ovn.southbound.read import GLOBAL, Row, native_rows, rows_of, where, with_external_id
 from ..._ovn.southbound.wait import PAUSE, incremented, synchronise, wait_for
 from ..._ovn.tables.named import label_of
-from ..rows.nat_ports import ROUTER_COLUMNS, gateway_ports, port_with_network_of
 from .duplicate_claims import CLAIMING, taken_keys, taken_tunnel_keys
 from .missing_chassis import REFERRING, missing_chassis
 from .offline_backends import wait_for_backends

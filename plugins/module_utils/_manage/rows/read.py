@@ -16,12 +16,12 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
 from ..._base.ovsdb.view import View
+from ..._ovn.nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
 from ..._ovn.tables.declare import Attachment, Child, Column, Entity, Parent, Ref
 from .current import Current, StoredRow
 from .desired import Desired, within
 from .expected import ExpectedRows
 from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references, uuids_of
-from .nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
 from .other_owners import owner
 from .parents import held_by, holding, places
 from .text_names import TextNames, text_references

@@ -281,14 +281,39 @@ def names_owners(document: Any) -> bool:
     return OWNER_KEY in str(document)
 
 
+def _is_short_form(value: Any) -> bool:
+    """Return whether a value has the options of the module `network`."""
+    return isinstance(value, dict) and ("subnets" in value or "workloads" in value)
+
+
+def _refuse_unknown_tables(document: dict[Any, Any], problems: Problems) -> None:
+    for name, value in document.items():
+        if name in ROOTS or name == BACKUP:
+            continue
+        if _is_short_form(value):
+            remedy = f"pass the value of {name}, or move its keys to the top level of the file"
+            problems.add(str(name), "a variable with the short form of a network, not a table", remedy)
+        else:
+            problems.add_unknown(str(name), str(name), ROOTS, "not a table of the Northbound")
+
+
+def _refuse_short_form(document: dict[Any, Any], problems: Problems) -> None:
+    if "name" in document:
+        problems.add("document", "has the short form of a network, not tables", "apply it with northbound.ovn.network")
+    else:
+        problem = "has the short form of a network, but no name"
+        problems.add("document", problem, "add name, as for the module northbound.ovn.network")
+
+
 def nodes(document: Any, problems: Problems) -> list[Node]:
     """Return the rows of the root tables in the document, with all rows below them, in the order of `ROOTS`."""
     if not isinstance(document, dict):
         problems.add("document", f"must be a dictionary of tables, not {kind_of(document)}")
         return []
-    for name in document:
-        if name not in ROOTS and name != BACKUP:
-            problems.add_unknown(str(name), str(name), ROOTS, "not a table of the Northbound")
+    if _is_short_form(document) and "logical_switches" not in document:
+        _refuse_short_form(document, problems)
+        return []
+    _refuse_unknown_tables(document, problems)
     roots: list[Node] = []
     for name, kind in ROOTS.items():
         if name not in document:

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from ..._base.ovsdb.changes import Changes, Operation
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.view import View
+from ..._ovn.nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
 from ..rows.current import StoredRow
-from ..rows.nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
 from .diff import label
 from .document import DocumentProblem, Node, Problems
 

@@ -38,6 +38,11 @@ def is_mac(text: str) -> bool:
 def _mac(text: str) -> str:
     if _CANONICAL_MAC.fullmatch(text):
         return text
+    if text.isdecimal():
+        raise ValueError(
+            f'"{text}" is not a valid MAC address; write it in quotes, such as "52:54:00:12:34:56", '
+            "since YAML reads digits with colons as a number"
+        )
     if not is_mac(text):
         raise ValueError(f'"{text}" is not a valid MAC address, such as 02:00:00:00:00:01')
     import netaddr

@@ -350,3 +350,8 @@ def test_values_that_older_releases_ignore(bench: Bench) -> None:
             bench.refused(module, args, words, code="schema_mismatch")
         else:
             bench.module(module, args)
+
+
+def test_mac_address_that_yaml_has_read_as_a_number(bench: Bench) -> None:
+    router = {"name": "quoting", "ports": [{"name": "a", "mac": 41135085296, "networks": ["10.1.0.1/24"]}]}
+    bench.refused("topology", {"document": {"logical_routers": [router]}}, "write it in quotes")

@@ -212,3 +212,18 @@ def test_names_that_yaml_reads_as_something_else(name: object) -> None:
     (error,) = problems.found
     assert error.path == "logical_switches[0].name"
     assert error.remedy == "write it in quotes"
+
+
+@pytest.mark.parametrize(
+    ("document", "words"),
+    [
+        ({"subnets": {}, "load_balancers": {"www": {}}}, "short form of a network, but no name"),
+        ({"name": "shop", "subnets": {}}, "apply it with northbound.ovn.network"),
+        ({"shop": {"name": "shop", "subnets": {}}}, "pass the value of shop"),
+    ],
+)
+def test_short_form_is_recognized(document: dict[str, Any], words: str) -> None:
+    problems = Problems()
+    nodes(document, problems)
+    (problem,) = problems.found
+    assert words in problem.message

@@ -10,7 +10,7 @@ from contextlib import suppress
 from ipaddress import ip_interface
 from typing import Optional
 
-from ..._base.ovsdb.view import Row
+from .._base.ovsdb.view import Row
 
 ROUTER_COLUMNS = {
     "Logical_Router": ("ports", "options", "enabled"),
