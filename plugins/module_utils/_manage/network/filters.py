@@ -174,7 +174,8 @@ def _needed(network: DesiredNetwork) -> str:
 def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: list[Traffic]) -> None:
     """Let workloads whose rules allow no DNS server resolve the names of the network.
 
-    OVN answers between the two ACLs, and other queries end at the second.
+    OVN answers between the two ACLs, and other queries end at the second. That one selects the senders by address,
+    since the chassis of a DNS server has only its own ports in the group.
     """
     servers: set[int] = set()
     for subnet in network.subnets.values():
@@ -185,9 +186,10 @@ def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: l
     ports = [workload.port for workload in filtered if querying_groups.isdisjoint(workload.groups)]
     if ports:
         name = network.group("names")
-        query = [f"inport == @{name}", "udp.dst == 53", among("dst", map(text_of, sorted(servers)))]
+        senders = f"(ip4.src == ${name}_ip4 || ip6.src == ${name}_ip6)"
+        query = [senders, "udp.dst == 53", among("dst", map(text_of, sorted(servers)))]
         acls = [
-            after_balancers(acl("from-lport", ALLOW, "allow", *query)),
+            after_balancers(acl("from-lport", ALLOW, "allow", f"inport == @{name}", *query)),
             acl("to-lport", ABOVE_RULES, "drop", *query),
         ]
         rows.add("port_groups", "security_groups", {"name": name, "ports": ports, "acls": acls})
