@@ -177,6 +177,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 quick_start()
 
 import time
+from contextlib import ExitStack
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
@@ -188,8 +189,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_networ
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import COPY_SPEC, NB_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.sliced_site import SliceRequest, serve_slice
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.chassis import CHASSIS_PROGRAMS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import SITE_PROGRAMS
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.islands import islands_of_services
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.report import (
     FailureScope,
     as_data,
@@ -218,10 +221,12 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         scope = FailureScope(params["only"], params["chassis"], params["limit"], params["interruption"])
-        with Daemons(module.run_command, time.monotonic() + params["timeout"]) as daemons:
+        request = SliceRequest(lambda finder, _network: islands_of_services(finder, scope.only), with_flows=False)
+        with ExitStack() as stack, Daemons(module.run_command, time.monotonic() + params["timeout"]) as daemons:
             params["timeout"] = min(params["timeout"], DATABASES)
             programs = find_programs(module, [*SITE_PROGRAMS, *CHASSIS_PROGRAMS, "ovsdb-client"])
-            site, bindings, _network = copy_site(module, daemons, programs)
+            serve_slice(module, stack, request)
+            site, bindings, _network = copy_site(module, daemons, programs, request)
             site.start()
             report = run_failure_test(
                 daemons, programs, schema(programs, "ovs-vswitchd", "vswitch"), site, bindings, scope

@@ -252,11 +252,12 @@ from contextlib import closing
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.one_network import read_northbound
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.overview import overview
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.read import (
     BindingStates,
-    NorthboundRows,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.scope import OverviewScope
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NB_SPEC,
     SB_REMOTES_SPEC,
@@ -274,10 +275,10 @@ def main() -> None:
     params = module.params
     gc.disable()  # it would scan all rows again and again
 
-    def bindings() -> BindingStates:
+    def bindings(scope: OverviewScope) -> BindingStates:
         try:
             with closing(southbound(params)) as client:
-                return BindingStates(client)
+                return BindingStates(client, scope.names.keys())
         except InvalidValue:
             raise
         except OvsdbError as e:
@@ -288,9 +289,11 @@ def main() -> None:
             return BindingStates()
 
     def work() -> dict[str, Any]:
-        bound = bindings() if params["sb_remotes"] else BindingStates()
+        network = params["network"] or None
         with closing(northbound(params)) as client:
-            return {"changed": False, **overview(NorthboundRows(client), bound, params["network"] or None)}
+            scope = OverviewScope(read_northbound(client, network), network)
+            bound = bindings(scope) if params["sb_remotes"] else BindingStates()
+            return {"changed": False, "network": network, **overview(scope, bound)}
 
     guarded(module, work)
 

@@ -325,13 +325,15 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 
 quick_start()
 
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.islands import islands_of_connection
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.sync import SyncState
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import (
     ANSWER_SPEC,
@@ -344,10 +346,14 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     SB_SPEC,
     SOUTHBOUND,
     TRACE_SPEC,
+    southbound_queries,
     start,
     tls,
+    traced_northbound,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.sliced_site import SliceRequest
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.outcomes import Tools
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request
 
 SPEC: dict[str, Any] = {
@@ -387,6 +393,15 @@ def _use_readable_members(module: AnsibleModule, stack: ExitStack) -> list[Fault
     return faults
 
 
+def _sync_state(params: dict[str, Any], stack: ExitStack) -> SyncState:
+    """Return the progress of the daemons in the site itself. In a slice, they would never catch up."""
+    southbound = stack.enter_context(closing(southbound_queries(params)))
+    northbound = traced_northbound(params)
+    if northbound:
+        stack.callback(northbound.close)
+    return SyncState(southbound, northbound)
+
+
 def _result(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
     params.update(dict.fromkeys(COPY_SPEC), without=[])  # the question is about the running network
@@ -394,15 +409,21 @@ def _result(module: AnsibleModule) -> dict[str, Any]:
     if only_drops:
         params["answer_by"] = AUTO
     request = _request(params)
+    hosts = params["containers"]
 
     with ExitStack() as stack:
         no_quorum = []
         if params["without_quorum"] and params["archive"] is None:
             no_quorum = _use_readable_members(module, stack)
         obstacle = InvalidValue("a copy of the network needs databases with a quorum") if no_quorum else None
-        result = answer(
-            module, lambda tools: explain(tools, request, params["containers"], no_quorum, only_drops), obstacle
-        )
+        of_site = _sync_state(params, stack) if params["archive"] is None else None
+
+        def question(tools: Tools) -> dict[str, Any]:
+            sync = of_site or SyncState(tools.southbound, tools.northbound)
+            return explain(tools, sync, request, hosts, no_quorum, only_drops)
+
+        needed = SliceRequest(lambda finder, _network: islands_of_connection(finder, request, hosts), with_names=False)
+        result = answer(module, question, obstacle, None if no_quorum else needed)
     return {"changed": False, **result}
 
 

@@ -416,12 +416,16 @@ from typing import Any, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.names import INTERNET
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.finder import IslandFinder
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.island import Island
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import has_change, has_no_site, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.sliced_site import SliceRequest
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.ends import SENDERS, SERVICES
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.expect import ANY
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.islands import NamedIslands
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.junit import junit
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.outcomes import Tools
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.reachability import check
@@ -475,6 +479,12 @@ def obstacle(params: dict[str, Any]) -> Optional[InvalidValue]:
     return None
 
 
+def named_islands(params: dict[str, Any], finder: IslandFinder, given_network: Optional[str]) -> set[Island]:
+    """Return the parts of the site that the expectations name."""
+    preferred = given_network if params["network"] is None else params["network"]
+    return NamedIslands(finder, preferred).of(params["expectations"])
+
+
 def check_expectations(params: dict[str, Any], tools: Tools) -> dict[str, Any]:
     """Return the result of each packet, and why real packets have not answered for all of them."""
     (state,) = checked_states([params["ct_state"]])
@@ -521,7 +531,8 @@ def main() -> None:
     params = module.params
 
     def work() -> dict[str, Any]:
-        result = answer(module, partial(check_expectations, params), obstacle(params))
+        request = SliceRequest(partial(named_islands, params))
+        result = answer(module, partial(check_expectations, params), obstacle(params), request)
         checks = result["checks"]
         if params["junit"] and not module.check_mode:
             write_junit(params["junit"], checks)

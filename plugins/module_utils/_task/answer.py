@@ -16,13 +16,13 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import InvalidValue, OvsdbError, printable
-from .._base.ovsdb.client import Select
 from .._verify.reachability.expect import Check
 from .._verify.reachability.outcomes import Observe, Tools
 from .._verify.reachability.rule import PACKETS, SIMULATION, Observation, is_unavailable
 from .._verify.trace.program import Program, TracedServer
 from .._verify.trace.reader import Reader
 from .module import COPY_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, has_change, has_no_site, tls, traced_northbound
+from .sliced_site import SliceRequest, serve_slice
 
 AUTO = "auto"
 ANSWER_SPEC: dict[str, Any] = {
@@ -32,9 +32,7 @@ ANSWER_SPEC: dict[str, Any] = {
     "answer_by": {"type": "str", "choices": [AUTO, PACKETS, SIMULATION], "default": AUTO},
     "without": {"type": "list", "elements": "str", "default": []},
 }
-_MANY = 2000  # ports; the copy of a larger network needs minutes and gigabytes
 _SHARE = 0.8  # of the time limit; the rest is for ovn-trace, if the copy is too slow
-_PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
 
 
 class _Copy:
@@ -43,7 +41,8 @@ class _Copy:
     With `answer_by: auto`, the `reason` why there can be none is only noted. A copy that breaks is an error.
     """
 
-    def __init__(self, module: AnsibleModule, stack: ExitStack) -> None:
+    def __init__(self, module: AnsibleModule, stack: ExitStack, request: Optional[SliceRequest]) -> None:
+        self._request = request
         self._module = module
         self._stack = stack
         self.is_needed = module.params["answer_by"] == PACKETS or bool(module.params["without"])
@@ -59,9 +58,8 @@ class _Copy:
         from .copied_network import run_copy  # other tasks start faster without this code
 
         with self._noted():
-            self._check_size()
             self.remote, self._send, self.network = run_copy(
-                self._module, self._stack, self._deadline, not self.is_needed
+                self._module, self._stack, self._deadline, not self.is_needed, self._request
             )
             return self.remote
         return None
@@ -85,21 +83,6 @@ class _Copy:
                 raise
             self.reason = e.message
 
-    def _check_size(self) -> None:
-        """Refuse a network whose copy needs a long time."""
-        if has_no_site(self._module.params) or self.is_needed:
-            return
-        northbound = traced_northbound(self._module.params)
-        if not northbound:
-            return
-        with closing(northbound):
-            (ports,) = northbound.select(_PORTS)
-        if len(ports) > _MANY:
-            raise InvalidValue(
-                f"a copy of a network with {len(ports)} ports needs much time and memory",
-                remedy="set answer_by to packets, and raise timeout",
-            )
-
 
 def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tools:
     """Return the databases and ovn-trace: for the site, or for the remote of a copy."""
@@ -117,12 +100,16 @@ def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tool
 
 
 def answer(
-    module: AnsibleModule, question: Callable[[Tools], dict[str, Any]], obstacle: Optional[InvalidValue] = None
+    module: AnsibleModule,
+    question: Callable[[Tools], dict[str, Any]],
+    obstacle: Optional[InvalidValue] = None,
+    request: Optional[SliceRequest] = None,
 ) -> dict[str, Any]:
     """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
 
     :param question: can return `answered_by` and `simulated_because` itself, if a copy could not answer each packet.
     :param obstacle: why only a simulation can answer. It is raised if the task requires real packets.
+    :param request: what the question needs of the site; by default all.
     """
     params = module.params
     _check_options(params, obstacle)
@@ -131,9 +118,11 @@ def answer(
             from .copied_network import serve_archive
 
             serve_archive(module, stack)
-        copy = _Copy(module, stack) if params["answer_by"] != SIMULATION and not obstacle else None
+        if request:
+            serve_slice(module, stack, request)
+        copy = _Copy(module, stack, request) if params["answer_by"] != SIMULATION and not obstacle else None
         if has_change(params) or has_no_site(params) or params["without"]:
-            tools = _tools_for_copy(module, stack, copy)
+            tools = _tools_for_copy(module, stack, copy, request)
         else:
             tools = _tools_for_site(module, stack, copy)
         knows_learned = bool(params["placement"]) or not has_no_site(params)
@@ -162,13 +151,15 @@ def _tools_for_site(module: AnsibleModule, stack: ExitStack, copy: Optional[_Cop
     return tools._replace(observe=copy.observe, of_copy=lambda: _tools(module, stack, copy.remote))
 
 
-def _tools_for_copy(module: AnsibleModule, stack: ExitStack, copy: Optional[_Copy]) -> Tools:
+def _tools_for_copy(
+    module: AnsibleModule, stack: ExitStack, copy: Optional[_Copy], request: Optional[SliceRequest]
+) -> Tools:
     """Return the tools for a network that no site has as it is: a running copy, or else one that is only compiled."""
     if copy and copy.run():
         return _tools(module, stack, copy.remote)._replace(network=copy.network, observe=copy.observe, is_copy=True)
     from .copied_network import compile_copy
 
-    remote, network = compile_copy(module, stack)
+    remote, network = compile_copy(module, stack, request)
     return _tools(module, stack, remote)._replace(network=network, observe=copy.observe if copy else None)
 
 

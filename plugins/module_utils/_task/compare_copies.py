@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import ExitStack, closing
 from functools import partial
 from typing import Any, Optional
@@ -18,7 +18,10 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import OvsdbError
+from .._base.ovsdb.client import Client
 from .._base.program.daemons import Daemons
+from .._ovn.slice.change import RowVersions, slices_of_change
+from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.unchecked_backends import use_unchecked_backends
 from .._verify.copy.chassis import CHASSIS_PROGRAMS
 from .._verify.copy.fewer_chassis import use_one_chassis
@@ -29,7 +32,7 @@ from .._verify.preview.confirm import Witness
 from .._verify.preview.findings import CompiledNetwork, ConnectionChanges, compiled
 from .._verify.preview.packets import Packets
 from .._verify.proof.bdd import TooLarge
-from .copied_network import copy_northbound, find_programs, read_learned_routes, read_northbound, schema
+from .copied_network import copy_northbound, find_programs, read_learned_routes, read_northbound, schema, start_slice
 from .copy_change import CopyChange, ReadChassis, earlier_changes, without_site
 from .manage_network import chassis_of_site
 from .module import NORTHBOUND
@@ -51,9 +54,8 @@ def compare_copies(
         if earlier:
             copied = _with_earlier(module, daemons, paths, copied, earlier, chassis)
         packets = _real_packets(module, daemons, paths)
-        sites = [_start_site(daemons, paths, params["schema"], copied, name) for name in ("before", "after")]
+        sites = _before_and_after(daemons, paths, params["schema"], copied, partial(change.apply, chassis=chassis))
         with closing(sites[1].client(NORTHBOUND)) as client:
-            change.apply(client, chassis)
             learned = read_learned_routes(module, client, not base)
         networks = []
         for site in sites:
@@ -71,6 +73,21 @@ def compare_copies(
             return ConnectionChanges(before, after, params["limit"], deadline, packets), networks
         except TooLarge as e:
             raise OvsdbError(f"the networks are too large to compare: {e}") from e
+
+
+def _before_and_after(
+    daemons: Daemons, paths: dict[str, str], southbound_schema: str, northbound: str, apply: Callable[[Client], None]
+) -> list[CompiledSite]:
+    """Return the site of a Northbound file before and after a change, if possible with only what this concerns."""
+    sites = [_start_site(daemons, paths, southbound_schema, northbound, name) for name in ("before", "after")]
+    with closing(sites[0].client(NORTHBOUND)) as before, closing(sites[1].client(NORTHBOUND)) as after:
+        versions = RowVersions(after)
+        apply(after)
+        try:
+            slices = slices_of_change(before, after, versions.changed_in(RowVersions(after)))
+        except NoSlice:
+            return sites
+    return [start_slice(daemons, paths, southbound_schema, part, name) for part, name in zip(slices, ("old", "new"))]
 
 
 def _base_option(params: Mapping[str, Any]) -> Optional[str]:

@@ -12,7 +12,7 @@ import os
 import shutil
 import time
 from collections.abc import Iterable, Mapping
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from typing import Any, NamedTuple, Optional
 
 from ansible.module_utils.basic import AnsibleModule
@@ -29,20 +29,33 @@ from .._manage.network.options import is_network
 from .._manage.topology.apply import apply_topology
 from .._manage.topology.document import Problems, names_owners, nodes
 from .._manage.topology.options import Ownership
+from .._ovn.slice.northbound import NorthboundSlice
+from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.read import native_rows
 from .._ovn.southbound.unchecked_backends import never_started_backends, use_unchecked_backends
 from .._verify.copy.chassis import CHASSIS_PROGRAMS
 from .._verify.copy.learned_routes import LearnedRoute, add_learned_routes, can_learn, learned_routes
 from .._verify.copy.liveness import assume_alive
 from .._verify.copy.placement import SiteBindings, check_chassis, keep_active_gateways
-from .._verify.copy.site import SITE_PROGRAMS, CompiledSite, CopyServer
+from .._verify.copy.site import SITE_PROGRAMS, CompiledSite, CopyServer, check_loaded
 from .._verify.reachability.in_copy import Tester
 from .._verify.reachability.outcomes import Observe
 from .._verify.trace.program import OtherRelease, ProgramMissing
 from .copy_change import CopyChange, ReadChassis, changes, without_site
 from .document_file import read
-from .module import NORTHBOUND, SOUTHBOUND, has_change, has_no_site, only_leader, southbound_queries, tls, warn
+from .module import (
+    NORTHBOUND,
+    SOUTHBOUND,
+    has_change,
+    has_no_site,
+    only_leader,
+    southbound_queries,
+    tls,
+    traced_northbound,
+    warn,
+)
 from .module import southbound as southbound_of
+from .sliced_site import SliceRequest, cut_northbound, is_cut_from_copy, write_excerpt
 
 _PACKAGES = {
     "ovn-controller": "ovn-host",
@@ -50,6 +63,8 @@ _PACKAGES = {
 }
 _BY_DEPLOY = ", or deploy with ovn_northd_test_programs: true"
 _ROUTERS = Select("Logical_Router", (), ("name", "options"))
+_PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
+_MANY = 2000  # ports; the copy of a larger slice needs minutes and gigabytes
 _RELEASE = Select("NB_Global", (), ("options",))
 _DATA = {"ovn-northd": ("ovn", "OVN_PKGDATADIR"), "ovs-vswitchd": ("openvswitch", "OVS_PKGDATADIR")}
 
@@ -119,14 +134,14 @@ def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
     params.update(remotes=[remote], nb_remotes=[remote], private_key=None)
 
 
-def compile_copy(module: AnsibleModule, stack: ExitStack) -> tuple[str, Optional[str]]:
+def compile_copy(module: AnsibleModule, stack: ExitStack, request: Optional[SliceRequest]) -> tuple[str, Optional[str]]:
     """Compile a copy of the network for ovn-trace. Return the remote of its databases, and `Copied.network`.
 
     :param module: has the options `ANSWER_SPEC`.
     """
     paths = find_programs(module, [*SITE_PROGRAMS, "ovsdb-client"])
     daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + module.params["timeout"]))
-    site, bindings, network = copy_site(module, daemons, paths)
+    site, bindings, network = copy_site(module, daemons, paths, request)
     with closing(site.client(NORTHBOUND)) as northbound:
         assume_alive(northbound, bindings.closed if bindings else ())
     site.compile()
@@ -135,7 +150,7 @@ def compile_copy(module: AnsibleModule, stack: ExitStack) -> tuple[str, Optional
 
 
 def run_copy(
-    module: AnsibleModule, stack: ExitStack, deadline: float, is_limited: bool
+    module: AnsibleModule, stack: ExitStack, deadline: float, is_limited: bool, request: Optional[SliceRequest]
 ) -> tuple[str, Observe, Optional[str]]:
     """Run a copy of the network.
 
@@ -143,9 +158,12 @@ def run_copy(
 
     :param module: has the options `ANSWER_SPEC`.
     :param deadline: `time.monotonic()` until which both must be done.
-    :param is_limited: whether to refuse packets that need many chassis.
+    :param is_limited: whether to refuse many ports, and packets that need many chassis.
     """
     failed = module.params["without"]
+    checks_size = is_limited and not has_no_site(module.params)
+    if checks_size and not has_change(module.params):
+        _check_size(traced_northbound(module.params))
     paths = find_programs(module, [*SITE_PROGRAMS, *CHASSIS_PROGRAMS, "ovsdb-client"])
     vswitch = schema(paths, "ovs-vswitchd", "vswitch")
     if not os.path.exists(vswitch):
@@ -156,7 +174,9 @@ def run_copy(
         )
     daemons = stack.enter_context(Daemons(module.run_command, deadline))
     with daemons.explained():
-        site, bindings, network = copy_site(module, daemons, paths)
+        site, bindings, network = copy_site(module, daemons, paths, request)
+        if checks_size and has_change(module.params):  # only now is its slice known
+            _check_size(site.client(NORTHBOUND))
         with closing(site.client(NORTHBOUND)) as northbound:
             if not has_no_site(module.params):
                 _check_release(module, paths["ovn-northd"], northbound)
@@ -166,6 +186,19 @@ def run_copy(
         use_unchecked_backends(site.client)
     tester = Tester(daemons, paths, vswitch, site, bindings, failed, is_limited)
     return site.remote, daemons.explained()(tester.observe), network
+
+
+def _check_size(northbound: Optional[Client]) -> None:
+    """Refuse a network whose copy needs a long time, and close the client."""
+    if not northbound:
+        return
+    with closing(northbound):
+        (ports,) = northbound.select(_PORTS)
+    if len(ports) > _MANY:
+        raise InvalidValue(
+            f"a copy of a network with {len(ports)} ports needs much time and memory",
+            remedy="set answer_by to packets, and raise timeout",
+        )
 
 
 def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> None:
@@ -181,8 +214,10 @@ def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> No
         )
 
 
-def copy_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Copied:
-    """Copy the Northbound that the options name, and apply their changes."""
+def copy_site(
+    module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str], request: Optional[SliceRequest]
+) -> Copied:
+    """Copy the Northbound that the options name, apply their changes, and keep what the question needs."""
     params = module.params
     southbound = schema(paths, "ovn-northd", "ovn-sb")
     source = f"{daemons.folder}/source"
@@ -215,7 +250,24 @@ def copy_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str])
             network = change.network or network
         if bindings:
             add_learned_routes(client, bindings.learned)
+        needs_all_chassis = params.get("without") and not bindings  # any row can be the only one that names one
+        if request and is_cut_from_copy(params) and not needs_all_chassis:
+            with suppress(NoSlice):
+                site = start_slice(daemons, paths, southbound, cut_northbound(client, request, network), "slice")
     return Copied(site, bindings, network)
+
+
+def start_slice(
+    daemons: Daemons, paths: Mapping[str, str], southbound_schema: str, part: NorthboundSlice, name: str
+) -> CompiledSite:
+    """Return a site with a slice as its Northbound, in a new directory with this name."""
+    directory = f"{daemons.folder}/{name}"
+    os.mkdir(directory)
+    write_excerpt(part.excerpt, f"{directory}/northbound.db")
+    site = CompiledSite(daemons, paths, directory, southbound_schema, f"{directory}/northbound.db")
+    with closing(site.client(NORTHBOUND)) as client:
+        check_loaded(client, "NB_Global")
+    return site
 
 
 def _where(southbound: Client) -> tuple[SiteBindings, ReadChassis]:

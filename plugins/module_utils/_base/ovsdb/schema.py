@@ -210,6 +210,7 @@ class Schema:
             schema = ovs.db.schema.DbSchema.from_json(json.loads(text))
         except Error as e:
             raise ValueError(f"it sent a schema that is not valid: {e}") from e
+        self.text = text
         self.name: str = schema.name
         self.version: str = schema.version
         self._tables = schema.tables

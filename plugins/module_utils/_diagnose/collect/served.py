@@ -5,15 +5,10 @@
 
 from __future__ import annotations
 
-from contextlib import closing
-
-from ..._base.errors import InvalidValue, OvsdbError, SchemaMismatch
-from ..._base.ovsdb.client import Client, Select
+from ..._base.errors import InvalidValue, OvsdbError
 from ..._base.program.daemons import Daemons
-from ..._verify.copy.site import QUIET
-from .archive import DATABASES, unpack_databases
-
-_GLOBALS = ("NB_Global", "SB_Global")
+from ..._verify.copy.site import serve_files
+from .archive import unpack_databases
 
 
 def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[str]]:
@@ -24,14 +19,8 @@ def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[str]]:
     :param server: the path of ovsdb-server.
     """
     files, warnings = unpack_databases(path, daemons.folder)
-    socket = f"{daemons.folder}/db"
-    pid = daemons.start(daemons.folder, [server, *QUIET, f"--remote=punix:{socket}", *files])
     try:
-        daemons.connect(pid, socket).close()
-        for name, table in zip(DATABASES, _GLOBALS):
-            with closing(Client(name, [f"unix:{socket}"], timeout=daemons.left)) as client:
-                if not client.select(Select(table, (), ("_uuid",)))[0]:  # the server skips all rows if it refuses one
-                    raise SchemaMismatch(f"{name} has no row in {table}")
+        return serve_files(daemons, server, files), warnings
     except OvsdbError as e:  # the server can also end after it has opened its socket
         if daemons.left < 0:
             raise
@@ -41,4 +30,3 @@ def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[str]]:
             remedy=f"collect a new one: {e.message}",
             object=path,
         ) from e
-    return f"unix:{socket}", warnings

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import io
 import shutil
 from contextlib import closing, suppress
@@ -13,6 +12,7 @@ from typing import Any
 
 from ..._base.disk import create_private
 from ..._base.errors import OvsdbError
+from ..._base.ovsdb.excerpt import file_record
 from ..._base.program.run import Run
 from ..._base.program.shell import Shell
 from ..._base.untrusted_files import open_file
@@ -100,9 +100,4 @@ def _cleaned(file: bytes) -> bytes:
         schema, rows = read_records(io.BytesIO(file), STANDALONE)
     except ValueError as e:
         raise OvsdbError(f"the copy is not complete: {e}") from e
-    return _record(schema) + _record(clean_rows(rows))
-
-
-def _record(text: bytes) -> bytes:
-    """Return a record of a standalone database file, with its length and checksum."""
-    return b"OVSDB JSON %d %s\n%s" % (len(text), hashlib.sha1(text).hexdigest().encode(), text)
+    return file_record(schema) + file_record(clean_rows(rows))

@@ -32,7 +32,7 @@ from .sync import SyncState
 
 
 def explain(
-    tools: Tools, request: Request, hosts: Hosts, no_quorum: Sequence[Fault], only_drops: bool
+    tools: Tools, sync: SyncState, request: Request, hosts: Hosts, no_quorum: Sequence[Fault], only_drops: bool
 ) -> dict[str, Any]:
     """Return the result of the module.
 
@@ -44,7 +44,6 @@ def explain(
     """
     request.check()
     network = Network(tools.southbound, tools.northbound)
-    sync = SyncState(tools.southbound, tools.northbound)
     title = f"{request.sender} -> {request.to}, {service_name(request.protocol, request.destination_port)}"
     faults = list(no_quorum)
     path: Optional[ConnectionPath] = None

@@ -5,13 +5,13 @@
 
 from __future__ import annotations
 
-from typing import Any, Optional
+from typing import Any
 
 from ..._base.addresses import parse_entry
 from ..._manage.address_conflicts.model import option, words
 from ..._ovn import marks
 from .peers import peer_results
-from .read import BindingStates, NorthboundRows
+from .read import BindingStates
 from .routers import gateway_results, router_results
 from .rules import DIRECTIONS, SwitchRules
 from .scope import OverviewScope, owner_of
@@ -19,12 +19,8 @@ from .services import TranslatedAddresses
 from .subnets import subnet_results
 
 
-def overview(site: NorthboundRows, bindings: BindingStates, network: Optional[str] = None) -> dict[str, Any]:
-    """Return the result of the module network_info.
-
-    :param network: see `OverviewScope`.
-    """
-    scope = OverviewScope(site, network)
+def overview(scope: OverviewScope, bindings: BindingStates) -> dict[str, Any]:
+    """Return the result of the module network_info."""
     services = TranslatedAddresses(scope)
     rules = SwitchRules(scope)
     groups = rules.groups()
@@ -37,7 +33,6 @@ def overview(site: NorthboundRows, bindings: BindingStates, network: Optional[st
         workload["unfiltered"] = [direction for direction in DIRECTIONS if (uuid, direction) not in filtered]
         workloads.append(workload)
     return {
-        "network": network,
         "southbound": bindings.known,
         "subnets": subnet_results(scope),
         "workloads": workloads,

@@ -1,20 +1,22 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read all that an overview shows: the Northbound in one transaction, and the port bindings in another."""
+"""The rows that an overview shows: those of the Northbound, and the port bindings."""
 
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Collection
+from itertools import chain
 from typing import NamedTuple, Optional, Union
 
-from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.schema import is_uuid
 from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Switch
 from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, POLICY, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
 from ..._ovn.peer_consents import consents_of
-from ..._ovn.southbound.ports import CHASSIS, PARENTS, is_down
-from ..._ovn.southbound.read import native_rows
+from ..._ovn.southbound.ports import CHASSIS, DATAPATHS, PARENTS, datapath_of, is_down
+from ..._ovn.southbound.read import Row, all_rows, by_uuid, native_rows, where
 
 # Beyond those that the model of switches and routers needs.
 _MORE = {
@@ -32,8 +34,20 @@ _MORE = {
     "HA_Chassis_Group": ("ha_chassis",),
     "NB_Global": ("options",),
 }
+SELECTS = {
+    table: Select(table, (), ("_uuid", *COLUMNS.get(table, ()), *_MORE.get(table, ())))
+    for table in {**COLUMNS, **_MORE}
+}
 
 Datapath = Union[Switch, RouterAddresses]
+
+
+def read_tables(client: Client, selects: Collection[Select]) -> dict[str, Table]:
+    """Return the rows of some selects, which are read in one transaction, in all tables of an overview."""
+    tables: dict[str, Table] = {table: {} for table in SELECTS}
+    for select, rows in zip(selects, native_rows(client, *selects)):
+        tables[select.table].update(by_uuid(rows))
+    return tables
 
 
 class NorthboundRows:
@@ -44,15 +58,8 @@ class NorthboundRows:
     :ivar consents: the entries in `peers` of all networks.
     """
 
-    def __init__(self, client: Client) -> None:
-        selects = [
-            Select(table, (), ("_uuid", *COLUMNS.get(table, ()), *_MORE.get(table, ())))
-            for table in {**COLUMNS, **_MORE}
-        ]
-        results = native_rows(client, *selects)
-        self.tables: dict[str, Table] = {
-            select.table: {row["_uuid"]: row for row in rows} for select, rows in zip(selects, results)
-        }
+    def __init__(self, client: Client, tables: dict[str, Table]) -> None:
+        self.tables = tables
         self.rows = AddressRows(client)
         for table in COLUMNS:
             if self.tables[table]:
@@ -98,12 +105,25 @@ class Binding(NamedTuple):
     state: str
 
 
-class BindingStates:
-    """The port bindings. Without a client, their states are unknown."""
+def _read_bindings(client: Client, datapaths: Collection[str]) -> tuple[list[Row], list[Row]]:
+    """Return at least the port bindings of some switches and routers, and all chassis."""
+    selects = [PARENTS]
+    if len(datapaths) <= MANY:
+        uuids = [row["_uuid"] for row in all_rows(client, DATAPATHS) if datapath_of(row).nb_uuid in datapaths]
+        selects = [where(PARENTS, "datapath", ["uuid", uuid]) for uuid in uuids]
+    chassis, *ports = native_rows(client, CHASSIS, *selects)
+    return list(chain(*ports)), chassis
 
-    def __init__(self, client: Optional[Client] = None) -> None:
+
+class BindingStates:
+    """The port bindings. Without a client, their states are unknown.
+
+    :param datapaths: the Northbound uuids of the switches and routers whose ports are needed.
+    """
+
+    def __init__(self, client: Optional[Client] = None, datapaths: Collection[str] = ()) -> None:
         self.known = client is not None
-        ports, chassis = native_rows(client, PARENTS, CHASSIS) if client else ([], [])
+        ports, chassis = _read_bindings(client, datapaths) if client else ([], [])
         hosts = Counter(row["hostname"] for row in chassis)
         self._hostnames: dict[str, str] = {}
         for row in chassis:

@@ -142,8 +142,9 @@ class SwitchRules:
         if not network or owner_of(group) in (None, network):
             return True
         ports = set(group["ports"])
-        for uuid in ports:
-            if uuid in self._scope.workloads or owner_of(self._scope.site.tables[PORT][uuid]) == network:
+        known = self._scope.site.tables[PORT]
+        for uuid in ports.intersection(known):
+            if uuid in self._scope.workloads or owner_of(known[uuid]) == network:
                 return True
         return any(self._reaches_beyond(self._acls[uuid], ports) for uuid in group["acls"])
 

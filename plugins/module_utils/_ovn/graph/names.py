@@ -16,6 +16,7 @@ from .. import marks
 from ..southbound.read import native_rows
 from ..tables.columns import OWNER_KEY
 from ..tables.nearest import suggestion
+from .omitted import Omitted, read_omitted
 from .ports import Row
 
 
@@ -95,9 +96,15 @@ class Names:
         if name is None:
             return str(row["name"])
         meant_networks = {network_of(other) for other in self._meant(self.named(kind)[name])}
-        if meant_networks == {network_of(row)}:
+        is_ambiguous = network_of(row) != self._preferred and name in self.omitted.names.get(kind.mark, ())
+        if meant_networks == {network_of(row)} and not is_ambiguous:
             return str(name)
         return f"{network_of(row)}/{name}"
+
+    @cached_property
+    def omitted(self) -> Omitted:
+        """What the Northbound lacks of its site, if it is a slice."""
+        return read_omitted(self._northbound)
 
     def members(self, rows: Iterable[Row]) -> list[Row]:
         """Return the switch ports of groups or subnets."""

@@ -11,7 +11,7 @@ from contextlib import closing, suppress
 from ipaddress import ip_address, ip_interface
 from typing import Any
 
-from ..._base.errors import GuardFailed
+from ..._base.errors import GuardFailed, SchemaMismatch
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.program.daemons import PATIENCE, Daemons
 from ..._ovn.southbound.read import native_rows
@@ -33,6 +33,27 @@ def wait_until(client: Client, select: Select, rows: list[dict[str, Any]]) -> No
     """Wait until a select returns these rows (in wire format)."""
     left = {"timeout": int((client.deadline - time.monotonic()) * 1000)}
     client.transact([{**guard(select, rows), **left}])
+
+
+def serve_files(daemons: Daemons, server: str, files: Iterable[str]) -> str:
+    """Start a server with the files of a Northbound and a Southbound, and return its remote.
+
+    :param server: the path of ovsdb-server.
+    :raises SchemaMismatch: a database is empty.
+    """
+    socket = f"{daemons.folder}/db"
+    pid = daemons.start(daemons.folder, [server, *QUIET, f"--remote=punix:{socket}", *files])
+    daemons.connect(pid, socket).close()
+    for name, table in (("OVN_Northbound", "NB_Global"), ("OVN_Southbound", "SB_Global")):
+        with closing(Client(name, [f"unix:{socket}"], timeout=daemons.left)) as client:
+            check_loaded(client, table)
+    return f"unix:{socket}"
+
+
+def check_loaded(client: Client, global_table: str) -> None:
+    """Check that a server has read its file. It skips all rows if it refuses one."""
+    if not client.select(Select(global_table, (), ("_uuid",)))[0]:
+        raise SchemaMismatch(f"{client.database} has no row in {global_table}")
 
 
 class _Watching(Client):

@@ -13,7 +13,9 @@ from functools import partial
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, NotFound, few
+from ..._base.ovsdb.client import Client
 from ..._base.program.daemons import Daemons
+from ..._ovn.graph.omitted import read_omitted
 from ..._ovn.graph.ports import Network
 from ..copy.conversation import ConversationResult
 from ..copy.hosts import Population
@@ -85,7 +87,7 @@ def run_failure_test(
         closing(databases.client("OVN_Southbound")) as southbound,
     ):
         network = Network(southbound, northbound)
-        gateways = gateway_chassis(southbound, network, site)
+        gateways = _gateways(southbound, network, site)
         homes = workload_homes(southbound, network, site)
         _check(scope.chassis, gateways, "chassis", "gateway chassis")
         finder = GatewayServices(northbound, southbound, network, homes, gateways)
@@ -122,6 +124,12 @@ def run_failure_test(
                 else:
                     report.after[failure] = test.test(failure)
             return report
+
+
+def _gateways(southbound: Client, network: Network, site: Optional[SiteBindings]) -> list[str]:
+    """Return the gateway chassis. Those of the routers outside a slice count too, since workloads can run on them."""
+    others = [name for name in read_omitted(network.northbound).gateways if not site or name in site.networks]
+    return sorted({*gateway_chassis(southbound, network, site), *others})
 
 
 def _selected(services: list[GatewayService], gateways: Collection[str], scope: FailureScope) -> list[GatewayService]:

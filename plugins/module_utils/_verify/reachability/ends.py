@@ -74,7 +74,7 @@ class Ends:
             else:
                 ends.append(End(None, address))
         ends += [self._balancer(name, f"{where}.load_balancers") for name in lists["load_balancers"]]
-        for name in _without_ranges(lists["floating_ips"], f"{where}.floating_ips"):
+        for name in without_ranges(lists["floating_ips"], f"{where}.floating_ips"):
             ends.append(self._floating(name, f"{where}.floating_ips"))
         if lists[INTERNET]:
             ends.append(THE_INTERNET)
@@ -100,7 +100,7 @@ class Ends:
     def _members_by_network_names(self, lists: dict[str, list[str]], where: str) -> list[End]:
         names = self.names
         ports: list[Row] = []
-        for name in _without_ranges(lists["workloads"], f"{where}.workloads"):
+        for name in without_ranges(lists["workloads"], f"{where}.workloads"):
             ports += names.find(WORKLOAD, name, f"{where}.workloads")
         for option, kind in (("groups", GROUP), ("subnets", SUBNET)):
             for name in lists[option]:
@@ -173,7 +173,7 @@ class Ends:
         return End(row["name"], name=self.names.label(WORKLOAD, row), service=tuple(floating_ips))
 
 
-def _without_ranges(names: list[str], where: str) -> list[str]:
+def without_ranges(names: list[str], where: str) -> list[str]:
     """Return the names of workloads, with each name of a range such as `web-[1:3]`."""
     single = []
     try:

@@ -1,0 +1,62 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the texts of rows name without a reference: addresses, ports, port groups and address sets."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable
+
+from ..._base.addresses import macs_of
+from ..._base.ovsdb.excerpt import WireRow
+from .island import numbers_of
+
+_IPV4 = re.compile(r"\d+\.\d+\.\d+\.\d+")
+_WITH_COLONS = re.compile(r"(?<![\w:])[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*")
+_SET = re.compile(r"\$([\w.]+)")
+_GROUP = re.compile(r"@([\w.]+)")
+_OF_GROUP = re.compile(r"_ip[46]$")
+_QUOTED = re.compile(r'"((?:[^"\\]|\\.)*)"')
+_PORT_COLUMNS = ("parent_name", "logical_port", "sink")
+
+
+class Mentions:
+    """The names and addresses in some rows. A text that only looks like one makes a slice larger, and never wrong."""
+
+    def __init__(self, rows: Iterable[WireRow]) -> None:
+        self._rows = list(rows)
+        self._matches = "\n".join(row.wire["match"] for row in self._rows if "match" in row.wire)
+
+    def addresses(self) -> tuple[set[int], set[str]]:
+        """Return the IP addresses and the MAC addresses in any column."""
+        text = json.dumps([row.wire for row in self._rows])
+        with_colons = set(_WITH_COLONS.findall(text))
+        return numbers_of({*_IPV4.findall(text), *with_colons}), set(macs_of(with_colons))
+
+    def address_sets(self) -> set[str]:
+        """Return the address sets in matches."""
+        return set(_SET.findall(self._matches))
+
+    def groups(self) -> set[str]:
+        """Return the port groups in matches, which mean only their members in the same switch."""
+        return set(_GROUP.findall(self._matches))
+
+    def groups_by_address(self) -> set[str]:
+        """Return the port groups whose addresses are in matches, which mean all their members."""
+        return {_OF_GROUP.sub("", name) for name in self.address_sets() if _OF_GROUP.search(name)}
+
+    def ports(self) -> set[str]:
+        """Return the ports in matches, and the parents, sinks and backends that can be in another switch."""
+        names = quoted_names(self._matches)
+        for row in self._rows:
+            names.update(row[column] for column in _PORT_COLUMNS if row[column])
+            for mapping in (row["ip_port_mappings"] or {}).values():
+                names.add(mapping.partition(":")[0])
+        return names
+
+
+def quoted_names(text: str) -> set[str]:
+    """Return the names of ports in matches or actions."""
+    return set(_QUOTED.findall(text))
