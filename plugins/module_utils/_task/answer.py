@@ -84,12 +84,16 @@ class _Copy:
             self.reason = e.message
 
 
+def _traced_server(params: dict[str, Any]) -> TracedServer:
+    return TracedServer(tuple(params["remotes"]), tls(params), params["leader_only"])
+
+
 def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tools:
     """Return the databases and ovn-trace: for the site, or for the remote of a copy."""
     params: dict[str, Any] = module.params
     if copy:
         params = {**params, "remotes": [copy], "nb_remotes": [copy], "private_key": None}
-    server = TracedServer(tuple(params["remotes"]), tls(params), params["leader_only"])
+    server = _traced_server(params)
     southbound = stack.enter_context(
         closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"]))
     )
@@ -118,13 +122,14 @@ def answer(
             from .copied_network import serve_archive
 
             serve_archive(module, stack)
+        site_server = _traced_server(params)
         if request:
             serve_slice(module, stack, request)
         copy = _Copy(module, stack, request) if params["answer_by"] != SIMULATION and not obstacle else None
         if has_change(params) or has_no_site(params) or params["without"]:
             tools = _tools_for_copy(module, stack, copy, request)
         else:
-            tools = _tools_for_site(module, stack, copy)
+            tools = _tools_for_site(module, stack, copy)._replace(site_server=site_server)
         knows_learned = bool(params["placement"]) or not has_no_site(params)
         result = question(tools._replace(knows_learned=knows_learned))
 

@@ -33,6 +33,8 @@ from .rows import (
 _BRIDGES = frozenset({"localnet", "l2gateway", "vtep", "switch"})
 _STRETCHED = ("interconn-ts", "dynamic-routing-vni")  # the keys of other_config that do the same
 
+_OF_ROUTER = {NAT: "nat", BALANCER: "load_balancer", ROUTE: "static_routes", POLICY: "policies"}
+
 
 class AddressConflict(NamedTuple):
     """Addresses that contradict each other.
@@ -333,14 +335,22 @@ class AddressModel:
                 self._routers[uuid] = RouterAddresses(self.rows, uuid, row)
         return [self._routers[uuid] for uuid, row in table.items() if row.get("enabled") is not False]
 
-    def attached(self, switch: Switch) -> list[tuple[RouterAddresses, RouterPort]]:
-        """Return the enabled routers of a switch, each with its port."""
+    def attached(self, switch: Switch, *tables: str) -> list[tuple[RouterAddresses, RouterPort]]:
+        """Return the enabled routers of a switch, each with its port.
+
+        :param tables: those in which the rows of all these routers are read at once.
+        """
         links = [link for uuid, link in switch.links.items() if switch.is_enabled(uuid)]
         self.rows.find(ROUTER, "ports", [link.uuid for link in links])  # reads all of them at once
         attached = []
         for link in links:
             for router in self.routers(self.rows.find(ROUTER, "ports", [link.uuid])):
                 attached.append((router, link))
+        for table in tables:
+            uuids: list[str] = []
+            for router, _link in attached:
+                uuids += router.row.get(_OF_ROUTER[table]) or ()
+            self.rows.get(table, uuids)
         return attached
 
     def switches_at(self, links: Collection[str]) -> Table:

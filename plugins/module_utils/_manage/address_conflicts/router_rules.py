@@ -26,7 +26,7 @@ from .model import (
     subnets_of,
     vips,
 )
-from .rows import BALANCER, NAT, ROUTE, ROUTER, Row
+from .rows import BALANCER, NAT, POLICY, ROUTE, ROUTER, Row
 
 _TAKEN = "external addresses that are taken"
 _EITHER = "use different addresses, or packets can reach either"
@@ -169,7 +169,7 @@ def judge_claims(site: AddressModel, switch: Switch) -> Iterator[AddressConflict
     if not claims:
         return
     next_hops = []
-    for router, _link in site.attached(switch):
+    for router, _link in site.attached(switch, ROUTE, POLICY):
         next_hops += [RouterUse(router, hop) for hop in router.next_hops]
     hops = _by_address(next_hops)
     for address, claimants in claims.items():
@@ -179,7 +179,7 @@ def judge_claims(site: AddressModel, switch: Switch) -> Iterator[AddressConflict
 def _claims_in(site: AddressModel, switch: Switch) -> list[RouterUse]:
     """Return the external addresses and VIPs for which routers answer ARP requests in a switch."""
     claims = []
-    for router, link in site.attached(switch):
+    for router, link in site.attached(switch, NAT, BALANCER):
         claims += [RouterUse(router, use) for use in router.claims.get(link.uuid, ())]
     return claims
 

@@ -125,7 +125,9 @@ def _concerned_switches(site: AddressModel, written_ports: set[str], named: Uuid
 
 def _concerned_links(switch: Switch, written_ports: set[str], loses_addresses: bool) -> list[str]:
     """Return the router ports of a switch at which NAT rules and load balancers are judged."""
-    if loses_addresses or switch.has_unknown_hosts:
+    written = written_ports.intersection(switch.ports)
+    only_routers = bool(written) and written.issubset(switch.links)  # judging one compares its addresses with all
+    if loses_addresses or (switch.has_unknown_hosts and not only_routers):
         return [link.uuid for link in switch.links.values()]
     return [link.uuid for port, link in switch.links.items() if port in written_ports]
 

@@ -382,13 +382,17 @@ def _taken_sources_of_probes(client: Client, changes: Changes) -> Iterator[str]:
     probes = _probes(view) if changes_probes else existing
     if not probes:
         return
+    sources = {probe.source for probe in probes}
+    ports = []
     written_addresses = set()
-    for entries in changes.assigned(PORT, "addresses").values():
-        written_addresses.update(ips_of(entries))
+    for uuid, entries in changes.assigned(PORT, "addresses").items():
+        if taken := sources.intersection(ips_of(entries)):
+            written_addresses |= taken
+            ports.append(uuid)
     concerned = [probe for probe in probes if probe not in existing or probe.source in written_addresses]
 
-    ports = view.find(PORT, "name", [probe.port for probe in concerned])
-    switches = view.find(SWITCH, "ports", [port.uuid for port in ports])
+    ports += [port.uuid for port in view.find(PORT, "name", [probe.port for probe in probes - existing])]
+    switches = view.find(SWITCH, "ports", ports)
     peers = [_router_port_name(port) for port in view.follow(switches, "ports")]
     router_ports = {port.name: port for port in view.find(ROUTER_PORT, "name", filter(None, peers))}
     for switch in switches:

@@ -85,7 +85,7 @@ class _Holdings:
             if port.get("type") != "virtual" and switch.is_enabled(uuid):  # a virtual port only reserves an address
                 self._add_port(switch, uuid, port)
         ports = {link.uuid: uuid for uuid, link in switch.links.items()}
-        for router, link in site.attached(switch):
+        for router, link in site.attached(switch, NAT, BALANCER):
             for use in router.claims.get(link.uuid, ()):
                 name = f'the {use.what} on router "{router.name}"'
                 holder = AddressHolder(_owner_of(use.row), ports[link.uuid], name, is_exclusive=True)

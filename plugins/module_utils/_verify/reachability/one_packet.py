@@ -148,7 +148,11 @@ class OnePacket:
             "steps": [report.to_result(step, explainer.names, rows) for step in path],
             "packet": {name: getattr(packet, name) for name in PACKET},
             "microflow": packet.microflow(),
-            "command": shlex.join(self._tools.program.command(packet.microflow(), self._states, member=self._member)),
+            "command": shlex.join(
+                self._tools.program.command(
+                    packet.microflow(), self._states, member=self._member, server=self._tools.site_server
+                )
+            ),
             "text": self._text,
             "complaints": self._complaints,
         }

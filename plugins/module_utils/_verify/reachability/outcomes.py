@@ -22,7 +22,7 @@ from ..trace.limits import limits
 from ..trace.neighbors import STRANGER
 from ..trace.packet import Packet
 from ..trace.parse import Output, Step
-from ..trace.program import Program, TraceFailed
+from ..trace.program import Program, TracedServer, TraceFailed
 from ..trace.tracer import Traced, Tracer
 from ..trace.verdict import (
     ANSWERED,
@@ -56,6 +56,7 @@ class Tools(NamedTuple):
         sent.
     :param knows_learned: whether the routes that the site has learned are known.
     :param network: the name of the short form that the task has given, if there is one.
+    :param site_server: the Southbound of the site, for commands that users repeat. A slice is gone by then.
     """
 
     southbound: Client
@@ -66,6 +67,7 @@ class Tools(NamedTuple):
     of_copy: Optional[Callable[[], Tools]] = None
     knows_learned: bool = True
     network: Optional[str] = None
+    site_server: Optional[TracedServer] = None
 
     @contextmanager
     def tracer(self, state: str = "new", member: int = 1) -> Iterator[tuple[Network, Tracer, list[str]]]:
