@@ -61,7 +61,7 @@ def _needed_rows(scope: OverviewScope, tables: dict[str, Table]) -> dict[str, se
 def _with_known_ports(client: Client, tables: dict[str, Table]) -> NorthboundRows:
     """Return the rows, with switches that have only the ports that were read."""
     ports = tables[PORT]
-    switches = {}
+    switches: Table = {}
     for uuid, row in tables[SWITCH].items():
         switches[uuid] = {**row, "ports": [port for port in row["ports"] if port in ports]}
     return NorthboundRows(client, {**tables, SWITCH: switches})

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
+from functools import cache
+from itertools import chain
 
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.excerpt import WireRow, each_uuid, read_wire_rows, reference_columns
@@ -17,7 +19,8 @@ from .outline import ADDRESS_SET, GROUP, PORT, ROUTER, ROUTER_PORT, SWITCH, NoSl
 from .rest import note_rest
 
 Uuids = dict[str, set[str]]  # by table
-_WITHOUT_CONNECTIONS = ("DHCP_Options", "DNS", "Meter", "Meter_Band", "Copp")  # their rows open and close none
+# Their rows open and close no connection, except for the options of NB_Global.
+_WITHOUT_CONNECTIONS = ("NB_Global", "DHCP_Options", "DNS", "Meter", "Meter_Band", "Copp")
 _ONLY_REFERENCED = (*DIVIDED, "HA_Chassis_Group", "BFD", "Mirror")  # root tables whose rows apply where they are used
 
 
@@ -47,7 +50,7 @@ def slices_of_change(old: Client, new: Client, changed: Uuids) -> list[Northboun
     after = SiteOutline(new)
     if _shared_settings(before) != _shared_settings(after):
         raise NoSlice
-    slices = [NorthboundSlice(outline, _concerned(outline, changed)) for outline in (before, after)]
+    slices = [_slice_around(outline, changed) for outline in (before, after)]
     while True:
         kept = slices[0].datapaths | slices[1].datapaths
         missing = [kept.intersection(part.outline.datapaths) - part.datapaths for part in slices]
@@ -58,72 +61,100 @@ def slices_of_change(old: Client, new: Client, changed: Uuids) -> list[Northboun
             part.extend(part.outline.islands_with(uuids))
 
 
+def _slice_around(outline: SiteOutline, changed: Uuids) -> NorthboundSlice:
+    """Return the slice with the islands that change, and with those that treat one of them unlike other hosts."""
+    users = _RowUsers(outline)
+    islands = users.of(changed)
+    addresses: set[int] = set()
+    for island in islands:
+        addresses |= island.outside_addresses
+    return NorthboundSlice(outline, islands | users.of_addresses(addresses))
+
+
 def _shared_settings(outline: SiteOutline) -> list[object]:
     """Return the values that apply to all islands. A task also changes other columns of these rows."""
     of_site = [row["options"] for row in read_wire_rows(outline.client, "NB_Global", columns=["options"])]
     return [of_site, {uuid: outline.datapaths[uuid]["other_config"] for uuid in outline.borders}]
 
 
-def _concerned(outline: SiteOutline, changed: Uuids) -> set[Island]:
-    """Return the islands that use one of the rows, directly or through other rows."""
-    waiting = {table: uuids for table, uuids in changed.items() if table not in ("NB_Global", *_WITHOUT_CONNECTIONS)}
-    # The addresses of a port group change with those of its members.
-    groups = changed[GROUP] | outline.groups_with(changed[PORT])
-    waiting = _joined(waiting, _rules_naming(outline, groups, changed[ADDRESS_SET]))
-    places: set[str] = set()
-    while waiting:
-        table, uuids = waiting.popitem()
-        if table in (SWITCH, ROUTER, PORT, ROUTER_PORT):
-            places |= uuids
-        elif table == GROUP:
-            for group in read_wire_rows(outline.client, GROUP, each_uuid("_uuid", uuids), ["ports"]):
-                places.update(group["ports"])
-        elif uuids:
-            waiting = _joined(waiting, _holders(outline.client, table, uuids))
-    return _islands_at(outline, places)
+class _RowUsers:
+    """Finds the islands that use rows, directly or through other rows."""
+
+    def __init__(self, outline: SiteOutline) -> None:
+        self._outline = outline
+        self._client = outline.client
+        self._schema = outline.client.schema
+        self._column = cache(self._read_column)
+
+    def of(self, rows: Uuids) -> set[Island]:
+        """Return the islands whose connections can depend on some rows."""
+        waiting: Uuids = defaultdict(set)
+        for table in rows.keys() - _WITHOUT_CONNECTIONS:
+            waiting[table].update(rows[table])
+        _add(waiting, self._rules_with_sets(rows))
+        places: set[str] = set()
+        while waiting:
+            table, uuids = waiting.popitem()
+            if table in (SWITCH, ROUTER, PORT, ROUTER_PORT):
+                places |= uuids
+            elif table == GROUP:
+                for group in read_wire_rows(self._client, GROUP, each_uuid("_uuid", uuids), ["ports"]):
+                    places.update(group["ports"])
+            elif uuids:
+                _add(waiting, self._holders(table, uuids))
+        return self._islands_at(places)
+
+    def of_addresses(self, addresses: set[int]) -> set[Island]:
+        """Return the islands whose rules name one of some addresses."""
+        naming: Uuids = defaultdict(set)
+        for row in chain(self._rules(), self._column(ADDRESS_SET, "addresses")):
+            named, _macs = Mentions([row]).addresses()
+            if not named.isdisjoint(addresses):
+                naming[row.table].add(row.uuid)
+        return self.of(naming)
+
+    def _islands_at(self, places: set[str]) -> set[Island]:
+        """Return the islands of the switches, routers and ports that exist. A link to a border is its router's."""
+        outline = self._outline
+        existing = {uuid for uuid in places if uuid in outline.datapath_of or uuid in outline.island_of}
+        for island in outline.islands:
+            for link in island.links:
+                if link.switch_port.uuid in existing:
+                    existing.remove(link.switch_port.uuid)
+                    existing.add(link.router_port.uuid)
+        return outline.islands_with(existing)
+
+    def _rules_with_sets(self, rows: Uuids) -> Iterator[WireRow]:
+        """Return the rules that name one of some address sets or port groups, or the group of one of some ports."""
+        sets = {row["name"] for row in self._column(ADDRESS_SET, "name") if row.uuid in rows[ADDRESS_SET]}
+        uuids = rows[GROUP] | self._outline.groups_with(rows[PORT])
+        groups = {row["name"] for uuid, row in self._outline.table(GROUP).items() if uuid in uuids}
+        for rule in self._rules():
+            mentions = Mentions([rule])
+            if sets & mentions.address_sets() or groups & (mentions.groups() | mentions.groups_by_address()):
+                yield rule
+
+    def _rules(self) -> Iterator[WireRow]:
+        for table in self._schema.tables():
+            if self._schema.has(table, "match"):
+                yield from self._column(table, "match")
+
+    def _holders(self, table: str, uuids: set[str]) -> Iterator[WireRow]:
+        """Return the rows that refer to some rows.
+
+        :raises NoSlice: they also apply without a reference.
+        """
+        if self._schema.is_root(table) and table not in _ONLY_REFERENCED:
+            raise NoSlice
+        for other in self._schema.tables():
+            for column, target in reference_columns(self._schema, other).items():
+                if target == table:
+                    yield from (row for row in self._column(other, column) if uuids.intersection(row.uuids(column)))
+
+    def _read_column(self, table: str, column: str) -> list[WireRow]:
+        return read_wire_rows(self._client, table, columns=[column])
 
 
-def _islands_at(outline: SiteOutline, places: set[str]) -> set[Island]:
-    """Return the islands of those switches, routers and ports that exist. A router's port at a border is its own."""
-    existing = {uuid for uuid in places if uuid in outline.datapath_of or uuid in outline.island_of}
-    for island in outline.islands:
-        for link in island.links:
-            if link.switch_port.uuid in existing:
-                existing.remove(link.switch_port.uuid)
-                existing.add(link.router_port.uuid)
-    return outline.islands_with(existing)
-
-
-def _rules_naming(outline: SiteOutline, groups: set[str], address_sets: set[str]) -> Iterator[WireRow]:
-    """Return the rows whose match has the addresses of one of some port groups or address sets."""
-    client = outline.client
-    names = {row["name"] for row in read_wire_rows(client, ADDRESS_SET, each_uuid("_uuid", address_sets), ["name"])}
-    for uuid in groups.intersection(outline.table(GROUP)):
-        name = outline.table(GROUP)[uuid]["name"]
-        names.update((f"{name}_ip4", f"{name}_ip6"))
-    for table in client.schema.tables():
-        if names and client.schema.has(table, "match"):
-            rules = read_wire_rows(client, table, columns=["match"])
-            yield from (rule for rule in rules if not names.isdisjoint(Mentions([rule]).address_sets()))
-
-
-def _holders(client: Client, table: str, uuids: set[str]) -> Iterator[WireRow]:
-    """Return the rows that refer to some rows.
-
-    :raises NoSlice: they also apply without a reference.
-    """
-    schema = client.schema
-    if schema.is_root(table) and table not in _ONLY_REFERENCED:
-        raise NoSlice
-    for other in schema.tables():
-        for column, target in reference_columns(schema, other).items():
-            if target == table:
-                rows = read_wire_rows(client, other, columns=[column])
-                yield from (row for row in rows if not uuids.isdisjoint(row.uuids(column)))
-
-
-def _joined(uuids: Uuids, rows: Iterator[WireRow]) -> Uuids:
-    joined = defaultdict(set, {table: set(of_table) for table, of_table in uuids.items()})
+def _add(uuids: Uuids, rows: Iterator[WireRow]) -> None:
     for row in rows:
-        joined[row.table].add(row.uuid)
-    return joined
+        uuids[row.table].add(row.uuid)

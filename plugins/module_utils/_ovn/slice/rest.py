@@ -51,7 +51,7 @@ def _neighbors(part: NorthboundSlice) -> dict[str, list[str]]:
 
 
 def _names_in(slices: Iterable[NorthboundSlice], kind: NameKind) -> set[str]:
-    names = set()
+    names: set[str] = set()
     for part in slices:
         names.update(row["external_ids"].get(kind.mark) for row in part.excerpt.rows(kind.table))
     return names - {None}

@@ -21,6 +21,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.excerpt import Excerpt
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview import one_network
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice import northbound
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.change import RowVersions, slices_of_change
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.outline import NoSlice
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.southbound import SouthboundSlice
 from ansible_collections.northbound.ovn.plugins.module_utils._task import copied_network
@@ -303,6 +304,27 @@ def test_random_questions(asked: Comparison, seed: int) -> None:
         slices += asked.routers is not None
         asked.equal("network_info", {"network": rng.choice([name, f"{name}-db", "public"])})
     assert slices > 4
+
+
+def test_slice_of_a_change(asked: Comparison) -> None:
+    site = asked.site
+
+    def concerned(change: Callable[[], object]) -> set[str]:
+        """Return the networks around the rows that a change adds or alters."""
+        with closing(site.nb.client()) as client:
+            versions = RowVersions(client)
+            change()
+            _before, after = slices_of_change(client, client, versions.changed_in(RowVersions(client)))
+        return {row["name"] for row in after.excerpt.rows("Logical_Router")}
+
+    assert concerned(lambda: apply(site, with_rule("red", "db"))) == {"red"}
+    assert concerned(lambda: rule_with_address(site, "blue", "red")) == {"blue", "red"}
+    assert concerned(lambda: apply(site, with_rule("red", "web"))) == {"red", "blue"}
+    rule_with_group(site, "green", "gray")
+    new_address = "02:00:00:00:00:01 10.2.0.6"
+    assert concerned(lambda: site.nb.ctl("lsp-set-addresses", "gray-sql", new_address)) == {"gray", "green"}
+    with pytest.raises(NoSlice):
+        concerned(lambda: site.nb.ctl("lsp-set-enabled", "public-localnet", "disabled"))
 
 
 def test_previews(asked: Comparison) -> None:

@@ -1,0 +1,8 @@
+---
+minor_changes:
+  - >-
+    reachability, topology_preview, failure_test, path_info, network_info - a question uses only the networks that it can reach, so it stays quick
+    with many networks on one uplink. The limit of 2,000 ports for real packets counts only these networks.
+  - >-
+    topology_preview - a network that meets the changed one only through the uplink is named ``network NAME``, in place of its subnets and workloads,
+    unless the site is small. In ``expected``, ``internet`` includes these networks.
