@@ -136,11 +136,13 @@ def missed(figures: Figures) -> list[str]:
 def document(figures: Figures) -> None:
     """Write the figures into the documentation, and draw the picture."""
     when = f"{time.strftime('%Y-%m-%d')}, {os.cpu_count()} CPU cores."
-    head = ["ports", "step", *COMPETITORS, "memory"]
+    present = {key.split(maxsplit=2)[2] for key in figures}
+    names = [name for name in COMPETITORS if name in present]
+    head = ["ports", "step", *names, "memory"]
     lines = [when, "", f"| {' | '.join(head)} |", "| ---: | --- |" + " ---: |" * (len(head) - 2)]
     for size, step, found in measured(figures):
         topology = found.get("topology")
-        cells = [f"{found[name].work:.2f} s" if name in found else "" for name in COMPETITORS]
+        cells = [f"{found[name].work:.2f} s" if name in found else "" for name in names]
         peaks = f"{topology.peak / 1e6:.0f} MB" if topology else ""
         lines.append(f"| {size:,} | {step} | {' | '.join(cells)} | {peaks} |")
     text = DOCUMENT.read_text()

@@ -75,10 +75,9 @@ def _ignored_values(desired: Desired, schema: Schema) -> Iterator[str]:
             if value is not None:
                 for text in _ignored_key(entity, column, key, value, schema):
                     yield f"{column.option}: {text}"
-    for column in entity.columns:
-        if column.additions:
-            for text in _not_understood(column.additions, desired.columns.get(column.name), schema):
-                yield f"{column.option}: {text}"
+    for column in entity.with_additions:
+        for text in _not_understood(column.additions, desired.columns.get(column.name), schema):
+            yield f"{column.option}: {text}"
 
 
 def _ignored_key(entity: Entity, column: Column, name: str, value: Any, schema: Schema) -> Iterator[str]:
@@ -115,16 +114,18 @@ def _remedy_for_unknown(column: Column, name: str) -> str:
 
 def _not_understood(additions: Iterable[Addition], value: Any, schema: Schema) -> Iterator[str]:
     """Return what this server does not understand in a text, in a list of texts, or in the values of a map."""
-    if isinstance(value, str):
-        texts = [value]
-    elif isinstance(value, dict):
-        texts = [text for text in value.values() if text]
-    else:
-        texts = value or []
     for addition in additions:
         is_lacking = lacks(schema.name, addition.since, addition.until, schema.version)
-        if is_lacking and any(re.search(addition.pattern, text) for text in texts):
+        if is_lacking and any(re.search(addition.pattern, text) for text in _texts_in(value)):
             yield f"{addition.what} {_releases(addition.since, addition.until, schema)}"
+
+
+def _texts_in(value: Any) -> list[str]:
+    if isinstance(value, str):
+        return [value]
+    if isinstance(value, dict):
+        return [text for text in value.values() if text]
+    return value or []
 
 
 def _releases(since: str, until: str, schema: Schema) -> str:

@@ -23,7 +23,6 @@ from .diff import RowChange, Tree, diff
 from .document import Node
 from .journal import Journal
 from .options import Ownership
-from .outside import check_outside_addresses
 from .plan import TreePlan
 from .planning import plan_topology
 from .record import Record
@@ -231,7 +230,10 @@ def _plan_reliably(
         try:
             document = source()
             plan = plan_topology(client, document.nodes, replace(document.ownership, owned=owned), expected)
-            check_outside_addresses(client, plan)
+            if plan.changes:
+                from .outside import check_outside_addresses
+
+                check_outside_addresses(client, plan)
         except (InvalidValue, Conflict) as e:
             error = (e.option, e.problem, e.remedy)
             if error == previous_error:

@@ -22,7 +22,6 @@ from ..rows.text_names import TextNames
 from ..rows.validate import check_release
 from .assigned import keep_assigned
 from .attachments import attached
-from .borders import check_borders
 from .claims import Claims, claims_of
 from .diff import read_names
 from .document import Kinds, Node, Problems, by_kind, nodes_of
@@ -238,7 +237,9 @@ class _Planning:
 
     def check_against_other_owners(self, owner: str) -> None:
         """Find where the plan reaches into the rows of others, and record the owner's rows that have no mark."""
-        if self._ownership.checks_borders:
+        if self._ownership.checks_borders and self._plan.changes:
+            from .borders import check_borders
+
             crossings = check_borders(self._client, owner, self._kinds, self._plan, self._problems)
             self._plan.crosses_border = bool(crossings)
             self._current.warnings += [*crossings, *reused_port_names(owner, self._plan)]

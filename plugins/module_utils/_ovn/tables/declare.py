@@ -304,10 +304,12 @@ class Entity:
     # columns with choices that are newer than the column
     newer_choices: tuple[Column, ...] = field(init=False, repr=False)
     known_maps: tuple[Column, ...] = field(init=False, repr=False)  # maps of which OVN reads only some keys
+    with_additions: tuple[Column, ...] = field(init=False, repr=False)  # columns whose syntax depends on the release
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "newer_choices", tuple(column for column in self.columns if column.later))
         object.__setattr__(self, "known_maps", tuple(column for column in self.columns if column.keys))
+        object.__setattr__(self, "with_additions", tuple(column for column in self.columns if column.additions))
         options = [part.option for part in self.columns + self.parents + self.children + self.attachments]
         twice = sorted({option for option in options if options.count(option) > 1})
         if twice:
