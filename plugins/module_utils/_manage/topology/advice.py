@@ -13,7 +13,8 @@ from typing import Any, Optional
 from ..._base.errors import SchemaMismatch
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.match.task import Matches, matches_in
+from ..._ovn.match.columns import matches_in
+from ..._ovn.match.task import Matches
 from ..._ovn.tables.needs import NEEDS
 from ..rows.advice import spaces, summary
 from ..rows.typed import FromNumber

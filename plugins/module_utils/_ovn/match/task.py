@@ -47,23 +47,6 @@ class _Use(NamedTuple):
     column: str
 
 
-def matches_in(column: Column, value: Any) -> list[tuple[str, str]]:
-    """Return the match expressions in the value of an option, each with its key if the column is a map."""
-    if column.match:
-        return [("", value)]
-    if not column.keys:
-        return []
-    return [(key, text) for key, text in value.items() if key in column.keys and column.keys[key].match]
-
-
-def has_matches(entity: Entity) -> bool:
-    """Whether a table or its inline rows have match expressions."""
-    for column in entity.columns:
-        if column.match or any(key.match for key in column.keys.values()):
-            return True
-    return any(has_matches(child.entity) for child in entity.children)
-
-
 class Matches:
     """The checks of a task's matches. It stores their warnings and names, but not the matches."""
 
