@@ -298,7 +298,8 @@ def test_earlier_backup_and_journal(site: Networks, directory: Path) -> None:
     (directory / "backups/pay").mkdir(parents=True, mode=0o700)
     (directory / "backups/pay" / stored.name).write_bytes(stored.read_bytes())
     assert len(run_module("topology_history_info", {"remotes": site.nb.remotes, "owner": "pay"})["changes"]) == 2
-    assert not warning_texts(site.undo("pay", backup_dir=str(directory / "backups")))
+    (warning,) = warning_texts(site.undo("pay", backup_dir=str(directory / "backups")))
+    assert "inport == @pay_names does not match" in warning, "the backup has a rule that only works within one chassis"
     assert not losses(site.apply(team("pay", workloads={"pay-1": {"groups": ["db"]}, "pay-2": {}})))
     assert "pay-2" in json.dumps(site.export())
 
