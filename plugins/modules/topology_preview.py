@@ -128,9 +128,9 @@ options:
     type: path
 notes:
   - Packets from other networks do not count if their source is an address of this one, nor packets that arrive at
-    another port than that with their destination address.
+    another port than that with their destination address, after NAT and load balancing.
   - A connection counts as possible if it is so with IPv4 or IPv6, for some placement of gateways, and for some
-    addresses that hosts announce.
+    addresses that hosts announce. It is also listed if only one of the networks has it without such an assumption.
 seealso:
   - module: northbound.ovn.topology
   - module: northbound.ovn.reachability

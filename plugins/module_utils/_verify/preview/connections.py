@@ -6,22 +6,27 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import partial
 from typing import NamedTuple
 
-from ..proof.bdd import NOTHING, Range, Sets
+from ..proof.bdd import ALL, NOTHING, Range, Sets
 from ..proof.conditions import PortNumbers
 from ..proof.header import IN, PACKET, bits_of, row, stored
-from ..proof.model import Model
-from ..proof.question import RECEIVER, IsolationQuestion
+from ..proof.question import CLIENT_PORT, RECEIVER
 from .affected import Affected
 from .affected_packets import Relevant
+from .arrivals import NetworkArrivals
 from .ignored_packets import unlikely
+from .owners import Astray, Owners
 from .senders import equivalent_senders
 
 _PROTOCOLS = {1: "icmp", 58: "icmp", 6: "tcp", 17: "udp", 132: "sctp"}
 # What a sender can choose for the same connection, such as another path through its switch or router.
 _CHOSEN = bits_of(["eth.dst", "eth.src", "ip.ttl", "ip.dscp", "ip.ecn", "ip6.label", "tcp.flags", "l4.src"])
+# What a usual client chooses. A rule that admits other values, such as one for replies, does not let it connect.
+_USUAL = {"ip.ttl": 64, "ip.dscp": 0, "ip.ecn": 0, "tcp.flags": 2, "l4.src": CLIENT_PORT}
 _SHOWN = ("ip.proto", "l4.dst", IN)  # the fields of packets that tell connections apart
+_NOT_SHOWN = bits_of(PACKET) - bits_of(_SHOWN)
 
 
 class PortConnection(NamedTuple):
@@ -41,30 +46,28 @@ class PortConnection(NamedTuple):
 class PacketComparison:
     """The packets of one IP version that arrive only in one of two networks. It needs `many_frames`.
 
+    :param before: the first network with the addresses of its ports, and `after` the second.
     :param ports: the senders and receivers to compare.
     :param addresses: those of the networks. Packets from other networks with such a source do not count.
     :raises TooLarge: a network is too large.
     """
 
     def __init__(
-        self, before: Model, after: Model, ports: Affected, addresses: Collection[str], version: int, deadline: float
+        self, before: Owners, after: Owners, ports: Affected, addresses: Collection[str], version: int, deadline: float
     ) -> None:
         self.version = version
         self.sets = Sets()
-        self._ports = PortNumbers(sorted({*before.ports, *after.ports}))
-        models = (before, after)
+        self._ports = PortNumbers(sorted({*before.model.ports, *after.model.ports}))
+        models = (before.model, after.model)
         relevant = Relevant(ports.rules, models, self.sets, self._ports, version)
         self._alike = equivalent_senders(models, ports.senders, relevant, version)
         senders = self.sets.rows(row(stored(IN), self._ports.number(name)) for name in self._alike)
         shared = (self.sets, self._ports, self.sets.both(relevant.packets, senders))
-        # Neighbors could also reach each other through their router, with a MAC address that the proof must assume.
-        # Each
-        # change of a router would then be unknown for them.
         question = (list(self._alike), ports.receivers, version, deadline, shared)
-        self.before = IsolationQuestion(before, *question, with_loopback=False)
-        self.after = IsolationQuestion(after, *question, with_loopback=False)
+        astray = partial(Astray, self.sets, self._ports, version, taken=addresses)
+        self.before = NetworkArrivals(astray(before, after), before.model, *question)
+        self.after = NetworkArrivals(astray(after, before), after.model, *question)
         ignored = (
-            self.before.astray(models),
             self.before.spoofed(addresses),
             self.after.spoofed(addresses),
             unlikely(self.sets, models, version, addresses),
@@ -79,17 +82,44 @@ class PacketComparison:
         """Return the connections that are only possible in the first network."""
         return self._only(self.before, self.after)
 
-    def _only(self, one: IsolationQuestion, other: IsolationQuestion) -> list[PortConnection]:
+    def _only(self, here: NetworkArrivals, there: NetworkArrivals) -> list[PortConnection]:
+        """Return the connections that one network has, and the other has not, or only under an assumption."""
         sets = self.sets
-        here = sets.without(one.arrivals, self.ignored)
-        there = sets.without(other.arrivals, self.ignored)
-        different = sets.forget(sets.without(here, there), _CHOSEN)
-        new = sets.without(different, sets.forget(sets.both(there, different), _CHOSEN))
-        return self._joined(self._connections(sets.both(here, new)))
+        usual = ALL
+        for root, value in _USUAL.items():
+            usual = sets.both(usual, sets.where(row(stored(root), value)))
+        impossible_there = self._difference(here.possible, there.possible)
+        differences = (
+            self._difference(here.certain, there.certain),
+            self._difference(here.possible, there.possible, usual),
+            self._difference(here.direct, there.direct, usual),
+            self._difference(here.possible, there.direct, sets.both(usual, self._with_better_chance(here, there))),
+        )
+        # These get their own examples, since an example of the others shows nothing about them.
+        uncertain_there = sets.without(sets.any_of(differences), sets.forget(impossible_there, _NOT_SHOWN))
+        return self._joined(self._connections(impossible_there)) + self._joined(self._connections(uncertain_there))
+
+    def _difference(self, here: int, there: int, among: int = ALL) -> int:
+        """Return the packets of one set for which the sender can choose no equivalent in the other."""
+        if among == NOTHING:
+            return NOTHING
+        sets = self.sets
+        only_here = sets.without(sets.both(sets.without(here, there), among), self.ignored)
+        equivalents = sets.both(sets.both(there, sets.forget(only_here, _CHOSEN)), among)
+        return sets.without(only_here, sets.forget(sets.without(equivalents, self.ignored), _CHOSEN))
+
+    def _with_better_chance(self, here: NetworkArrivals, there: NetworkArrivals) -> int:
+        """Return the packets that an uncertain rule may only admit here, or only refuse there."""
+        packets = []
+        for network, other, refuses in ((here, there, False), (there, here, True)):
+            for rule, may_match in network.uncertain_rules.items():
+                if rule.refuses == refuses:
+                    packets.append(self.sets.without(may_match, other.uncertain_rules.get(rule, NOTHING)))
+        return self.sets.any_of(packets)
 
     def _connections(self, packets: int) -> Iterator[PortConnection]:
         sets = self.sets
-        shown = sets.forget(packets, bits_of(PACKET) - bits_of(_SHOWN))
+        shown = sets.forget(packets, _NOT_SHOWN)
         receiver = sorted(RECEIVER)
         protocol = sorted(stored("ip.proto"))
         port = sorted(stored("l4.dst"))

@@ -21,11 +21,14 @@ from ..proof.source import FlowSource
 from ..reachability.every_packet import reason
 from ..reachability.rule import SIMULATION
 from .affected import affected
+from .arrivals import NetworkArrivals
 from .confirm import PacketPath, Witness, WitnessedPath, changed_rule, responsible
 from .connections import PacketComparison, PortConnection
 from .labels import Labels
+from .owners import Owners
 from .packets import Packets, Sample
 from .snat_changes import Move, moves
+from .virtual_ports import as_claimed, read_virtual_ports
 
 Row = dict[str, Any]
 OPENED = "opened"
@@ -43,6 +46,7 @@ class CompiledNetwork(NamedTuple):
 
     model: Model
     addresses: set[str]
+    owners: Owners
     labels: Labels
     witness: Witness
 
@@ -116,13 +120,15 @@ class ConnectionChanges:
         self.rows: dict[str, list[Row]] = {OPENED: [], CLOSED: [], MOVED: [], UNKNOWN: []}
         self.left_out: Counter[str] = Counter()
         self.simulated_because = ""  # why real packets have not confirmed each connection
+        self._opposite: dict[IsolationQuestion, NetworkArrivals] = {}  # the same packets in the other network
         changed: list[ChangedConnection] = []
         moved: list[tuple[IsolationQuestion, Move]] = []
         ports = affected(before.model, after.model)
         addresses = before.addresses | after.addresses
         with many_frames():
             for version in (4, 6):
-                comparison = PacketComparison(before.model, after.model, ports, addresses, version, deadline)
+                comparison = PacketComparison(before.owners, after.owners, ports, addresses, version, deadline)
+                self._opposite.update({comparison.before: comparison.after, comparison.after: comparison.before})
                 changed += _opened_and_closed(comparison)
                 moved += [(comparison.after, move) for move in moves(comparison)]
                 self._note_obstacles([*comparison.before.obstacles, *comparison.after.obstacles])
@@ -202,8 +208,9 @@ class ConnectionChanges:
         doubt = None
         for question, example, _receivers in samples:
             path = here.witness.path(example, connection.receivers)
+            opposite = self._opposite[question]
             if example.sender in there.model.ports:
-                other = there.witness.path(example, connection.receivers)
+                other = there.witness.path(example, connection.receivers - opposite.misses(example))
             else:
                 other = PacketPath(False, [], None)
             if path and other and path.arrives and not other.arrives:
@@ -213,6 +220,8 @@ class ConnectionChanges:
                     {**row, "example": example.match, "rule": rule, "confirmed_by": self._confirmed_by(path)}
                 )
                 return
+            if path and path.arrives and opposite.receivers(example, opposite.possible):
+                doubt = doubt or reason(there.model, opposite.doubts(example), example)
             doubt = doubt or reason(here.model, question.doubts(example), example)
         self.rows[UNKNOWN].append({**row, "may_be": [kind], "reason": f"may be {kind}: {doubt}"})
 
@@ -262,8 +271,9 @@ def leaves(row: Mapping[str, Any]) -> str:
 def compiled(site: CompiledSite, witness: Witness) -> CompiledNetwork:
     """Read a compiled network."""
     with closing(site.client("OVN_Southbound")) as southbound, closing(site.client("OVN_Northbound")) as northbound:
-        model = FlowSource(southbound).everything()
-        addresses: set[str] = set()
+        virtual_ports = read_virtual_ports(southbound)
+        model = as_claimed(FlowSource(southbound).everything(), virtual_ports)
+        addresses = {virtual.address for virtual in virtual_ports}
         for port in model.ports.values():
             addresses.update(ips_of([*port.addresses, *port.security]))
         nats, balancers = northbound.select(_TRANSLATED, _BALANCED)
@@ -272,4 +282,4 @@ def compiled(site: CompiledSite, witness: Witness) -> CompiledNetwork:
         for row in balancers:
             for vip in to_native(row["vips"]):
                 addresses.update(address for address, _port in backends(vip))
-        return CompiledNetwork(model, addresses, Labels(northbound), witness)
+        return CompiledNetwork(model, addresses, Owners(model, virtual_ports), Labels(northbound), witness)

@@ -22,8 +22,10 @@ from ..copy.network_copy import NetworkCopy
 from ..copy.placement import Layout, layout
 from ..copy.site import CompiledSite
 from ..proof.question import CLIENT_PORT, PROTOCOLS, Example, IsolationQuestion
+from ..reachability.in_copy import claim
 from ..reachability.observation import observation
 from ..reachability.rule import Observation, is_unavailable
+from .virtual_ports import VirtualPort, read_virtual_ports
 
 _INIT = 1  # of SCTP
 _ENDS = ("", "localport", "localnet", "l2gateway")  # types of ports behind which a copy has hosts
@@ -82,6 +84,7 @@ class Packets:
             types = {row["logical_port"]: row["type"] for row in network.load()}
             sendable = [sample for sample in samples if _has_hosts(sample, types)]
             ports = set(chain.from_iterable(sample.ports for sample in sendable))
+            ports.update(_claimed(read_virtual_ports(southbound), network, ports.intersection(types)))
             places = layout(southbound, network, sorted(ports.intersection(types)))
             with (
                 self._daemons.inner() as daemons,
@@ -89,6 +92,7 @@ class Packets:
             ):
                 hosts = Population(northbound, network, places, _unknown_receivers(sendable, known)).hosts()
                 probes = [probe(sample.example, places, number) for number, sample in enumerate(sendable)]
+                claim(copy, network, places)
                 answers = copy.examine(hosts, probes)
 
             for answer in chain.from_iterable(answers):
@@ -97,6 +101,16 @@ class Packets:
             for sample, of_sample in zip(sendable, answers):
                 observations[sample.example.match] = [observation(network, answer) for answer in of_sample]
             return observations
+
+
+def _claimed(virtual_ports: Sequence[VirtualPort], network: Network, plugged: Collection[str]) -> list[str]:
+    """Return the virtual ports whose first parent has a host in the copy. This host claims their address."""
+    names = []
+    for port in virtual_ports:
+        parent = port.parents[0]
+        if parent in plugged and network.addresses(network.port(parent, "to")):
+            names.append(port.name)
+    return names
 
 
 def _has_hosts(sample: Sample, types: Mapping[str, str]) -> bool:

@@ -39,6 +39,7 @@ def moves(comparison: PacketComparison) -> Iterator[Move]:
     leaving_in_both = sets.both(sets.forget(before, source), sets.forget(after, source))
     left = sets.without(sets.both(different, leaving_in_both), comparison.ignored)
     left = sets.without(left, comparison.after.foreign())
+    left = sets.both(left, sets.both(comparison.before.possible, comparison.after.possible))
     while left != NOTHING:
         alike = _with_same_sources(comparison, left)
         left = sets.without(left, alike)

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import socket
 import sys
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property
@@ -19,8 +19,8 @@ from ..._ovn.match.lexer import NUMBER, NumberToken, tokens
 from .bdd import ALL, NOTHING, Sets
 from .conditions import PortNumbers
 from .header import IN, OUT, PACKET, PORT, Bits, Header, bits_of, is_sent, number, row, stored, width
-from .model import OUTSIDE, LogicalFlow, Model, ends
-from .propagate import Spread
+from .model import OUTSIDE, LogicalFlow, Model
+from .propagate import Arrival, Spread
 
 # Neighbor discovery and multicast listener messages, which OVN lets pass in every switch.
 _NEIGHBORS = "icmp6.type == {130, 131, 132, 133, 134, 135, 136, 143}"
@@ -123,9 +123,10 @@ class IsolationQuestion:
     """Whether any IPv4 or IPv6 packet from one of the senders can reach one of the receivers. It needs `many_frames`.
 
     :param shared: what several questions have in common, with the only packets to follow.
-    :param with_loopback: also follow the packets that a router sends back into their subnet.
     :raises TooLarge: the network is too large.
     """
+
+    _SPREAD = Spread
 
     def __init__(
         self,
@@ -135,18 +136,20 @@ class IsolationQuestion:
         version: int,
         deadline: float,
         shared: Optional[tuple[Sets, PortNumbers, int]] = None,
-        with_loopback: bool = True,
     ) -> None:
         self._model = model
         self.version = version
         self._sets, self._ports, self._among = shared or (Sets(), PortNumbers(sorted(model.ports)), ALL)
-        self._spread = Spread(model, self._sets, self._ports, senders, receivers, deadline, self._among, with_loopback)
+        self._spread = self._SPREAD(model, self._sets, self._ports, senders, receivers, deadline, self._among)
         self._header = Header.sent(version)
         self._senders = [name for name in senders if name in model.ports]
         self._receivers = [name for name in receivers if name in model.ports]
         if self._senders and self._receivers:
             datapaths = {model.ports[name].datapath for name in self._senders}
-            self._spread.run([(datapath, self._header, self._sent(datapath)) for datapath in datapaths])
+            self._follow([(datapath, self._header, self._sent(datapath)) for datapath in datapaths])
+
+    def _follow(self, starts: Sequence[tuple[str, Header, int]]) -> None:
+        self._spread.run(starts)
 
     def _sent(self, datapath: str) -> int:
         """Return all packets that the senders of a datapath can send."""
@@ -162,14 +165,19 @@ class IsolationQuestion:
     @cached_property
     def arrivals(self) -> int:
         """The packets as they were sent, each with the ports where it seems to arrive, as the value of `RECEIVER`."""
-        sets = self._sets
-        on_both_sides = set(self._senders).intersection(self._receivers)
+        return self._with_receivers(self._spread.arrived)
+
+    def _with_receivers(self, arrived: Iterable[Arrival]) -> int:
+        """Return some packets as in `arrivals`."""
         arrivals = [
-            self._as_sent(header, packets, zip(header.read(OUT, 0, PORT), RECEIVER))
-            for header, packets in self._spread.arrived
+            self._as_sent(header, packets, zip(header.read(OUT, 0, PORT), RECEIVER)) for header, packets in arrived
         ]
-        to_themselves = [{**self._port(stored(IN), name), **self._port(RECEIVER, name)} for name in on_both_sides]
-        return sets.without(sets.any_of(arrivals), sets.rows(to_themselves))
+        return self._sets.without(self._sets.any_of(arrivals), self._to_themselves)
+
+    @cached_property
+    def _to_themselves(self) -> int:
+        on_both_sides = set(self._senders).intersection(self._receivers)
+        return self._sets.rows({**self._port(stored(IN), name), **self._port(RECEIVER, name)} for name in on_both_sides)
 
     @cached_property
     def sources(self) -> int:
@@ -200,16 +208,6 @@ class IsolationQuestion:
         as_sent = self._sets.forget(packets, header.bits - self._header.bits - set(moved), moved)
         return self._sets.both(as_sent, self._sets.where({new: old for old, new in pairs if old in (0, 1)}))
 
-    def astray(self, models: Iterable[Model]) -> int:
-        """Return the packets to a port's address that a wrong or learned MAC address leads to other ports."""
-        ip = f"ip{self.version}.dst"
-        owners: set[tuple[str, int]] = set()
-        for model in models:
-            for name in ends(model.ports.values()):
-                owners.update((name, address) for _mac, address in self._addresses(name, model))
-        right = self._sets.rows({**row(stored(ip), address), **self._port(RECEIVER, name)} for name, address in owners)
-        return self._sets.without(self._sets.rows(row(stored(ip), address) for _name, address in owners), right)
-
     def foreign(self) -> int:
         """Return the packets from other networks."""
         return self._spread.at(
@@ -232,16 +230,9 @@ class IsolationQuestion:
         """
         sets = self._sets
         left = sets.forget(self.arrivals if among is None else among, RECEIVER)
-        preferred = [
-            self._own_source(),
-            self._own_destination(),
-            self._known_neighbor(),
-            self._own_destination(with_mac=True),
-            *(self._spread.conditions.of(match, self._header)[0] for match in _ORDINARY),
-        ]
         while left != NOTHING:
             best = left
-            for wish in preferred:
+            for wish in self._preferred:
                 smaller = sets.both(best, wish)
                 if smaller != NOTHING:
                     best = smaller
@@ -250,6 +241,17 @@ class IsolationQuestion:
             yield Example(self._ports.name(number(stored(IN), bits)), self.version, values)
             alike = bits_of(["eth.dst", f"ip{self.version}.dst", "ip.proto"])
             left = sets.without(left, sets.where({bit: bits.get(bit, 0) for bit in alike}))
+
+    @cached_property
+    def _preferred(self) -> list[int]:
+        """The packets that make good examples, the most important property first."""
+        return [
+            self._own_source(),
+            self._own_destination(),
+            self._known_neighbor(),
+            self._own_destination(with_mac=True),
+            *(self._spread.conditions.of(match, self._header)[0] for match in _ORDINARY),
+        ]
 
     def receivers(self, example: Example, among: int) -> list[str]:
         """Return the ports where one of the packets seems to arrive."""
@@ -318,9 +320,9 @@ class IsolationQuestion:
             packets.append(self._sets.both(sent, self._sets.rows(row(stored("eth.dst"), mac) for mac in of_datapath)))
         return self._sets.any_of(packets)
 
-    def _addresses(self, name: str, model: Optional[Model] = None) -> Iterator[tuple[int, int]]:
+    def _addresses(self, name: str) -> Iterator[tuple[int, int]]:
         bits = width(f"ip{self.version}.src")
-        for mac, addresses in self._entries(name, model):
+        for mac, addresses in self._entries(name):
             for address in addresses:
                 if address.width == bits:
                     yield mac, address.value
@@ -331,9 +333,9 @@ class IsolationQuestion:
         if self.version == 6:
             yield from ((mac, link_local_number(mac)) for mac, _addresses in self._entries(name))
 
-    def _entries(self, name: str, model: Optional[Model] = None) -> Iterator[tuple[int, list[NumberToken]]]:
+    def _entries(self, name: str) -> Iterator[tuple[int, list[NumberToken]]]:
         """Return the MAC addresses of a port, each with its IP addresses."""
-        for entry in (model or self._model).ports[name].addresses:
+        for entry in self._model.ports[name].addresses:
             words = [tokens(word.partition("/")[0])[0] for word in entry.split()]
             numbers = [token.value for token in words if token.kind == NUMBER]
             if numbers and numbers[0].width == width("eth.src"):
