@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, Optional
 
 from ..proof.header import Header
 from ..proof.propagate import Arrival
@@ -16,12 +16,16 @@ from .owners import Astray
 
 
 class NetworkArrivals(IsolationQuestion):
-    """The packets that arrive at a port which accepts their destination address. Each set is as in `arrivals`."""
+    """The packets that arrive at a port which accepts their destination address. Each set is as in `arrivals`.
+
+    :param earlier: those of the other network, whose intermediate results save time.
+    """
 
     _SPREAD = CertainSpread
     _spread: CertainSpread
 
-    def __init__(self, astray: Astray, *question: Any) -> None:
+    def __init__(self, astray: Astray, *question: Any, earlier: Optional[NetworkArrivals] = None) -> None:
+        self._earlier = earlier
         super().__init__(*question)
         self._astray = astray
         self._arrived = list(self._spread.arrived)
@@ -31,6 +35,8 @@ class NetworkArrivals(IsolationQuestion):
         self.certain = self._sets.either(self.direct, self._accepted(self._spread.returned, astray.possibly))
 
     def _follow(self, starts: Sequence[Start]) -> None:
+        if self._earlier:
+            self._spread.reuse(self._earlier._spread)
         self._spread.run_certain(starts)
         super()._follow(starts)
 

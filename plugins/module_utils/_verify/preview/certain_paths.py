@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..proof.bdd import NOTHING
 from ..proof.conditions import Pair, parsed
-from ..proof.header import IN, OUT, UNKNOWN, Header, is_sent, stored, width
+from ..proof.header import IN, OUT, PORT, UNKNOWN, Bits, Header, is_sent, stored, width
 from ..proof.model import LogicalFlow, Stage
 from ..proof.propagate import Arrival, Spread
 from .certain_flows import CertainFlows, is_user_rule, refuses
@@ -49,7 +49,22 @@ class CertainSpread(Spread):
         self._uncertain: dict[tuple[Stage, Any], list[tuple[UncertainRule, int]]] = {}
         self._returning: list[Start] = []
         self._moves: dict[tuple[Any, ...], tuple[Header, int]] = {}
+        self._at: dict[tuple[Bits, frozenset[str]], int] = {}
         self._follows_returns = False
+
+    def reuse(self, other: CertainSpread) -> None:
+        """Share the results that do not depend on the network with one that has the same sets and port numbers."""
+        self._effects.reuse(other._effects)
+        self._moves = other._moves
+        self._at = other._at
+
+    def at(self, header: Header, root: str, names: Iterable[str]) -> int:
+        """Return the packets whose input or output port has one of the names."""
+        ports = frozenset(names)
+        key = (header.read(root, 0, PORT), ports)
+        if key not in self._at:
+            self._at[key] = super().at(header, root, sorted(ports))
+        return self._at[key]
 
     def run_certain(self, starts: Iterable[Start]) -> None:
         """Follow packets without assumptions. This must precede `run`."""

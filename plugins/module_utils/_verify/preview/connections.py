@@ -66,7 +66,7 @@ class PacketComparison:
         question = (list(self._alike), ports.receivers, version, deadline, shared)
         astray = partial(Astray, self.sets, self._ports, version, taken=addresses)
         self.before = NetworkArrivals(astray(before, after), before.model, *question)
-        self.after = NetworkArrivals(astray(after, before), after.model, *question)
+        self.after = NetworkArrivals(astray(after, before), after.model, *question, earlier=self.before)
         ignored = (
             self.before.spoofed(addresses),
             self.after.spoofed(addresses),

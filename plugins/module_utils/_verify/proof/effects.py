@@ -110,13 +110,19 @@ class Effects:
         self._conditions = conditions
         self._security = security
         self._known: dict[tuple[str, Any], list[Continuation]] = {}
+        self._with_security: dict[tuple[str, Any], list[Continuation]] = {}  # only these depend on the network
+
+    def reuse(self, other: Effects) -> None:
+        """Share the results of another network that has the same sets and port numbers."""
+        self._known = other._known
 
     def of(self, text: str, header: Header) -> list[Continuation]:
         """Return where packets with this header continue."""
         key = (text, header.key)
-        continuations = self._known.get(key)
+        known = self._with_security if "_port_sec(" in text else self._known
+        continuations = known.get(key)
         if continuations is None:
-            continuations = self._known[key] = list(self._run(actions_of(text), header))
+            continuations = known[key] = list(self._run(actions_of(text), header))
         return continuations
 
     def _run(

@@ -23,11 +23,8 @@ _CLEARED = ("reg", "xreg", "xxreg")  # registers that are 0 at the beginning of 
 _READ_BY_OUTPUT = {"flags": 1}  # flags.loopback lets a packet leave through the port at which it has arrived
 
 
-def read_from(flows: Mapping[Stage, list[LogicalFlow]], with_loopback: bool = True) -> dict[Stage, Masks]:
-    """Return the bits that each table or a later one reads.
-
-    :param with_loopback: also the bit with which a router sends a packet back into its subnet.
-    """
+def read_from(flows: Mapping[Stage, list[LogicalFlow]]) -> dict[Stage, Masks]:
+    """Return the bits that each table or a later one reads."""
     by_stage: dict[Stage, Masks] = {}
     tables: dict[tuple[str, str], list[int]] = {}
     for datapath, pipeline, table in flows:
@@ -40,7 +37,7 @@ def read_from(flows: Mapping[Stage, list[LogicalFlow]], with_loopback: bool = Tr
             for table in range(max(tables[datapath, pipeline]), -1, -1):
                 stage = (datapath, pipeline, table)
                 later = dict(later)
-                if with_loopback and (pipeline, table) == (EGRESS, 0):
+                if (pipeline, table) == (EGRESS, 0):
                     _add(later, _READ_BY_OUTPUT)
                 for flow in flows.get(stage, ()):
                     _add(later, _read(flow.match, flow.actions))

@@ -98,7 +98,6 @@ class Spread:
     :param senders: names of ports, as `receivers`.
     :param deadline: `time.monotonic()` until which the packets must have been followed.
     :param among: the packets to follow, as they were sent.
-    :param with_loopback: also follow those that a router sends back into their subnet.
     """
 
     def __init__(
@@ -110,7 +109,6 @@ class Spread:
         receivers: Collection[str],
         deadline: float,
         among: int = ALL,
-        with_loopback: bool = True,
     ) -> None:
         self._deadline = deadline
         self._among = among
@@ -137,7 +135,7 @@ class Spread:
                     port.name for port in members if port.name in self._receivers or _leads_on(port)
                 }
         self._lost = lost_neighbors(model, self._exits)
-        self._used = read_from(model.flows, with_loopback)
+        self._used = read_from(model.flows)
         self._stages: dict[tuple[Stage, Any], list[tuple[tuple[Any, ...], Header, int]]] = {}
         self._crossings: dict[Stage, Optional[Crossing]] = {}
         self.closed = False  # whether packets that leave to other networks never return
