@@ -30,7 +30,7 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
     """
     networks: dict[Network, bool] = {}
     for model in models:
-        for network, complete in router_networks(model):
+        for network, complete in _networks(model):
             if network.version == version:
                 networks[network] = complete and networks.get(network, True)
     for_many = [ipaddress.ip_network(text) for text in _FOR_MANY[version]]
@@ -47,7 +47,7 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
     return sets.any_of([unused, framed, sets.both(to_many, connected)])
 
 
-def router_networks(model: Model) -> Iterator[tuple[Network, bool]]:
+def _networks(model: Model) -> Iterator[tuple[Network, bool]]:
     """Return the networks of router ports, and whether the addresses of all hosts there are known."""
     entries = {port: [ip for entry in port.addresses for ip in parse_entry(entry).ips] for port in model.ports.values()}
     incomplete = {port.datapath for port, ips in entries.items() if not port.peer and not ips}

@@ -6,16 +6,16 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_interface
 from itertools import chain
 
-from ..._base.addresses import ips_of
+from ..._base.addresses import ips_of, parse_entry
 from ..proof.bdd import NOTHING, Sets
 from ..proof.conditions import PortNumbers
 from ..proof.header import OUT, PORT, UNKNOWN, Bits, Header, row, width
 from ..proof.model import OUTSIDE, Model, ends
 from .certain_flows import next_hops
-from .ignored_packets import router_networks
+from .ignored_packets import Network
 from .virtual_ports import VirtualPort
 
 
@@ -40,6 +40,17 @@ class Owners:
             if port.type in OUTSIDE or not hops.isdisjoint(self.of_port[name]):
                 self.forwarding.add(name)
 
+    def transit_subnets(self) -> set[Network]:
+        """Return the subnets of the ports that lead on. Their addresses are beside these ports, not behind them."""
+        ports = self.model.ports
+        switches = {ports[name].datapath for name in self.forwarding}
+        subnets: set[Network] = set()
+        for port in ports.values():
+            if port.peer in ports and ports[port.peer].datapath in switches:
+                for entry in map(parse_entry, port.addresses):
+                    subnets.update(ip_interface(ip.interface).network for ip in entry.ips)
+        return subnets
+
     def accepted(self, other: Owners) -> Mapping[str, set[str]]:
         """Return the addresses of each port, with those that only the other network knows of it."""
         addresses = dict(self.of_port)
@@ -62,7 +73,7 @@ class Astray:
         self._version = version
         self._claimed = self._numbers(owners.claimed | other.claimed)
         self._taken = self._claimed | self._numbers(ips_of(taken))
-        subnets = [network for of in (owners, other) for network, _complete in router_networks(of.model)]
+        subnets = owners.transit_subnets() | other.transit_subnets()
         self._subnets = {network for network in subnets if network.version == version}
         self._accepted = {ports.number(name): self._numbers(ips) for name, ips in owners.accepted(other).items()}
         self._forwarding = [ports.number(name) for name in owners.forwarding]
@@ -73,7 +84,7 @@ class Astray:
         return self._judged(header)[0]
 
     def certainly(self, header: Header) -> int:
-        """Return these packets, unless the port leads on, and the address is of no workload and in no subnet."""
+        """Return these packets, unless the port leads on, and the address can be behind it."""
         return self._judged(header)[1]
 
     def _judged(self, header: Header) -> tuple[int, int]:
