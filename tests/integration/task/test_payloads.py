@@ -33,7 +33,7 @@ NETWORK = {"owner": "shop", "prune": True, "document": {"logical_switches": [{"n
 @pytest.mark.parametrize(
     ("module", "options", "kilobytes"),
     [
-        pytest.param("logical_switch_port", {"switch": "web", **PORT}, 430, id="port"),
+        pytest.param("logical_switch_port", {"switch": "web", **PORT}, 390, id="port"),
         pytest.param("topology_info", {}, 400, id="export"),
         pytest.param("topology", NETWORK, 980, id="topology"),
     ],

@@ -15,8 +15,6 @@ from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
-from ..._base.ovsdb.view import View
-from ..._ovn.nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
 from ..._ovn.tables.declare import Attachment, Child, Column, Entity, Parent, Ref
 from .current import Current, StoredRow
 from .desired import Desired, within
@@ -168,6 +166,9 @@ def _is_at_other_port(client: Client, desired: Desired, sibling: WireRow, curren
     """Whether two rows are NAT rules that OVN applies at different gateway ports."""
     if desired.entity.table != "NAT" or desired.columns.get("gateway_port"):
         return False
+    from ..._base.ovsdb.view import View
+    from ..._ovn.nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
+
     routers = View(client, ROUTER_COLUMNS).get("Logical_Router", [str(current.parent)])
     addresses = (desired.columns["external_ip"], sibling["external_ip"])
     return any(are_at_different_ports(gateway_ports(router), *addresses) for router in routers)

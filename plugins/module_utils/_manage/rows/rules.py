@@ -14,11 +14,7 @@ from collections.abc import Collection, Iterable
 from ..._base.errors import Conflict
 from ..._base.ovsdb.changes import Changes, Operation
 from ..._base.ovsdb.client import Client
-from ..._base.ovsdb.view import View
-from ..._ovn.southbound.equal_routes import COLUMNS, CONCERNED, equal_routes, repeated_addresses
 from .plan_problem import PlanProblem
-
-_PORT = "Logical_Switch_Port"
 
 
 def problems_and_warnings(
@@ -30,8 +26,12 @@ def problems_and_warnings(
     """
     if client.database != "OVN_Northbound":
         return [], []
+    if not operations and set(tables) == {"Logical_Switch_Port"}:
+        return [], []  # no rule concerns an unchanged port
+    from .repeated_routes import repeated_routes
+
     changes = Changes(client.schema, operations)
-    new_routes, existing_routes = _equal_routes(client, changes, tables)
+    new_routes, existing_routes = repeated_routes(client, changes, tables)
     if not operations:
         return [], existing_routes
     from .side_effects import side_effects
@@ -50,26 +50,3 @@ def refuse_problems(problems: Iterable[PlanProblem], what: str) -> None:
     """
     for problem in problems:
         raise Conflict(f"{what}: {problem.text}", object=what)
-
-
-def _equal_routes(client: Client, changes: Changes, tables: Collection[str]) -> tuple[list[str], list[str]]:
-    """Return the routes that ovn-northd would write twice because of the changes, and those that it already does."""
-    concerned = CONCERNED.intersection(tables)
-    if not concerned:
-        return [], []
-    if concerned == {_PORT} and not _can_repeat_route(changes):
-        return [], []  # most ports are not announced
-    with_hosts = not concerned.isdisjoint(("Logical_Router", "Logical_Router_Port", _PORT))
-    view = View(client, COLUMNS, changes)
-    routes = equal_routes(view, with_hosts)
-    if not routes or not changes.tables:
-        return [], sorted(routes)
-    existing = equal_routes(view.before(), with_hosts)
-    return sorted(routes - existing), sorted(routes & existing)
-
-
-def _can_repeat_route(changes: Changes) -> bool:
-    """Whether a switch port is connected to a router, or gets an address twice."""
-    if "router-port" in changes.keys_written(_PORT, "options"):
-        return True
-    return any(map(repeated_addresses, changes.assigned(_PORT, "addresses").values()))

@@ -9,7 +9,6 @@ import re
 from collections.abc import Collection, Container, Iterable
 
 from ..._base.ovsdb.client import Client
-from ..._base.ovsdb.view import View
 from ..._ovn.tables.nearest import hint
 from .desired import Desired
 
@@ -34,6 +33,8 @@ def missing_variables(
                 used.setdefault(name, path)
     if not used or not client.schema.has("Chassis_Template_Var"):
         return []
+    from ..._base.ovsdb.view import View
+
     known = set(own)
     for chassis in View(client, {"Chassis_Template_Var": ("variables",)}).all("Chassis_Template_Var"):
         if chassis.uuid not in removed:
