@@ -172,6 +172,13 @@ opened:
       type: list
       elements: str
     to: &to {description: "Port groups, switches and ports that receive.", type: list, elements: str}
+    neighbors: &neighbors
+      description:
+        - The entries of RV(opened[].from) and RV(opened[].to) that stand for the outside addresses of another network
+          or router, such as V(network crm). Its own rules are not compared.
+        - In O(expected), V(internet) or the port of the physical network includes them.
+      type: list
+      elements: str
     protocol: &protocol
       description: V(tcp), V(udp), V(sctp) or V(icmp), several of them, or V(ip) for all protocols. V(ip) can have a
         list of numbers.
@@ -212,6 +219,7 @@ unknown:
   contains:
     from: *from
     to: *to
+    neighbors: *neighbors
     protocol: *protocol
     ports: *ports
     ip_version: *ip_version

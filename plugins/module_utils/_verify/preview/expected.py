@@ -9,12 +9,19 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .findings import CompiledNetwork
+from .neighbors import split_neighbors
 
 Row = Mapping[str, Any]
 
 
 def _is_expected(row: Row, expected: Sequence[Row]) -> bool:
-    """Return whether one of the expected connections contains a connection."""
+    """Return whether one of the expected connections contains a connection.
+
+    Neighbors are among the hosts behind a port to a physical network, so only this port must be expected.
+    """
+    senders, _neighbors = split_neighbors(row, "from")
+    receivers, _neighbors = split_neighbors(row, "to")
+    row = {**row, "from": senders, "to": receivers}
     return bool(row["from"]) and any(_contains(entry, row) for entry in expected)
 
 

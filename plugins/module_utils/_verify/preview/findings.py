@@ -25,6 +25,7 @@ from .arrivals import NetworkArrivals
 from .confirm import PacketPath, Witness, WitnessedPath, changed_rule, responsible
 from .connections import PacketComparison, PortConnection
 from .labels import Labels
+from .neighbors import with_neighbors
 from .owners import Owners
 from .packets import Packets, Sample
 from .snat_changes import Move, moves
@@ -150,7 +151,7 @@ class ConnectionChanges:
         if packets and (chosen or chosen_moves):
             self._send(packets, list(chain(*samples, *move_samples)))
         for entry, of_entry in zip(chosen, samples):
-            self._add(entry.kind, entry.connection, of_entry)
+            self._add(entry, of_entry)
         for (_question, move), of_move in zip(chosen_moves, move_samples):
             self._add_move(move, of_move)
         self.left_out.update(entry.kind for entry in changed[limit:])
@@ -173,7 +174,7 @@ class ConnectionChanges:
 
     def _note_obstacles(self, flows: Iterable[Any]) -> None:
         for actions in dict.fromkeys(flow.actions for flow in flows):
-            row: Row = {"from": [], "to": [], "protocol": "ip", "ports": [], "ip_version": None}
+            row: Row = {"from": [], "to": [], "neighbors": [], "protocol": "ip", "ports": [], "ip_version": None}
             self.rows[UNKNOWN].append(
                 {
                     **row,
@@ -196,11 +197,12 @@ class ConnectionChanges:
             self.simulated_because = self.simulated_because or path.simulated_because or _NO_PROGRAMS
         return path.shown_by
 
-    def _add(self, kind: str, connection: PortConnection, samples: Sequence[Sample]) -> None:
+    def _add(self, changed: ChangedConnection, samples: Sequence[Sample]) -> None:
+        kind, connection, packets = changed
         here, there = self._networks[kind]
         versions = {sample.question.version for sample in samples}
         row = {
-            **here.ends(connection),
+            **with_neighbors(here.ends(connection), here.labels.neighbors, here.model, connection, packets),
             "protocol": connection.protocol,
             "ports": list(connection.ports),
             "ip_version": versions.pop() if len(versions) == 1 else None,
@@ -243,7 +245,7 @@ class ConnectionChanges:
                 }
                 self.rows[MOVED].append({**after.ends(move), **confirmed})
             return
-        row: Row = {**after.ends(move), "protocol": "ip", "ports": [], "ip_version": None}
+        row: Row = {**after.ends(move), "neighbors": [], "protocol": "ip", "ports": [], "ip_version": None}
         self.rows[UNKNOWN].append({**row, "may_be": [MOVED], "reason": "may leave with another source address"})
 
 

@@ -30,6 +30,7 @@ class Labels:
 
     def __init__(self, northbound: Client) -> None:
         names = Names(northbound)
+        self.neighbors = names.omitted.neighbors
         networks = {network_of(row) for rows in names.named(SUBNET).values() for row in rows}
         ports = {row["_uuid"]: row["name"] for row in names.rows(WORKLOAD)}
         self._ports = {**names.of_ports, **_internet(northbound, names)}
@@ -80,6 +81,7 @@ def _internet(northbound: Client, names: Names) -> dict[str, str]:
     """Return the label of the port to the internet, if all networks have the same uplink."""
     routers, localnets = native_rows(northbound, _ROUTERS, _LOCALNETS)
     uplinks = {row["external_ids"].get(marks.UPLINK) for row in routers}
+    uplinks.update(names.omitted.uplinks)
     members = set()
     for switch in names.rows(SUBNET):
         if switch["name"] in uplinks:

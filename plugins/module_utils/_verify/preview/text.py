@@ -8,9 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ..._base.errors import few
 from ..._ovn.picture.mermaid import arrows, code
 from ..trace.rows import title_of
 from .findings import CLOSED, MOVED, OPENED, UNKNOWN, leaves
+from .neighbors import split_neighbors
 
 Rows = Mapping[str, Sequence[Mapping[str, Any]]]
 _TITLES = {OPENED: "opens", CLOSED: "closes", MOVED: "moves", UNKNOWN: "unknown"}
@@ -37,7 +39,14 @@ def _lines(rows: Rows) -> Iterator[_Line]:
     for kind, of_kind in rows.items():
         for row in of_kind:
             rule = title_of(row["rule"]) if row.get("rule") else ""
-            yield _Line(kind, ", ".join(row["from"]), ", ".join(row["to"]), _packets(row), row.get("reason") or rule)
+            yield _Line(kind, _end(row, "from"), _end(row, "to"), _packets(row), row.get("reason") or rule)
+
+
+def _end(row: Mapping[str, Any], end: str) -> str:
+    labels, neighbors = split_neighbors(row, end)
+    if neighbors:
+        labels.append(few(neighbors))
+    return ", ".join(labels)
 
 
 def _packets(row: Mapping[str, Any]) -> str:

@@ -216,12 +216,18 @@ class IsolationQuestion:
 
     def spoofed(self, addresses: Iterable[str]) -> int:
         """Return the packets from other networks whose source is one of the network's own addresses."""
-        ip = f"ip{self.version}.src"
+        return self.with_address("src", addresses, self.foreign())
+
+    def with_address(self, end: str, addresses: Iterable[str], among: int) -> int:
+        """Return the packets of a set whose source (`src`) or destination (`dst`) is one of some addresses."""
+        ip = f"ip{self.version}.{end}"
         numbers = [token.value for address in addresses if (token := tokens(address)[0]).kind == NUMBER]
-        return self._sets.both(
-            self.foreign(),
-            self._sets.rows(row(stored(ip), number.value) for number in numbers if number.width == width(ip)),
-        )
+        rows = [row(stored(ip), number.value) for number in numbers if number.width == width(ip)]
+        return self._sets.both(among, self._sets.rows(rows))
+
+    def from_outside(self, among: int) -> int:
+        """Return the packets of a set that come from other networks."""
+        return self._sets.both(among, self.foreign())
 
     def examples(self, among: Optional[int] = None) -> Iterator[Example]:
         """Return packets that seem to arrive, ordinary ones first; none if it is proven that no packet arrives.

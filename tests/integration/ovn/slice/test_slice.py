@@ -327,6 +327,17 @@ def test_slice_of_a_change(asked: Comparison) -> None:
         concerned(lambda: site.nb.ctl("lsp-set-enabled", "public-localnet", "disabled"))
 
 
+def test_preview_names_neighbors(asked: Comparison) -> None:
+    document = with_rule("red", "web", **{"from": "192.0.2.96/29"})
+    asked.site.nb.ctl("lr-nat-del", "gray", "dnat_and_snat")
+    task = {"document": document, "fail_on": ["opened"], "expected": [{"from": ["internet", "red/www"]}]}
+    result = asked.sliced("topology_preview", task)
+    assert (result.get("msg"), asked.routers) == (None, {"red"})
+    (opened,) = result["opened"]
+    assert (opened["from"], opened["to"]) == (["internet", "network blue", "network green"], ["red/www"])
+    assert "network green" in result["summary"][0]
+
+
 def test_previews(asked: Comparison) -> None:
     inside = with_rule("red", "db", **{"from": {"group": "web"}})
     assert asked.equal("topology_preview", {"document": inside}, connections)["opened"]
