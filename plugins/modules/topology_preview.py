@@ -108,7 +108,7 @@ options:
   sb_remotes:
     description:
       - Addresses of the Southbound database, from which the module reads the routes that routers with
-        C(dynamic-routing) have learned, and the gateways for a short form.
+        C(dynamic-routing) have learned, the tunnel type, and the gateways for a short form.
       - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as C(ovn-sbctl) does.
     type: list
     elements: str

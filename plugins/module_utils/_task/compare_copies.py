@@ -17,12 +17,13 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from .._base.errors import OvsdbError
+from .._base.errors import ConnectFailed, InvalidValue, OvsdbError
 from .._base.ovsdb.client import Client
 from .._base.program.daemons import Daemons
 from .._ovn.slice.change import RowVersions, slices_of_change
 from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.unchecked_backends import use_unchecked_backends
+from .._ovn.southbound.vxlan import uses_vxlan
 from .._verify.copy.chassis import CHASSIS_PROGRAMS
 from .._verify.copy.fewer_chassis import use_one_chassis
 from .._verify.copy.learned_routes import add_learned_routes
@@ -35,7 +36,7 @@ from .._verify.proof.bdd import TooLarge
 from .copied_network import copy_northbound, find_programs, read_learned_routes, read_northbound, schema, start_slice
 from .copy_change import CopyChange, ReadChassis, earlier_changes, without_site
 from .manage_network import chassis_of_site
-from .module import NORTHBOUND
+from .module import NORTHBOUND, southbound
 
 
 def compare_copies(
@@ -57,8 +58,10 @@ def compare_copies(
         sites = _before_and_after(daemons, paths, params["schema"], copied, partial(change.apply, chassis=chassis))
         with closing(sites[1].client(NORTHBOUND)) as client:
             learned = read_learned_routes(module, client, not base)
+        has_vxlan = not base and _site_uses_vxlan(params)
         networks = []
         for site in sites:
+            site.has_vxlan = has_vxlan
             with closing(site.client(NORTHBOUND)) as client:
                 add_learned_routes(client, learned)
                 assume_alive(client, ())
@@ -88,6 +91,15 @@ def _before_and_after(
         except NoSlice:
             return sites
     return [start_slice(daemons, paths, southbound_schema, part, name) for part, name in zip(slices, ("old", "new"))]
+
+
+def _site_uses_vxlan(params: dict[str, Any]) -> bool:
+    """Return whether the chassis use VXLAN. A document needs no Southbound, and then has OVN's default, Geneve."""
+    try:
+        with closing(southbound(params)) as client:
+            return uses_vxlan(client)
+    except (ConnectFailed, InvalidValue):
+        return False
 
 
 def _base_option(params: Mapping[str, Any]) -> Optional[str]:

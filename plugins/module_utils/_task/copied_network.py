@@ -254,6 +254,7 @@ def copy_site(
         if request and is_cut_from_copy(params) and not needs_all_chassis:
             with suppress(NoSlice):
                 site = start_slice(daemons, paths, southbound, cut_northbound(client, request, network), "slice")
+    site.has_vxlan = bindings is not None and bindings.has_vxlan
     return Copied(site, bindings, network)
 
 

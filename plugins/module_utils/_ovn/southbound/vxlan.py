@@ -10,11 +10,21 @@ from .read import native_rows
 
 _CHASSIS = Select("Chassis", (), ("encaps", "other_config", "vtep_logical_switches"))
 _OTHER_TUNNELS = Select("Encap", (("type", "!=", "vxlan"),), ("_uuid",))
+_MARK = ["map", [["northbound.ovn:vxlan", "true"]]]
+_MARKED = Select("SB_Global", (("external_ids", "includes", _MARK),), ("_uuid",))
+
+
+def assume_vxlan(southbound: Client) -> None:
+    """Mark the Southbound of a copy whose site uses VXLAN, since it does not have the chassis of that site."""
+    mutation = ["external_ids", "insert", _MARK]
+    southbound.transact([{"op": "mutate", "table": "SB_Global", "where": [], "mutations": [mutation]}])
 
 
 def uses_vxlan(southbound: Client) -> bool:
     """Return whether a chassis has no other tunnel type. Hardware VTEPs and the chassis of other zones do not count."""
-    chassis, tunnels = native_rows(southbound, _CHASSIS, _OTHER_TUNNELS)
+    chassis, tunnels, marked = native_rows(southbound, _CHASSIS, _OTHER_TUNNELS, _MARKED)
+    if marked:
+        return True
     preferred = {row["_uuid"] for row in tunnels}
     for row in chassis:
         settings = row["other_config"]

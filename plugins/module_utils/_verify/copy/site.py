@@ -15,6 +15,7 @@ from ..._base.errors import GuardFailed, SchemaMismatch
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.program.daemons import PATIENCE, Daemons
 from ..._ovn.southbound.read import native_rows
+from ..._ovn.southbound.vxlan import assume_vxlan
 from ..._ovn.southbound.wait import synchronise
 
 SITE_PROGRAMS = ("ovsdb-tool", "ovsdb-server", "ovn-northd")
@@ -107,6 +108,7 @@ class CompiledSite(CopyServer):
 
     :param northbound: the file of the Northbound, which the site changes.
     :param schema: the schema file of the Southbound.
+    :ivar has_vxlan: the chassis of the original use VXLAN. Set it before the start.
     """
 
     def __init__(
@@ -115,6 +117,7 @@ class CompiledSite(CopyServer):
         super().__init__(daemons, programs, folder, schema, northbound)
         self._northd = [programs["ovn-northd"], *QUIET, f"--ovnnb-db={self.remote}", f"--ovnsb-db={self.remote}"]
         self._folder = folder
+        self.has_vxlan = False
 
     def start(self) -> None:
         """Start ovn-northd, and wait until it has compiled the Northbound."""
@@ -125,6 +128,9 @@ class CompiledSite(CopyServer):
             # first, ovn-northd only writes the VLANs and addresses that it chooses into the Northbound
             for dummy in range(2):
                 synchronise(northbound, "sb", lambda: self.client("OVN_Southbound"))
+        if self.has_vxlan:
+            with closing(self.client("OVN_Southbound")) as southbound:
+                assume_vxlan(southbound)
 
     def compile(self) -> None:
         """Compile the network for ovn-trace.

@@ -70,7 +70,7 @@ class Tester(NamedTuple):
                 northbound.transact([{**_ORDINARY, "where": [["name", "==", name]]} for name in foreign])
                 synchronise(northbound, "sb", lambda: self.databases.client("OVN_Southbound"))
                 network = Network(southbound, northbound)
-            rules = ChassisRules(southbound, network, bool(self.site and self.site.has_vxlan))
+            rules = ChassisRules(southbound, network)
             placements = Placements(rules, network, checks)
             usual = self._layout(northbound, southbound, network, [*ports, *placements.residents], checks)
             usual = placements.with_tunnels(usual)

@@ -46,13 +46,9 @@ class Viewpoint(NamedTuple):
 
 
 class ChassisRules:
-    """The rules of a Southbound. Each part is read when it is first needed.
+    """The rules of a Southbound. Each part is read when it is first needed."""
 
-    :param copies_vxlan: whether it belongs to the copy of a site that uses VXLAN.
-    """
-
-    def __init__(self, southbound: Client, network: Network, copies_vxlan: bool = False) -> None:
-        self._copies_vxlan = copies_vxlan
+    def __init__(self, southbound: Client, network: Network) -> None:
         self._southbound = southbound
         self._network = network
         self._dependent: dict[str, dict[LogicalFlow, list[Dependence]]] = {}
@@ -150,7 +146,7 @@ class ChassisRules:
     @cached_property
     def has_vxlan(self) -> bool:
         """Whether some chassis use VXLAN among themselves."""
-        return self._copies_vxlan or uses_vxlan(self._southbound)
+        return uses_vxlan(self._southbound)
 
     @cached_property
     def marking(self) -> set[str]:

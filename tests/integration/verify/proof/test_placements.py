@@ -141,9 +141,17 @@ def test_vxlan_loses_the_sender(tmp_path_factory: pytest.TempPathFactory) -> Non
         source = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes}
         asked = [expectation("a", "c"), expectation("a", "c", packets="any")]
         assert [result["verdict"] for result in checks("packets", asked, **source)] == ["delivered", "unknown"]
-        for result in checks("simulation", asked, **source):
-            assert result["verdict"] == "unknown"
-            assert "VXLAN" in result["summary"]
+        for change in ({}, {"with": {"logical_switches": [{"name": "other"}]}}):
+            for result in checks("simulation", asked, **source, **change):
+                assert result["verdict"] == "unknown"
+                assert "VXLAN" in result["summary"]
+
+        # With Geneve, the new rule opens nothing for the sender a, whose own rule drops first.
+        site.nb.ctl("acl-add", document["logical_switches"][0]["name"], "to-lport", "1", TO_C, "drop")
+        change = network([acl(f"tcp && {TO_C}", "allow", priority=2)], {"a": "hv1", "c": "hv2"})
+        task = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "document": change}
+        previews = [run_module("topology_preview", options) for options in (task, {**task, "sb_remotes": []})]
+        assert [preview["opened"][0]["from"] for preview in previews] == [["lab", "far"], ["b", "c", "far"]]
     finally:
         site.stop()
 
