@@ -6,3 +6,5 @@ minor_changes:
   - >-
     topology_preview - a network that meets the changed one only through the uplink is named ``network NAME``, in place of its subnets and workloads,
     unless the site is small. In ``expected``, ``internet`` includes these networks.
+bugfixes:
+  - reachability, failure_test - a backend that is offline no longer counts for the workloads of other networks with the same address.

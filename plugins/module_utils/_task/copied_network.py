@@ -276,7 +276,7 @@ def _where(southbound: Client) -> tuple[SiteBindings, ReadChassis]:
     chassis = read_chassis(southbound)
     bindings = SiteBindings(southbound)
     # their hosts answer in the copy, as those of all unbound ports do
-    bindings.closed -= never_started_backends(southbound)
+    bindings.offline -= never_started_backends(southbound)
     return bindings, lambda dummy: chassis
 
 

@@ -18,7 +18,7 @@ from .._base.disk import create_private
 from .._base.errors import ConnectFailed, SchemaMismatch, Timeout
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.excerpt import Excerpt
-from .._base.program.daemons import Daemons, NotIsolated
+from .._base.program.daemons import DaemonFailed, Daemons, NotIsolated
 from .._ovn.slice.finder import FindIslands, IslandFinder, required
 from .._ovn.slice.northbound import NorthboundSlice, check_size
 from .._ovn.slice.outline import NoSlice, SiteOutline
@@ -77,7 +77,7 @@ def serve_slice(module: AnsibleModule, stack: ExitStack, request: SliceRequest) 
     server = module.get_bin_path("ovsdb-server")
     if not server or not params["nb_remotes"] or is_cut_from_copy(params):
         return
-    with suppress(NoSlice, ConnectFailed, Timeout, NotIsolated):
+    with suppress(NoSlice, ConnectFailed, Timeout, NotIsolated, DaemonFailed):
         excerpts = _read_slice(params, request)
         daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + params["timeout"]))
         remote = _serve(daemons, server, excerpts)

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import closing
+from typing import NamedTuple
 
 from ..._base.ovsdb.client import Client, Select
 from ..tables.releases import parse_version
@@ -18,7 +19,9 @@ from .wait import synchronise
 
 OFFLINE = ("status", "==", "offline")
 _SCHEMA_OF_26_09 = (21, 13, 0)
-_NEVER_BOUND = Select("Service_Monitor", (OFFLINE, ("chassis_name", "==", ""), ("remote", "==", False)), ("ip", "port"))
+_NEVER_BOUND = Select(
+    "Service_Monitor", (OFFLINE, ("chassis_name", "==", ""), ("remote", "==", False)), ("logical_port", "ip", "port")
+)
 _FORGET = {"op": "update", "table": "Service_Monitor", "where": [list(OFFLINE)], "row": {"status": ["set", []]}}
 
 
@@ -27,12 +30,20 @@ def backends_start_offline(southbound: Client) -> bool:
     return parse_version(southbound.schema.version) >= _SCHEMA_OF_26_09
 
 
-def never_started_backends(southbound: Client) -> set[tuple[str, int]]:
-    """Return the address and port of each backend that is offline only because no chassis has had its port."""
+class CheckedBackend(NamedTuple):
+    """What a health check tests. Other networks can have the same address."""
+
+    logical_port: str
+    ip: str
+    port: int
+
+
+def never_started_backends(southbound: Client) -> set[CheckedBackend]:
+    """Return each backend that is offline only because no chassis has had its port."""
     if not backends_start_offline(southbound):
         return set()
     (monitors,) = native_rows(southbound, _NEVER_BOUND)
-    return {(monitor["ip"], monitor["port"]) for monitor in monitors}
+    return {CheckedBackend(**monitor) for monitor in monitors}
 
 
 def use_unchecked_backends(connect: Callable[[str], Client]) -> None:

@@ -124,6 +124,9 @@ class Population:
                 hosts[name] = self._physical(name, network.vlan)
         for each in chain.from_iterable(hosts.values()):
             each.closed = self._layout.closed
+        for backend in self._layout.offline:
+            for each in hosts.get(self._layout.host_port(backend.logical_port), ()):
+                each.closed = {*each.closed, (backend.ip, backend.port)}
         return hosts
 
     def _workload(self, name: str, vlan: Optional[int]) -> list[Host]:

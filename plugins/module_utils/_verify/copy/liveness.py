@@ -105,10 +105,11 @@ class Liveness:
 
     def _is_current(self, monitor: Row) -> bool:
         """Return whether a Service_Monitor has the status of its backend, or the copy has no host for it."""
-        if not any(monitor["ip"] in host.ips for host in self._hosts.get(monitor["logical_port"], ())):
-            return True
-        expected = "online" if self._is_open(monitor["ip"], monitor["port"]) else "offline"
-        return bool(monitor["status"] == expected)
+        for host in self._hosts.get(monitor["logical_port"], ()):
+            if monitor["ip"] in host.ips:
+                expected = "offline" if (monitor["ip"], monitor["port"]) in host.closed else "online"
+                return bool(monitor["status"] == expected)
+        return True
 
     def _is_open(self, address: str, port: int) -> bool:
         return address in self._addresses and (address, port) not in self._closed

@@ -15,6 +15,7 @@ from ..._base.packets.formats import BFD
 from ..._ovn.graph.ports import Network
 from ..._ovn.inside_host import inside
 from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, pairs
+from ..._ovn.southbound.unchecked_backends import CheckedBackend
 from ..._ovn.southbound.vxlan import uses_vxlan
 from .chassis import Place
 from .learned_routes import learned_routes
@@ -36,7 +37,10 @@ _REDUNDANT = (
     Select("Logical_Switch_Port", (("ha_chassis_group", "!=", ["set", []]),), ("name", "ha_chassis_group")),
     Select("HA_Chassis_Group", (), ("_uuid", "ha_chassis")),
 )
-_ALIVE = Select("BFD", (), ("dst_ip", "status")), Select("Service_Monitor", (), ("ip", "port", "status"))
+_ALIVE = (
+    Select("BFD", (), ("dst_ip", "status")),
+    Select("Service_Monitor", (), ("logical_port", "ip", "port", "status")),
+)
 _PORTS = Select("Port_Binding", (), ("logical_port", "chassis", "virtual_parent"))
 _REQUESTS = (Select("Logical_Switch_Port", (), ("options",)), Select("Logical_Router", (), ("options",)))
 _REQUESTING = ("requested-chassis", "l2gateway-chassis", "chassis")
@@ -47,7 +51,8 @@ class SiteBindings:
 
     def __init__(self, southbound: Client) -> None:
         chassis, ports, sessions, monitors = native_rows(southbound, _CHASSIS, _PORTS, *_ALIVE)
-        self.closed = _dead(sessions, monitors)  # addresses and ports
+        self.closed = {(row["dst_ip"], BFD) for row in sessions if row["status"] != "up"}  # addresses and ports
+        self.offline = _offline(monitors)
         self.learned = learned_routes(southbound)
         self.has_vxlan = uses_vxlan(southbound)
 
@@ -76,11 +81,10 @@ class SiteBindings:
                 self.unbound.add(row["logical_port"])
 
 
-def _dead(sessions: list[Row], monitors: list[Row]) -> set[tuple[str, int]]:
-    """Return the addresses and ports that BFD sessions and health checks have found dead."""
-    next_hops = {(row["dst_ip"], BFD) for row in sessions if row["status"] != "up"}
-    backends = {(row["ip"], row["port"]) for row in monitors if row["status"] in ("offline", "error")}
-    return next_hops | backends
+def _offline(monitors: list[Row]) -> set[CheckedBackend]:
+    """Return the backends that health checks have found dead."""
+    dead = [row for row in monitors if row["status"] in ("offline", "error")]
+    return {CheckedBackend(row["logical_port"], row["ip"], row["port"]) for row in dead}
 
 
 def check_chassis(names: Collection[str], northbound: Client, site: Optional[SiteBindings] = None) -> None:
@@ -154,7 +158,8 @@ class Layout:
         physical network.
     :param failed: ports without a host, since their chassis has failed, and the name of this chassis.
     :param homes: the chassis of each workload and gateway.
-    :param closed: addresses and ports that OVN has found dead in the running site.
+    :param closed: the addresses and ports of the BFD sessions that are down in the running site.
+    :param offline: the backends that its health checks have found dead.
     :param movable: the workloads that are not bound to a chassis, and request none.
     :param everywhere: the ports that each chassis has.
     """
@@ -166,6 +171,7 @@ class Layout:
     failed: dict[str, str] = field(default_factory=dict)
     homes: dict[str, str] = field(default_factory=dict)
     closed: Collection[tuple[str, int]] = ()
+    offline: Collection[CheckedBackend] = ()
     movable: frozenset[str] = frozenset()
     everywhere: frozenset[str] = frozenset()
 
@@ -193,7 +199,7 @@ def layout(
         the same physical networks.
     :param within: the datapaths whose gateways are needed; all by default.
     """
-    places = Layout(closed=site.closed if site else ())
+    places = Layout(closed=site.closed, offline=site.offline) if site else Layout()
     plugged = _attach_ports(places, network, needed, site)
     gateway_ports = [row for row in _gateway_ports(network) if within is None or row["datapath"] in within]
     places.homes = _homes(southbound, [*plugged.values(), *gateway_ports], site, failed)

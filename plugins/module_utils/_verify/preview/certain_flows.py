@@ -14,7 +14,6 @@ from collections.abc import Iterator
 from functools import cached_property
 
 from ..._base.addresses import ips_of, parse_entry
-from ..proof.actions import REFUSES
 from ..proof.chassis import RULE_STAGES
 from ..proof.model import LogicalFlow, Model, Stage, ends
 
@@ -30,15 +29,6 @@ _HIGHEST_RULE = 33767  # ovn-northd adds 1000 to the priority of an ACL
 def is_user_rule(flow: LogicalFlow) -> bool:
     """Return whether a flow can belong to an ACL or a routing policy."""
     return flow.stage in RULE_STAGES and flow.priority <= _HIGHEST_RULE
-
-
-def refuses(flow: LogicalFlow) -> bool:
-    """Return whether a flow is a rule that drops or rejects its packets."""
-    if flow.stage not in RULE_STAGES:
-        return False
-    if REFUSES.search(flow.actions):
-        return True
-    return "next;" not in flow.actions and "select(" not in flow.actions
 
 
 def next_hops(model: Model) -> dict[str, set[str]]:

@@ -12,11 +12,12 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple, Optional
 
 from ..proof.bdd import NOTHING
+from ..proof.chassis import RULE_STAGES, refuses
 from ..proof.conditions import Pair, parsed
 from ..proof.header import IN, OUT, PORT, UNKNOWN, Bits, Header, is_sent, stored, width
 from ..proof.model import LogicalFlow, Stage
 from ..proof.propagate import Arrival, Spread
-from .certain_flows import CertainFlows, is_user_rule, refuses
+from .certain_flows import CertainFlows, is_user_rule
 
 Start = tuple[str, Header, int]  # packets that enter a datapath
 
@@ -105,7 +106,7 @@ class CertainSpread(Spread):
             return can, must  # OVN's own choices, such as that between ECMP routes
         if UNKNOWN in header.read("l4.src", 0, 1):  # SNAT keeps the port unless another connection has it
             can, must = super()._matching(stage, flow, header.write("l4.src", 0, stored("l4.src")), among)
-        rule = UncertainRule(flow.match, refuses(flow))
+        rule = UncertainRule(flow.match, flow.stage in RULE_STAGES and refuses(flow))
         self._uncertain.setdefault((stage, header.key), []).append((rule, self._sets.without(can, must)))
         if rule.refuses:
             return can, can

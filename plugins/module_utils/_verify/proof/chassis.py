@@ -9,6 +9,7 @@ from collections.abc import Collection
 from typing import Optional
 
 from ..._ovn.match.locality import AT_RECEIVER, BOUND, Dependence, can_depend, dependences
+from .actions import REFUSES
 from .conditions import Crossing, parsed
 from .model import DatapathPort, LogicalFlow, Model, Stage
 
@@ -28,6 +29,13 @@ OF_SENDER = frozenset({Dependence.SENDER_GROUP, Dependence.SENDER_PORT})
 def is_egress(flow: LogicalFlow) -> bool:
     """Return whether a flow is in the egress pipeline of a switch."""
     return flow.stage.startswith("ls_out_")
+
+
+def refuses(flow: LogicalFlow) -> bool:
+    """Return whether the flow of an ACL or a policy drops or rejects its packets."""
+    if REFUSES.search(flow.actions):
+        return True
+    return "next;" not in flow.actions and "select(" not in flow.actions
 
 
 def dependences_of(flow: LogicalFlow, loses_inport: bool) -> list[Dependence]:

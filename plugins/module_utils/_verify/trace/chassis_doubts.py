@@ -11,10 +11,10 @@ from typing import NamedTuple, Optional
 
 from ..._ovn.graph.ports import Network
 from ..._ovn.match.locality import AT_RECEIVER, BOUND, Dependence
-from ..proof.chassis import RULE_STAGES
+from ..proof.chassis import RULE_STAGES, refuses
 from ..proof.model import LogicalFlow
 from .balancers import balanced
-from .chassis_rules import ChassisRules, Viewpoint, at_localnet, rank, refuses
+from .chassis_rules import ChassisRules, Viewpoint, at_localnet, rank
 from .packet import PORTED, Packet
 from .parse import Step
 from .places import PortLocations

@@ -18,8 +18,7 @@ from ..._ovn.match.simplify import Term, simplified
 from ..._ovn.match.tree import Expression, Name, Node, Resident, Truth
 from ..._ovn.southbound.read import all_rows
 from ..._ovn.southbound.vxlan import uses_vxlan
-from ..proof.actions import REFUSES
-from ..proof.chassis import RULE_STAGES, dependences_of, is_egress
+from ..proof.chassis import RULE_STAGES, dependences_of, is_egress, refuses
 from ..proof.conditions import parsed
 from ..proof.model import LogicalFlow
 from ..proof.source import ADDRESSES, DATAPATH_GROUPS, FLOWS, address_of
@@ -208,11 +207,6 @@ def at_localnet(flow: LogicalFlow, sender: str, localnet: str) -> Viewpoint:
     if is_egress(flow):
         return Viewpoint(sender, localnet)
     return Viewpoint(localnet, "")
-
-
-def refuses(flow: LogicalFlow) -> bool:
-    """Return whether the flow of an ACL drops or rejects packets."""
-    return bool(REFUSES.search(flow.actions)) or "next;" not in flow.actions
 
 
 def rank(flow: LogicalFlow) -> tuple[int, int]:

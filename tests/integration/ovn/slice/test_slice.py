@@ -268,6 +268,19 @@ def test_limit_of_ports_is_that_of_the_slice(asked: Comparison, monkeypatch: pyt
         assert (result["answered_by"], result["failures"]) == ("packets", [])
 
 
+def test_offline_backend_of_a_neighbor(asked: Comparison) -> None:
+    """Its address is also that of the own database."""
+    apply(asked.site, {**network("blue"), "load_balancers": {"data": {"port": 5432, "to": {"group": "db"}}}})
+    bind_ports(asked.site)
+    (updated,) = asked.site.sb.transact(
+        {"op": "update", "table": "Service_Monitor", "where": [], "row": {"status": "offline"}}
+    )
+    assert updated["count"] == 1
+    both = [expect("allow", workload(f"{name}/www"), workload(f"{name}/sql"), 5432) for name in ("red", "blue")]
+    result = asked.sliced("reachability", {"expectations": both, "answer_by": "packets"})
+    assert [check["passed"] for check in result["checks"]] == [True, False]
+
+
 def random_expectation(rng: random.Random, name: str) -> Options:
     other = rng.choice([name, name, *NAMES])
     senders = [workload(f"{name}/www"), {"subnets": [f"{name}/db"]}, {"ports": [f"{name}-www"]}, "internet"]

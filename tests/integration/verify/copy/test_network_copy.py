@@ -123,7 +123,13 @@ def test_frames(release: str) -> None:
 def test_requested_host() -> None:
     """OpenStack requests a chassis by the name of its host."""
     running_site = SimpleNamespace(
-        chassis={"web-2": "5a1d"}, parents={}, networks={}, hostnames={"5a1d": "h2"}, closed=(), with_router_macs=()
+        chassis={"web-2": "5a1d"},
+        parents={},
+        networks={},
+        hostnames={"5a1d": "h2"},
+        closed=(),
+        offline=(),
+        with_router_macs=(),
     )
     with running_copy(list(suites())[-1], NETWORK, ["web-1", "web-2"], cast(SiteBindings, running_site)) as (
         running,
