@@ -8,3 +8,5 @@ minor_changes:
     unless the site is small. In ``expected``, ``internet`` includes these networks.
 bugfixes:
   - reachability, failure_test - a backend that is offline no longer counts for the workloads of other networks with the same address.
+  - topology_preview - in ``expected``, the names of the changed network keep working if another network has them too.
+  - path_info - a connection to the public load balancer of another network no longer has the fault ``balancer_bypassed``.

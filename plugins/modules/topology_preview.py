@@ -308,7 +308,7 @@ def main() -> None:
         left_out = sum(changes.left_out.values())
         shown = {"summary": summary(changes.rows), "markdown": markdown(changes.rows, left_out)}
         result = {"changed": False, **changes.rows, "left_out": left_out, **shown}
-        expected = [with_labels(entry, networks) for entry in params["expected"]]
+        expected = [with_labels(entry, networks, change.network) for entry in params["expected"]]
         refused = unexpected(changes.rows, params["fail_on"], expected)
         # What the limit has left out is not confirmed.
         is_unconfirmed = left_out and "unknown" in params["fail_on"]

@@ -10,6 +10,7 @@ from typing import Optional
 
 from ..._base.errors import FEW, few
 from ..._ovn.fault import Code, Fault
+from ..._ovn.graph.routers import Routers
 from ..._verify.trace.verdict import ANSWERED
 from .path import ConnectionPath
 from .receivers import Receiver
@@ -92,6 +93,8 @@ def balancers_lack_service(path: ConnectionPath) -> Iterator[Fault]:
 
 def balancer_is_not_on_path(path: ConnectionPath) -> Iterator[Fault]:
     """Yield the load balancers that would serve the packet if one of its switches or routers had them."""
+    if path.exits and _unused_balancers(path) and _is_served_by_neighbor(path):
+        return
     for balancer in _unused_balancers(path):
         if balancer.vip:
             yield balancer.fault(
@@ -100,6 +103,17 @@ def balancer_is_not_on_path(path: ConnectionPath) -> Iterator[Fault]:
                 path.trace.summary,
                 f"If the sender should use it, add the sender's switch or router to it: {_MODULE}.",
             )
+
+
+def _is_served_by_neighbor(path: ConnectionPath) -> bool:
+    """Return whether the packet leaves into a physical network in which a router answers for its destination."""
+    destination = path.trace.packet.destination
+    exits = {border.port for border in path.exits}
+    for router in Routers(path.network):
+        is_on_link = any(port.localnet in exits and port.leads_to(destination) for port in router.physical)
+        if is_on_link and router.serves(destination):
+            return True
+    return False
 
 
 def _unused_balancers(path: ConnectionPath) -> list[DestinationBalancer]:

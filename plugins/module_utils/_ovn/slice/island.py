@@ -17,10 +17,11 @@ from ..tables.columns import OWNER_KEY
 
 
 class BorderLink(NamedTuple):
-    """The connection of a router to a border."""
+    """The connection of a router to the border with a uuid."""
 
     switch_port: WireRow
     router_port: WireRow
+    border: str
 
 
 @dataclass(eq=False)
@@ -107,13 +108,13 @@ class Island:
     @cached_property
     def is_like_a_host(self) -> bool:
         """Whether it only gets the packets for its outside addresses, and passes none of them on to others."""
-        if self.has_own_exit or len(self.links) > 1:
+        if self.has_own_exit or len({link.border for link in self.links}) > 1:
             return False
         if not self.links:
             return True
-        port = self.links[0].switch_port
-        if "unknown" in port["addresses"] or "arp_proxy" in port["options"]:
-            return False
+        for link in self.links:
+            if "unknown" in link.switch_port["addresses"] or "arp_proxy" in link.switch_port["options"]:
+                return False
         return all(address is not None and self.has_inside(address) for address in map(number_of, self._targets()))
 
     def _targets(self) -> list[str]:
@@ -149,7 +150,10 @@ class Island:
     @cached_property
     def _filters_sources(self) -> bool:
         """Whether it has the policy with which `network` drops packets from the uplink that have an inside source."""
-        inport = json.dumps(self.links[0].router_port["name"])
+        return all(self._has_source_filter(link) for link in self.links)
+
+    def _has_source_filter(self, link: BorderLink) -> bool:
+        inport = json.dumps(link.router_port["name"])
         filters = (f"inport == {inport} && ip4.src == ", f"inport == {inport} && ip6.src == ")
         return any(policy["action"] == "drop" and policy["match"].startswith(filters) for policy in self.policies)
 

@@ -134,7 +134,7 @@ class SiteOutline:
             if there in self.borders:
                 raise NoSlice
             if here in self.borders:
-                links.append(BorderLink(port, peer))
+                links.append(BorderLink(port, peer, here))
             else:
                 neighbors[here].append(there)
                 neighbors[there].append(here)
@@ -162,6 +162,12 @@ class SiteOutline:
         if not datapaths.issubset(self.island_of):
             raise NoSlice
         return {self.island_of[uuid] for uuid in datapaths}
+
+    def router_alone(self, link: BorderLink) -> Island:
+        """Return the router of a link as an island, without its switches and peers."""
+        island = self._island([self.datapath_of[link.router_port.uuid]])
+        island.links.append(link)
+        return island
 
     def _connected_ports(self) -> Iterator[tuple[WireRow, WireRow]]:
         ports = [*self.special_ports.values(), *self.table(ROUTER_PORT).values()]

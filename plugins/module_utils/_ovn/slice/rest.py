@@ -39,14 +39,14 @@ def note_rest(*slices: NorthboundSlice, with_names: bool = True) -> None:
 
 
 def _neighbors(part: NorthboundSlice) -> dict[str, list[str]]:
-    outline = part.outline
     neighbors: dict[str, list[str]] = {}
     for island in part.omitted:
         for link in island.links:
-            router = outline.datapaths[outline.datapath_of[link.router_port.uuid]]
+            alone = part.outline.router_alone(link) if len(island.links) > 1 else island
+            router = part.outline.datapaths[part.outline.datapath_of[link.router_port.uuid]]
             noun = "network" if marks.UPLINK in router["external_ids"] else "router"
             addresses = neighbors.setdefault(f"{noun} {router['name'] or router.uuid}", [])
-            addresses += [text_of(address) for address in island.outside_addresses if not is_link_local(address)]
+            addresses += [text_of(address) for address in alone.outside_addresses if not is_link_local(address)]
     return neighbors
 
 

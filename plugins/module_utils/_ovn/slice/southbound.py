@@ -44,7 +44,7 @@ class SouthboundSlice:
         self._omitted_groups: set[str] = set()
         for island in northbound.omitted:
             for link in island.links:
-                for port in link:
+                for port in (link.switch_port, link.router_port):
                     self._omitted_ports.update((port["name"], f"cr-{port['name']}"))
 
         origins = northbound.datapaths

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, Optional
 
 from .findings import CompiledNetwork
 from .neighbors import split_neighbors
@@ -37,8 +37,11 @@ def _contains(expected: Row, row: Row) -> bool:
     return True
 
 
-def with_labels(expected: Row, networks: Sequence[CompiledNetwork]) -> Row:
-    """Return an expected connection with all labels that its names stand for."""
+def with_labels(expected: Row, networks: Sequence[CompiledNetwork], changed: Optional[str]) -> Row:
+    """Return an expected connection with all labels that its names stand for.
+
+    :param changed: the name of the short form in the task.
+    """
     labeled = dict(expected)
     for end in ("from", "to"):
         if not expected[end]:
@@ -46,7 +49,7 @@ def with_labels(expected: Row, networks: Sequence[CompiledNetwork]) -> Row:
         labeled[end] = []
         for name in expected[end]:
             for network in networks:
-                labeled[end] += network.labels.meant_by(name)
+                labeled[end] += network.labels.meant_by(name, changed)
     return labeled
 
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn import marks
@@ -58,9 +58,16 @@ class Labels:
         if len(members) > 1:
             self._groups.append(_PortGroup(label, members))
 
-    def meant_by(self, name: str) -> set[str]:
-        """Return the labels that a name in the option `expected` stands for."""
-        return {name, *self._aliases.get(name, ())}
+    def meant_by(self, name: str, network: Optional[str]) -> set[str]:
+        """Return the labels that a name in the option `expected` stands for.
+
+        :param network: the one that changes. Its short names keep working if another network has them too.
+        """
+        labels = {name, *self._aliases.get(name, ())}
+        if network:
+            prefix, space, short_name = name.rpartition(" ")
+            labels.add(f"{prefix}{space}{network}/{short_name}")
+        return labels
 
     def of(self, ports: Iterable[str], known: frozenset[str]) -> list[str]:
         """Return names that stand for all of these ports, and for no other.

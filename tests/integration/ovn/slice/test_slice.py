@@ -268,6 +268,12 @@ def test_limit_of_ports_is_that_of_the_slice(asked: Comparison, monkeypatch: pyt
         assert (result["answered_by"], result["failures"]) == ("packets", [])
 
 
+def test_load_balancer_of_a_neighbor(asked: Comparison) -> None:
+    question = {"from": "red/www", "to": "blue/site", "destination_port": 80, "answer_by": "simulation"}
+    result = asked.sliced("path_info", question)
+    assert (result["cause"], result["faults"], asked.routers) == (None, [], {"red", "blue"})
+
+
 def test_offline_backend_of_a_neighbor(asked: Comparison) -> None:
     """Its address is also that of the own database."""
     apply(asked.site, {**network("blue"), "load_balancers": {"data": {"port": 5432, "to": {"group": "db"}}}})
@@ -342,8 +348,9 @@ def test_slice_of_a_change(asked: Comparison) -> None:
 
 def test_preview_names_neighbors(asked: Comparison) -> None:
     document = with_rule("red", "web", **{"from": "192.0.2.96/29"})
+    peer(asked.site, "green", "gray")
     asked.site.nb.ctl("lr-nat-del", "gray", "dnat_and_snat")
-    task = {"document": document, "fail_on": ["opened"], "expected": [{"from": ["internet", "red/www"]}]}
+    task = {"document": document, "fail_on": ["opened"], "expected": [{"from": ["internet"], "to": ["www"]}]}
     result = asked.sliced("topology_preview", task)
     assert (result.get("msg"), asked.routers) == (None, {"red"})
     (opened,) = result["opened"]
