@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..._base.addresses import number_of
 from ..._base.ovsdb.client import Client
-from ..._base.ovsdb.excerpt import Excerpt, Where, WireRow, each_equal, each_uuid, read_wire_rows
+from ..._base.ovsdb.excerpt import NONE, Excerpt, Where, WireRow, each_equal, each_uuid, read_wire_rows
 from ..southbound.ports import DATAPATHS, datapath_of
 from ..southbound.read import native_rows
 from .mentions import Mentions, quoted_names
@@ -61,12 +61,18 @@ class SouthboundSlice:
         """Add the logical flows, and the rows that ovn-trace needs for them."""
         self._take_port_groups()
         groups = list(self.excerpt.tables[_SHARING])
-        conditions = each_uuid("logical_datapath", self._datapaths) + each_uuid("logical_dp_group", groups)
+        conditions = [*each_uuid("logical_datapath", self._datapaths), self._in_own_groups()]
         flows = [flow for flow in read_wire_rows(self._client, _FLOW, conditions) if not self._is_for_neighbor(flow)]
         self.excerpt.add(_FLOW, flows)
         for column in ("datapath_group", "ls_datapath_group", "lr_datapath_group"):
             self.excerpt.take(_BALANCER, each_uuid(column, groups))
         self.excerpt.take("Address_Set", each_equal("name", Mentions(flows).address_sets()))
+
+    def _in_own_groups(self) -> Where:
+        """Return one condition for all shared flows, since the server scans the whole table for each."""
+        groups = read_wire_rows(self._client, _SHARING, columns=())
+        others = [["uuid", row.uuid] for row in groups if row.uuid not in self.excerpt.tables[_SHARING]]
+        return ("logical_datapath", "==", NONE), ("logical_dp_group", "excludes", ["set", others])
 
     def _take_port_groups(self) -> None:
         # ovn-northd prefixes the name of a port group with the tunnel key of its datapath.
