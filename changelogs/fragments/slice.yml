@@ -10,3 +10,5 @@ bugfixes:
   - reachability, failure_test - a backend that is offline no longer counts for the workloads of other networks with the same address.
   - topology_preview - in ``expected``, the names of the changed network keep working if another network has them too.
   - path_info - a connection to the public load balancer of another network no longer has the fault ``balancer_bypassed``.
+  - path_info - a route to the router of another network no longer has the cause ``no_peer``.
+  - reachability, trace_info, path_info - with three IPv6 routers on one uplink, ``ovn-trace`` could use all memory for a packet to an address there.

@@ -154,8 +154,11 @@ def _enters(path: ConnectionPath, subnet: NetworkSubnet) -> bool:
 def _is_open_to_the_outside(
     path: ConnectionPath, northbound: Client, networks: MarkedNetworks, subnet: NetworkSubnet
 ) -> bool:
-    """Return whether the packet leaves OVN for a subnet that is physical, or that its uplink does not hide."""
-    if not path.exits:
+    """Return whether the packet takes the uplink to a subnet that is physical, or that its uplink does not hide."""
+    uplink = f"{path.sender.network}-to-uplink"
+    # The next hop can be the router of that subnet, so the packet never leaves OVN.
+    asks_next_hop = any(step.is_generated and step.outport == uplink for step in path.trace.steps)
+    if not path.exits and not asks_next_hop:
         return False
     if not networks.is_at_router(subnet):
         return any(port["type"] == "localnet" for port in path.network.of_switch(subnet.switch))

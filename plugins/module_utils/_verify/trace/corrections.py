@@ -32,13 +32,15 @@ from .view import CorrectingProxy, Tables
 # Actions that ovn-trace does not execute as ovn-controller does, and others with the right effect.
 # - It aborts at `nd_na_router`, and ends the path in a gateway router at `ct_snat`.
 # - It leaves a router solicitation as it is at `put_nd_ra_opts`.
+# - It sends a neighbor solicitation to the destination of the packet, so other routers forward it and ask again.
 # - It leaves the reply to a DHCP renewal addressed to the server.
 # - `commit_lb_aff` drops the first packet of a client to a load balancer with affinity_timeout. The path is that of the
 #   repeated packet.
-_SPECIAL = re.compile(r"nd_na_router|ct_snat;|put_nd_ra_opts|put_dhcp_opts|commit_lb_aff|pkt\.mark")
+_SPECIAL = re.compile(r"nd_na_router|nd_ns \{ nd|ct_snat;|put_nd_ra_opts|put_dhcp_opts|commit_lb_aff|pkt\.mark")
 _REPLACED = (
     (re.compile(r"pkt\.mark = \d+; ?"), ""),
     (re.compile(r"nd_na_router \{"), "nd_na {"),
+    (re.compile(r"nd_ns \{ nd"), "nd_ns { ip6.dst = ff02::1:ff00:0; nd"),
     (re.compile(r"ct_snat;"), "ct_dnat;"),
     (re.compile(r"(reg\d+\[\d+\]) = put_nd_ra_opts\([^;]*\);"), r"icmp6.type = 134; \1 = 1;"),
     (re.compile(r"reg\d+\[\d+\] = put_dhcp_opts\(offerip = ([\d.]+)"), r"ip4.dst = \1; \g<0>"),

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -13,8 +14,8 @@ from itertools import takewhile
 from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn.graph.ports import Network
-from ..._ovn.southbound.read import native_rows
+from ..._ovn.graph.ports import PORTS, Network, addresses
+from ..._ovn.southbound.read import all_rows, native_rows, where
 from ..proof.translated_acls import REASON, TAG, is_uncertain
 from . import choices
 from .balancers import balanced
@@ -168,7 +169,23 @@ class Tracer:
         places = self.places
         if places.has_variable(chassis, packet.destination) or places.has_variable_backends(packet.destination):
             return True
+        if packet.version == 6 and self._multiplies_solicitations:
+            return True
         return packet.protocol == "rs" or self._omits
+
+    @cached_property
+    def _multiplies_solicitations(self) -> bool:
+        """Whether more than two IPv6 routers share a switch.
+
+        In ovn-trace, each one answers the neighbor solicitation of another with its own, until the memory is full.
+        """
+        links = all_rows(self._southbound, where(PORTS, "type", "patch"), where(PORTS, "type", "l3gateway"))
+        with_ipv6 = set()
+        for link in links:
+            if any(address.version == 6 and not address.is_link_local for address in addresses(link)):
+                with_ipv6.add(link["logical_port"])
+        routers = Counter(link["datapath"] for link in links if link["options"].get("peer") in with_ipv6)
+        return any(count > 2 for count in routers.values())
 
     def paths(self, packet: Packet) -> list[Traced]:
         """Return a trace for each combination of backends and ECMP members that a packet can meet.

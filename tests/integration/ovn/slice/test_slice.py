@@ -274,6 +274,18 @@ def test_load_balancer_of_a_neighbor(asked: Comparison) -> None:
     assert (result["cause"], result["faults"], asked.routers) == (None, [], {"red", "blue"})
 
 
+def test_route_to_the_router_of_a_neighbor(asked: Comparison) -> None:
+    blue = network("blue")
+    blue["subnets"]["web"]["outside"] = "routed"
+    del blue["workloads"]["www"]["floating_ip"]
+    apply(asked.site, blue)
+    interface = asked.site.nb.row("Logical_Router_Port", ["name", "==", "blue-to-uplink"])["networks"]
+    asked.site.nb.ctl("lr-route-add", "red", "10.1.1.0/24", interface.partition("/")[0])
+    bind_ports(asked.site)
+    result = asked.sliced("path_info", {"from": "red/www", "to": "blue/www", "destination_port": 80})
+    assert (result["cause"], result["connects"]) == (None, True)
+
+
 def test_offline_backend_of_a_neighbor(asked: Comparison) -> None:
     """Its address is also that of the own database."""
     apply(asked.site, {**network("blue"), "load_balancers": {"data": {"port": 5432, "to": {"group": "db"}}}})
