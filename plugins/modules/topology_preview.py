@@ -260,7 +260,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     start,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import unexpected, with_labels
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import (
+    neighbor_labels,
+    unexpected,
+    with_labels,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.text import markdown, summary
 
 _NAMES = {"type": "list", "elements": "str"}
@@ -309,7 +313,7 @@ def main() -> None:
         shown = {"summary": summary(changes.rows), "markdown": markdown(changes.rows, left_out)}
         result = {"changed": False, **changes.rows, "left_out": left_out, **shown}
         expected = [with_labels(entry, networks, change.network) for entry in params["expected"]]
-        refused = unexpected(changes.rows, params["fail_on"], expected)
+        refused = unexpected(changes.rows, params["fail_on"], expected, neighbor_labels(networks, change.network))
         # What the limit has left out is not confirmed.
         is_unconfirmed = left_out and "unknown" in params["fail_on"]
         if is_unconfirmed or any(rows or changes.left_out[kind] for kind, rows in refused.items()):

@@ -16,7 +16,7 @@ from ..proof.question import CLIENT_PORT, RECEIVER
 from .affected import Affected
 from .affected_packets import Relevant
 from .arrivals import NetworkArrivals
-from .ignored_packets import unlikely
+from .ignored_packets import stray_broadcasts, unlikely
 from .owners import Astray, Owners
 from .senders import equivalent_senders
 
@@ -73,6 +73,8 @@ class PacketComparison:
             unlikely(self.sets, models, version, addresses),
         )
         self.ignored = self.sets.any_of(ignored)
+        if version == 4:
+            self.ignored = self.sets.either(self.ignored, stray_broadcasts(self.sets, models, self._ports))
 
     def opened(self) -> list[PortConnection]:
         """Return the connections that are only possible in the second network."""

@@ -5,24 +5,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Optional
 
+from ..._ovn.graph.names import INTERNET
 from .findings import CompiledNetwork
 from .neighbors import split_neighbors
 
 Row = Mapping[str, Any]
 
 
-def _is_expected(row: Row, expected: Sequence[Row]) -> bool:
+def _is_expected(row: Row, expected: Sequence[Row], neighbors: Collection[str]) -> bool:
     """Return whether one of the expected connections contains a connection.
 
     Neighbors are among the hosts behind a port to a physical network, so only this port must be expected.
     """
-    senders, _neighbors = split_neighbors(row, "from")
-    receivers, _neighbors = split_neighbors(row, "to")
-    row = {**row, "from": senders, "to": receivers}
-    return bool(row["from"]) and any(_contains(entry, row) for entry in expected)
+    without_neighbors = dict(row)
+    for end in ("from", "to"):
+        labels, _outside_the_slice = split_neighbors(row, end)
+        if INTERNET in labels:
+            labels = [label for label in labels if label not in neighbors]
+        without_neighbors[end] = labels
+    return bool(row["from"]) and any(_contains(entry, without_neighbors) for entry in expected)
+
+
+def neighbor_labels(networks: Sequence[CompiledNetwork], changed: Optional[str]) -> set[str]:
+    """Return the labels in the networks that are no peers of the changed one, before or after the change."""
+    if not changed:
+        return set()
+    return set.intersection(*(network.labels.of_neighbors(changed) for network in networks))
 
 
 def _contains(expected: Row, row: Row) -> bool:
@@ -54,10 +65,13 @@ def with_labels(expected: Row, networks: Sequence[CompiledNetwork], changed: Opt
 
 
 def unexpected(
-    rows: Mapping[str, Sequence[Row]], fail_on: Sequence[str], expected: Sequence[Row]
+    rows: Mapping[str, Sequence[Row]], fail_on: Sequence[str], expected: Sequence[Row], neighbors: Collection[str]
 ) -> dict[str, list[Row]]:
     """Return the connections that let the task fail. One that may be opened counts as opened."""
     unknown = [row for row in rows["unknown"] if "unknown" in fail_on or not set(fail_on).isdisjoint(row["may_be"])]
     counted = {kind: rows[kind] for kind in fail_on}
     counted["unknown"] = unknown
-    return {kind: [row for row in of_kind if not _is_expected(row, expected)] for kind, of_kind in counted.items()}
+    return {
+        kind: [row for row in of_kind if not _is_expected(row, expected, neighbors)]
+        for kind, of_kind in counted.items()
+    }

@@ -14,8 +14,10 @@ from typing import Union
 
 from ..._base.addresses import ips_of, parse_entry
 from ..proof.bdd import Sets
+from ..proof.conditions import PortNumbers
 from ..proof.header import row, stored
-from ..proof.model import Model
+from ..proof.model import OUTSIDE, Model
+from ..proof.question import RECEIVER
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 _FOR_MANY = {4: ("224.0.0.0/4", "255.255.255.255/32"), 6: ("ff00::/8",)}
@@ -28,11 +30,7 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
 
     :param taken: all addresses of hosts, load balancers and NAT rules.
     """
-    networks: dict[Network, bool] = {}
-    for model in models:
-        for network, complete in _networks(model):
-            if network.version == version:
-                networks[network] = complete and networks.get(network, True)
+    networks = _all_networks(models, version)
     for_many = [ipaddress.ip_network(text) for text in _FOR_MANY[version]]
     if version == 4:
         for_many += [ipaddress.ip_network(network.broadcast_address) for network in networks]
@@ -45,6 +43,29 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
     framed = sets.without(sets.where({stored("eth.dst")[_GROUP_BIT]: 1}), to_many)
     connected = sets.rows(row(stored("ip.proto"), protocol) for protocol in _WITH_CONNECTIONS)
     return sets.any_of([unused, framed, sets.both(to_many, connected)])
+
+
+def stray_broadcasts(sets: Sets, models: Collection[Model], ports: PortNumbers) -> int:
+    """Return the IPv4 packets to the broadcast address of an inside subnet that arrive in another network.
+
+    Like those to its other addresses, they only follow a default route.
+    """
+    inside = [network for network, complete in _all_networks(models, 4).items() if complete and network.prefixlen < 31]
+    exits: set[str] = set()
+    for model in models:
+        exits.update(name for name, port in model.ports.items() if port.type in OUTSIDE)
+    broadcasts = _to(sets, (ipaddress.ip_network(network.broadcast_address) for network in inside))
+    return sets.both(broadcasts, sets.rows(row(RECEIVER, ports.number(name)) for name in exits))
+
+
+def _all_networks(models: Iterable[Model], version: int) -> dict[Network, bool]:
+    """Return the networks of one IP version, and whether each model knows the addresses of all hosts there."""
+    networks: dict[Network, bool] = {}
+    for model in models:
+        for network, complete in _networks(model):
+            if network.version == version:
+                networks[network] = complete and networks.get(network, True)
+    return networks
 
 
 def _networks(model: Model) -> Iterator[tuple[Network, bool]]:

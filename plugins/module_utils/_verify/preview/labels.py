@@ -11,9 +11,11 @@ from typing import NamedTuple, Optional
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn import marks
 from ..._ovn.graph.names import GROUP, INTERNET, SUBNET, WORKLOAD, Names, network_of
+from ..._ovn.peer_consents import consents_of
 from ..._ovn.southbound.read import native_rows
 
 _ROUTERS = Select("Logical_Router", (), ("external_ids",))
+_ROUTER_PORTS = Select("Logical_Router_Port", (), ("name", "external_ids"))
 _LOCALNETS = Select("Logical_Switch_Port", (("type", "==", "localnet"),), ("_uuid", "name"))
 _PREFIXES = {GROUP: "group", SUBNET: "subnet"}  # a group and a subnet often have the same name
 
@@ -35,6 +37,8 @@ class Labels:
         ports = {row["_uuid"]: row["name"] for row in names.rows(WORKLOAD)}
         self._ports = {**names.of_ports, **_internet(northbound, names)}
         self._aliases = {port: {label} for port, label in self._ports.items()}
+        self._networks = {label: names.network_of_port(port) for port, label in names.of_ports.items()}
+        self._consents = consents_of(native_rows(northbound, _ROUTER_PORTS)[0])
         self._groups: list[_PortGroup] = []
         for kind in _PREFIXES:
             for row in names.rows(kind):
@@ -42,6 +46,7 @@ class Labels:
                 network = network_of(row)
                 if network in networks and kind.mark in row["external_ids"]:
                     label = f"{_PREFIXES[kind]} {names.label(kind, row)}"
+                    self._networks[label] = network
                     short_name = row["external_ids"][kind.mark]
                     self._add_aliases(label, [row["name"], short_name, f"{network}/{short_name}"])
                 is_internal = network in networks and label == f"{network}_sg"  # the user has not named this one
@@ -68,6 +73,11 @@ class Labels:
             prefix, space, short_name = name.rpartition(" ")
             labels.add(f"{prefix}{space}{network}/{short_name}")
         return labels
+
+    def of_neighbors(self, network: str) -> set[str]:
+        """Return the labels in all other networks, except in the peers of one."""
+        near = {network, *(peer for owner, peer in self._consents if owner == network)}
+        return {label for label, owner in self._networks.items() if owner not in near}
 
     def of(self, ports: Iterable[str], known: frozenset[str]) -> list[str]:
         """Return names that stand for all of these ports, and for no other.

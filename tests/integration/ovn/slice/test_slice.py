@@ -274,13 +274,18 @@ def test_load_balancer_of_a_neighbor(asked: Comparison) -> None:
     assert (result["cause"], result["faults"], asked.routers) == (None, [], {"red", "blue"})
 
 
-def test_route_to_the_router_of_a_neighbor(asked: Comparison) -> None:
+def routed_neighbor(asked: Comparison) -> str:
+    """Let blue have the subnet 10.1.1.0/24 without NAT, and return the outside address of its router."""
     blue = network("blue")
     blue["subnets"]["web"]["outside"] = "routed"
     del blue["workloads"]["www"]["floating_ip"]
     apply(asked.site, blue)
     interface = asked.site.nb.row("Logical_Router_Port", ["name", "==", "blue-to-uplink"])["networks"]
-    asked.site.nb.ctl("lr-route-add", "red", "10.1.1.0/24", interface.partition("/")[0])
+    return interface.partition("/")[0]
+
+
+def test_route_to_the_router_of_a_neighbor(asked: Comparison) -> None:
+    asked.site.nb.ctl("lr-route-add", "red", "10.1.1.0/24", routed_neighbor(asked))
     bind_ports(asked.site)
     result = asked.sliced("path_info", {"from": "red/www", "to": "blue/www", "destination_port": 80})
     assert (result["cause"], result["connects"]) == (None, True)
@@ -368,6 +373,25 @@ def test_preview_names_neighbors(asked: Comparison) -> None:
     (opened,) = result["opened"]
     assert (opened["from"], opened["to"]) == (["internet", "network blue", "network green"], ["red/www"])
     assert "network green" in result["summary"][0]
+
+
+def test_preview_of_a_route_to_a_neighbor(asked: Comparison) -> None:
+    router = {"name": "red", "static_routes": [{"ip_prefix": "10.1.1.0/24", "nexthop": routed_neighbor(asked)}]}
+    result = asked.sliced(
+        "topology_preview", {"document": {**network("red"), "document": {"logical_routers": [router]}}}
+    )
+    assert ([row["to"] for row in result["opened"]], result["closed"]) == ([["blue/www"]], [])
+
+
+def test_internet_includes_neighbors_but_no_peers(asked: Comparison) -> None:
+    task = {"document": with_rule("red", "web"), "fail_on": ["opened"], "expected": [{"from": ["internet", "www"]}]}
+    rule_with_address(asked.site, "blue", "red")
+    result = asked.sliced("topology_preview", task)
+    assert (result.get("msg"), "blue/www" in result["opened"][0]["from"]) == (None, True)
+
+    peer(asked.site, "red", "blue")
+    task["document"]["peers"] = with_peer("red", "blue")["peers"]
+    assert "blue/www" in asked.sliced("topology_preview", task)["msg"]
 
 
 def test_previews(asked: Comparison) -> None:
