@@ -23,7 +23,7 @@ NONE = ["set", []]
 _EMPTY = (NONE, ["map", []])
 
 
-class WireRow:
+class VersionedRow:
     """A row as the server has sent it. `row[column]` is a native value, or `None` if the release lacks the column.
 
     :ivar version: changes with each change of the row, and is only valid on one server.
@@ -68,9 +68,9 @@ def each_uuid(column: str, uuids: Iterable[str]) -> list[Where]:
     return each_equal(column, (["uuid", uuid] for uuid in uuids))
 
 
-def read_wire_rows(
+def read_versioned(
     client: Client, table: str, conditions: Sequence[Where] = (ALL,), columns: Optional[Iterable[str]] = None
-) -> list[WireRow]:
+) -> list[VersionedRow]:
     """Return the rows that meet any of the conditions, by default with all columns."""
     schema = client.schema
     if not schema.has(table):
@@ -79,7 +79,7 @@ def read_wire_rows(
         columns = schema.columns(table)
     existing = ("_uuid", "_version", *(name for name in columns if schema.has(table, name)))
     results = client.select(*(Select(table, where, existing) for where in conditions))
-    return [WireRow(schema, table, wire) for wire in chain.from_iterable(results)]
+    return [VersionedRow(schema, table, wire) for wire in chain.from_iterable(results)]
 
 
 class Excerpt:
@@ -93,17 +93,17 @@ class Excerpt:
         self._client = client
         self._schema = client.schema
         self._memberships = memberships
-        self.tables: dict[str, dict[str, WireRow]] = defaultdict(dict)
+        self.tables: dict[str, dict[str, VersionedRow]] = defaultdict(dict)
         self._has_lost_rows = False
 
-    def rows(self, *tables: str) -> Iterator[WireRow]:
+    def rows(self, *tables: str) -> Iterator[VersionedRow]:
         """Return the rows of some tables."""
         for table in tables:
             yield from self.tables[table].values()
 
     def take(self, table: str, conditions: Sequence[Where] = (ALL,)) -> None:
         """Add the rows that meet any of the conditions."""
-        self.add(table, read_wire_rows(self._client, table, conditions))
+        self.add(table, read_versioned(self._client, table, conditions))
 
     def take_uuids(self, table: str, uuids: Iterable[str]) -> None:
         """Add rows by their uuids."""
@@ -112,7 +112,7 @@ class Excerpt:
             self.take(table, each_uuid("_uuid", missing))
             self._has_lost_rows |= not missing.issubset(self.tables[table])
 
-    def add(self, table: str, rows: Iterable[WireRow]) -> None:
+    def add(self, table: str, rows: Iterable[VersionedRow]) -> None:
         """Add rows that were read with all their columns."""
         new = {row.uuid: row for row in rows if row.uuid not in self.tables[table]}
         if not new:
@@ -122,7 +122,7 @@ class Excerpt:
             if (table, column) not in self._memberships:
                 self.take_uuids(target, chain.from_iterable(row.uuids(column) for row in new.values()))
 
-    def is_current(self, rows: Iterable[WireRow]) -> bool:
+    def is_current(self, rows: Iterable[VersionedRow]) -> bool:
         """Return whether all references have led to a row, and the database still has these rows as they were read."""
         versions = []
         selects = []
@@ -139,7 +139,7 @@ class Excerpt:
                 contents[table] = {uuid: self._values(row) for uuid, row in rows.items()}
         return file_record(f"{self._schema.text}\n".encode()) + file_record(f"{json.dumps(contents)}\n".encode())
 
-    def _values(self, row: WireRow) -> dict[str, Any]:
+    def _values(self, row: VersionedRow) -> dict[str, Any]:
         values = {column: value for column, value in row.wire.items() if value not in _EMPTY}
         for column, target in reference_columns(self._schema, row.table).items():
             if (row.table, column) in self._memberships:

@@ -11,7 +11,7 @@ from functools import cache
 from itertools import chain
 
 from ..._base.ovsdb.client import Client
-from ..._base.ovsdb.excerpt import WireRow, each_uuid, read_wire_rows, reference_columns
+from ..._base.ovsdb.excerpt import VersionedRow, each_uuid, read_versioned, reference_columns
 from .island import Island
 from .mentions import Mentions
 from .northbound import DIVIDED, NorthboundSlice, check_size
@@ -30,7 +30,7 @@ class RowVersions:
     def __init__(self, client: Client) -> None:
         self._versions: dict[str, set[tuple[str, str]]] = {}
         for table in client.schema.tables():
-            self._versions[table] = {(row.uuid, row.version) for row in read_wire_rows(client, table, columns=())}
+            self._versions[table] = {(row.uuid, row.version) for row in read_versioned(client, table, columns=())}
 
     def changed_in(self, later: RowVersions) -> Uuids:
         """Return the rows that were added, changed or removed."""
@@ -73,7 +73,7 @@ def _slice_around(outline: SiteOutline, changed: Uuids) -> NorthboundSlice:
 
 def _shared_settings(outline: SiteOutline) -> list[object]:
     """Return the values that apply to all islands. A task also changes other columns of these rows."""
-    of_site = [row["options"] for row in read_wire_rows(outline.client, "NB_Global", columns=["options"])]
+    of_site = [row["options"] for row in read_versioned(outline.client, "NB_Global", columns=["options"])]
     return [of_site, {uuid: outline.datapaths[uuid]["other_config"] for uuid in outline.borders}]
 
 
@@ -98,7 +98,7 @@ class _RowUsers:
             if table in (SWITCH, ROUTER, PORT, ROUTER_PORT):
                 places |= uuids
             elif table == GROUP:
-                for group in read_wire_rows(self._client, GROUP, each_uuid("_uuid", uuids), ["ports"]):
+                for group in read_versioned(self._client, GROUP, each_uuid("_uuid", uuids), ["ports"]):
                     places.update(group["ports"])
             elif uuids:
                 _add(waiting, self._holders(table, uuids))
@@ -124,7 +124,7 @@ class _RowUsers:
                     existing.add(link.router_port.uuid)
         return outline.islands_with(existing)
 
-    def _rules_with_sets(self, rows: Uuids) -> Iterator[WireRow]:
+    def _rules_with_sets(self, rows: Uuids) -> Iterator[VersionedRow]:
         """Return the rules that name one of some address sets or port groups, or the group of one of some ports."""
         sets = {row["name"] for row in self._column(ADDRESS_SET, "name") if row.uuid in rows[ADDRESS_SET]}
         uuids = rows[GROUP] | self._outline.groups_with(rows[PORT])
@@ -134,12 +134,12 @@ class _RowUsers:
             if sets & mentions.address_sets() or groups & (mentions.groups() | mentions.groups_by_address()):
                 yield rule
 
-    def _rules(self) -> Iterator[WireRow]:
+    def _rules(self) -> Iterator[VersionedRow]:
         for table in self._schema.tables():
             if self._schema.has(table, "match"):
                 yield from self._column(table, "match")
 
-    def _holders(self, table: str, uuids: set[str]) -> Iterator[WireRow]:
+    def _holders(self, table: str, uuids: set[str]) -> Iterator[VersionedRow]:
         """Return the rows that refer to some rows.
 
         :raises NoSlice: they also apply without a reference.
@@ -151,10 +151,10 @@ class _RowUsers:
                 if target == table:
                     yield from (row for row in self._column(other, column) if uuids.intersection(row.uuids(column)))
 
-    def _read_column(self, table: str, column: str) -> list[WireRow]:
-        return read_wire_rows(self._client, table, columns=[column])
+    def _read_column(self, table: str, column: str) -> list[VersionedRow]:
+        return read_versioned(self._client, table, columns=[column])
 
 
-def _add(uuids: Uuids, rows: Iterator[WireRow]) -> None:
+def _add(uuids: Uuids, rows: Iterator[VersionedRow]) -> None:
     for row in rows:
         uuids[row.table].add(row.uuid)

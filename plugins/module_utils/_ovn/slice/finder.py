@@ -13,7 +13,7 @@ from typing import Optional
 
 from ..._base.addresses import is_address, number_of, parse_numbers
 from ..._base.ovsdb.client import MANY
-from ..._base.ovsdb.excerpt import WireRow, each_equal, each_uuid, read_wire_rows
+from ..._base.ovsdb.excerpt import VersionedRow, each_equal, each_uuid, read_versioned
 from ..graph.names import NameKind
 from ..tables.columns import OWNER_KEY
 from .island import Island
@@ -39,9 +39,9 @@ class IslandFinder:
     def ports(self, names: Collection[str]) -> dict[str, set[Island]]:
         """Return the island of each switch port that exists."""
         if len(names) > MANY:
-            rows = read_wire_rows(self._client, PORT, columns=["name"])
+            rows = read_versioned(self._client, PORT, columns=["name"])
         else:
-            rows = read_wire_rows(self._client, PORT, each_equal("name", names), ["name"])
+            rows = read_versioned(self._client, PORT, each_equal("name", names), ["name"])
         return {row["name"]: self._outline.islands_with([row.uuid]) for row in rows if row["name"] in names}
 
     def port(self, name: str) -> set[Island]:
@@ -50,7 +50,7 @@ class IslandFinder:
 
     def port_group(self, name: str) -> set[Island]:
         """Return the islands of the members of a port group."""
-        return self._of_rows(read_wire_rows(self._client, GROUP, each_equal("name", [name]), ()))
+        return self._of_rows(read_versioned(self._client, GROUP, each_equal("name", [name]), ()))
 
     def named(self, kind: NameKind, name: str, preferred: Optional[str] = None) -> set[Island]:
         """Return the islands of `NAME` or `NETWORK/NAME`, as `Names.find` reads it."""
@@ -62,22 +62,22 @@ class IslandFinder:
             choices.append({kind.mark: short_name, OWNER_KEY: network})
         for keys in choices:
             where = (("external_ids", "includes", ["map", list(keys.items())]),)
-            rows = read_wire_rows(self._client, kind.table, [where], ["external_ids"])
+            rows = read_versioned(self._client, kind.table, [where], ["external_ids"])
             if rows:
                 return self._of_rows(rows)
         return self.network(network)
 
-    def _of_rows(self, rows: Iterable[WireRow]) -> set[Island]:
+    def _of_rows(self, rows: Iterable[VersionedRow]) -> set[Island]:
         islands = set()
         for row in rows:
             users = self._outline.islands_with(self._places(row))
             islands |= users or required(self.network((row["external_ids"] or {}).get(OWNER_KEY)))
         return islands
 
-    def _places(self, row: WireRow) -> list[str]:
+    def _places(self, row: VersionedRow) -> list[str]:
         """Return the uuids of the ports, switches or routers at which a row applies."""
         if row.table == GROUP:
-            groups = read_wire_rows(self._client, GROUP, each_uuid("_uuid", [row.uuid]), ["ports"])
+            groups = read_versioned(self._client, GROUP, each_uuid("_uuid", [row.uuid]), ["ports"])
             return groups[0].uuids("ports") if groups else []
         if row.table == BALANCER:
             return [uuid for uuid, holder in self._outline.datapaths.items() if row.uuid in holder["load_balancer"]]
@@ -100,7 +100,7 @@ class IslandFinder:
     @cached_property
     def _ports_by_address(self) -> dict[int, list[str]]:
         ports = defaultdict[int, list[str]](list)
-        for row in read_wire_rows(self._client, PORT, columns=["addresses", "dynamic_addresses"]):
+        for row in read_versioned(self._client, PORT, columns=["addresses", "dynamic_addresses"]):
             for entry in filter(None, [*row["addresses"], row["dynamic_addresses"]]):
                 _mac, addresses = parse_numbers(entry)
                 for address in addresses:
@@ -112,7 +112,7 @@ class IslandFinder:
         uuids = set()
         for datapath in island.datapaths:
             uuids.update(datapath.uuids("dns_records"))
-        rows = read_wire_rows(self._client, "DNS", each_uuid("_uuid", uuids), ["records"])
+        rows = read_versioned(self._client, "DNS", each_uuid("_uuid", uuids), ["records"])
         return any(name in row["records"] for row in rows)
 
 

@@ -12,15 +12,15 @@ from functools import cached_property
 from typing import NamedTuple
 
 from ..._base.addresses import SubnetRange, host, link_local, macs_of, number_of, subnet_of
-from ..._base.ovsdb.excerpt import WireRow
+from ..._base.ovsdb.excerpt import VersionedRow
 from ..tables.columns import OWNER_KEY
 
 
 class BorderLink(NamedTuple):
     """The connection of a router to the border with a uuid."""
 
-    switch_port: WireRow
-    router_port: WireRow
+    switch_port: VersionedRow
+    router_port: VersionedRow
     border: str
 
 
@@ -31,12 +31,12 @@ class Island:
     :param has_own_exit: one of its switches leads to a physical network, another zone or an EVPN fabric.
     """
 
-    datapaths: list[WireRow]
-    router_ports: list[WireRow]
-    nat: list[WireRow]
-    routes: list[WireRow]
-    policies: list[WireRow]
-    balancers: list[WireRow]
+    datapaths: list[VersionedRow]
+    router_ports: list[VersionedRow]
+    nat: list[VersionedRow]
+    routes: list[VersionedRow]
+    policies: list[VersionedRow]
+    balancers: list[VersionedRow]
     has_own_exit: bool
     links: list[BorderLink] = field(default_factory=list)
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable
 
 from ..._base.addresses import macs_of
-from ..._base.ovsdb.excerpt import WireRow
+from ..._base.ovsdb.excerpt import VersionedRow
 from .island import numbers_of
 
 _IPV4 = re.compile(r"\d+\.\d+\.\d+\.\d+")
@@ -25,7 +25,7 @@ _PORT_COLUMNS = ("parent_name", "logical_port", "sink")
 class Mentions:
     """The names and addresses in some rows. A text that only looks like one makes a slice larger, and never wrong."""
 
-    def __init__(self, rows: Iterable[WireRow]) -> None:
+    def __init__(self, rows: Iterable[VersionedRow]) -> None:
         self._rows = list(rows)
         self._matches = "\n".join(row.wire["match"] for row in self._rows if "match" in row.wire)
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from itertools import chain
 
-from ..._base.ovsdb.excerpt import NONE, Excerpt, WireRow, each_equal
+from ..._base.ovsdb.excerpt import NONE, Excerpt, VersionedRow, each_equal
 from ..tables.columns import OWNER_KEY
 from .finder import IslandFinder
 from .island import Island
@@ -160,5 +160,5 @@ class NorthboundSlice:
     def _names(self, *tables: str) -> set[str]:
         return {row["name"] for row in self.excerpt.rows(*tables)}
 
-    def _effective_rows(self) -> list[WireRow]:
+    def _effective_rows(self) -> list[VersionedRow]:
         return list(self.excerpt.rows(*self.excerpt.tables.keys() - _WITHOUT_EFFECT))

@@ -16,7 +16,7 @@ from functools import cached_property
 from typing import Optional
 
 from ..._base.ovsdb.client import Client
-from ..._base.ovsdb.excerpt import WireRow, each_uuid, read_wire_rows, reference_columns
+from ..._base.ovsdb.excerpt import VersionedRow, each_uuid, read_versioned, reference_columns
 from ..graph.walk import walk
 from .island import BorderLink, Island
 
@@ -61,21 +61,21 @@ class SiteOutline:
 
     def __init__(self, client: Client) -> None:
         self.client = client
-        self._tables: dict[str, dict[str, WireRow]] = {}
-        self.datapaths: dict[str, WireRow] = {}
+        self._tables: dict[str, dict[str, VersionedRow]] = {}
+        self.datapaths: dict[str, VersionedRow] = {}
         self.datapath_of: dict[str, str] = {}
         for table in (SWITCH, ROUTER):
-            for row in read_wire_rows(client, table):
+            for row in read_versioned(client, table):
                 self.datapaths[row.uuid] = row
                 self.datapath_of.update(dict.fromkeys(row["ports"], row.uuid))
 
-    def table(self, name: str) -> dict[str, WireRow]:
+    def table(self, name: str) -> dict[str, VersionedRow]:
         """Return the rows of a table by uuid, with the columns that tell where packets can go."""
         if name not in self._tables:
-            self._tables[name] = {row.uuid: row for row in read_wire_rows(self.client, name, columns=_COLUMNS[name])}
+            self._tables[name] = {row.uuid: row for row in read_versioned(self.client, name, columns=_COLUMNS[name])}
         return self._tables[name]
 
-    def referenced(self, rows: Iterable[WireRow], column: str) -> list[WireRow]:
+    def referenced(self, rows: Iterable[VersionedRow], column: str) -> list[VersionedRow]:
         """Return the rows to which one column of some rows refers."""
         targets = []
         for row in rows:
@@ -86,12 +86,12 @@ class SiteOutline:
     def groups_with(self, ports: Iterable[str]) -> set[str]:
         """Return the uuids of the port groups that have one of some ports."""
         without = (("ports", "excludes", ["set", [["uuid", uuid] for uuid in ports]]),)
-        return self.table(GROUP).keys() - {row.uuid for row in read_wire_rows(self.client, GROUP, [without], ())}
+        return self.table(GROUP).keys() - {row.uuid for row in read_versioned(self.client, GROUP, [without], ())}
 
     @cached_property
-    def special_ports(self) -> dict[str, WireRow]:
+    def special_ports(self) -> dict[str, VersionedRow]:
         """The switch ports that have a type, by uuid."""
-        rows = read_wire_rows(self.client, PORT, [(("type", "!=", ""),)], _PORT_COLUMNS)
+        rows = read_versioned(self.client, PORT, [(("type", "!=", ""),)], _PORT_COLUMNS)
         return {row.uuid: row for row in rows if row.uuid in self.datapath_of}
 
     @cached_property
@@ -100,7 +100,7 @@ class SiteOutline:
         physical = {self.datapath_of[uuid] for uuid, port in self.special_ports.items() if port["type"] == "localnet"}
         return {uuid for uuid in physical if self._is_border(self.datapaths[uuid])}
 
-    def _is_border(self, switch: WireRow) -> bool:
+    def _is_border(self, switch: VersionedRow) -> bool:
         if any(switch[column] for column in _RULES) or _has_evpn(switch):
             return False
         for uuid in switch["ports"]:
@@ -108,16 +108,16 @@ class SiteOutline:
                 return False
         return self._has_only_uplink_filters(switch)
 
-    def _has_only_uplink_filters(self, switch: WireRow) -> bool:
+    def _has_only_uplink_filters(self, switch: VersionedRow) -> bool:
         """Return whether each port group at a switch is the filter of one router, as `network` writes it."""
         uuids = self.groups_with(switch["ports"])
         group_of_acl = {}
-        for group in read_wire_rows(self.client, GROUP, each_uuid("_uuid", uuids), ("name", "ports", "acls")):
+        for group in read_versioned(self.client, GROUP, each_uuid("_uuid", uuids), ("name", "ports", "acls")):
             port, *others = group["ports"] or [""]
             if others or port not in self.special_ports or self.special_ports[port]["type"] != "router":
                 return False
             group_of_acl.update(dict.fromkeys(group["acls"], group["name"]))
-        for acl in read_wire_rows(self.client, "ACL", each_uuid("_uuid", group_of_acl), ("action", "match")):
+        for acl in read_versioned(self.client, "ACL", each_uuid("_uuid", group_of_acl), ("action", "match")):
             match = _UPLINK_FILTER.fullmatch(acl["match"])
             if acl["action"] != "drop" or not match or match["group"] not in (None, group_of_acl[acl.uuid]):
                 return False
@@ -169,7 +169,7 @@ class SiteOutline:
         island.links.append(link)
         return island
 
-    def _connected_ports(self) -> Iterator[tuple[WireRow, WireRow]]:
+    def _connected_ports(self) -> Iterator[tuple[VersionedRow, VersionedRow]]:
         ports = [*self.special_ports.values(), *self.table(ROUTER_PORT).values()]
         by_name = {port["name"]: port for port in ports if port.uuid in self.datapath_of}
         if len(by_name) < len(ports):  # ovn-northd ignores one of two ports with the same name
@@ -198,7 +198,7 @@ class SiteOutline:
         return {self.datapath_of[uuid] for uuid, port in self.special_ports.items() if port["type"] in _EXITS}
 
 
-def _peer_name(port: WireRow) -> Optional[str]:
+def _peer_name(port: VersionedRow) -> Optional[str]:
     name: Optional[str] = None
     if port.table == ROUTER_PORT:
         name = port["peer"]
@@ -209,5 +209,5 @@ def _peer_name(port: WireRow) -> Optional[str]:
     return name
 
 
-def _has_evpn(datapath: WireRow) -> bool:
+def _has_evpn(datapath: VersionedRow) -> bool:
     return datapath.table == SWITCH and "dynamic-routing-vni" in datapath["other_config"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..._base.addresses import number_of
 from ..._base.ovsdb.client import Client
-from ..._base.ovsdb.excerpt import NONE, Excerpt, Where, WireRow, each_equal, each_uuid, read_wire_rows
+from ..._base.ovsdb.excerpt import NONE, Excerpt, VersionedRow, Where, each_equal, each_uuid, read_versioned
 from ..southbound.ports import DATAPATHS, datapath_of
 from ..southbound.read import native_rows
 from .mentions import Mentions, quoted_names
@@ -62,7 +62,7 @@ class SouthboundSlice:
         self._take_port_groups()
         groups = list(self.excerpt.tables[_SHARING])
         conditions = [*each_uuid("logical_datapath", self._datapaths), self._in_own_groups()]
-        flows = [flow for flow in read_wire_rows(self._client, _FLOW, conditions) if not self._is_for_neighbor(flow)]
+        flows = [flow for flow in read_versioned(self._client, _FLOW, conditions) if not self._is_for_neighbor(flow)]
         self.excerpt.add(_FLOW, flows)
         for column in ("datapath_group", "ls_datapath_group", "lr_datapath_group"):
             self.excerpt.take(_BALANCER, each_uuid(column, groups))
@@ -70,16 +70,16 @@ class SouthboundSlice:
 
     def _in_own_groups(self) -> Where:
         """Return one condition for all shared flows, since the server scans the whole table for each."""
-        groups = read_wire_rows(self._client, _SHARING, columns=())
+        groups = read_versioned(self._client, _SHARING, columns=())
         others = [["uuid", row.uuid] for row in groups if row.uuid not in self.excerpt.tables[_SHARING]]
         return ("logical_datapath", "==", NONE), ("logical_dp_group", "excludes", ["set", others])
 
     def _take_port_groups(self) -> None:
         # ovn-northd prefixes the name of a port group with the tunnel key of its datapath.
         prefixes = tuple(f"{row['tunnel_key']}_" for row in self.excerpt.rows(_DATAPATH))
-        port_groups = read_wire_rows(self._client, "Port_Group", columns=["name"])
+        port_groups = read_versioned(self._client, "Port_Group", columns=["name"])
         uuids = [row.uuid for row in port_groups if row["name"].startswith(prefixes)]
-        for group in read_wire_rows(self._client, "Port_Group", each_uuid("_uuid", uuids)):
+        for group in read_versioned(self._client, "Port_Group", each_uuid("_uuid", uuids)):
             if group["ports"] and self._omitted_ports.issuperset(group["ports"]):
                 self._omitted_groups.add(group["name"].partition("_")[2])
             else:
@@ -87,20 +87,20 @@ class SouthboundSlice:
 
     def is_current(self) -> bool:
         """Return whether the ports are unchanged, and no flow can have moved to a group that was not read."""
-        groups = read_wire_rows(self._client, _SHARING, self._having_a_datapath(), ())
+        groups = read_versioned(self._client, _SHARING, self._having_a_datapath(), ())
         if any(row.uuid not in self.excerpt.tables[_SHARING] for row in groups):
             return False
         return self.excerpt.is_current(self.excerpt.rows(_DATAPATH, _PORT, _SHARING))
 
     def _take_ports(self) -> None:
-        rows = read_wire_rows(self._client, _PORT, each_uuid("datapath", self._datapaths))
+        rows = read_versioned(self._client, _PORT, each_uuid("datapath", self._datapaths))
         ports = {row["logical_port"]: row for row in rows if row["logical_port"] not in self._omitted_ports}
         self.excerpt.add(_PORT, ports.values())
         peers = {row["options"]["peer"] for row in ports.values() if "peer" in row["options"]}
-        if read_wire_rows(self._client, _PORT, each_equal("logical_port", peers - ports.keys()), ()):
+        if read_versioned(self._client, _PORT, each_equal("logical_port", peers - ports.keys()), ()):
             raise NoSlice  # ovn-northd has not removed a link yet
         for table in ("Service_Monitor", "BFD"):
-            checks = read_wire_rows(self._client, table, columns=["logical_port"])
+            checks = read_versioned(self._client, table, columns=["logical_port"])
             self.excerpt.take_uuids(table, [row.uuid for row in checks if row["logical_port"] in ports])
 
     def _take_table(self, table: str) -> None:
@@ -124,7 +124,7 @@ class SouthboundSlice:
             if row["mac"] in islands and number_of(row["ip"]) not in islands[row["mac"]].outside_addresses:
                 raise NoSlice
 
-    def _is_for_neighbor(self, flow: WireRow) -> bool:
+    def _is_for_neighbor(self, flow: VersionedRow) -> bool:
         """Return whether a flow of a border names the port of a router that is left out, or its group."""
         if not self._omitted_groups.isdisjoint(Mentions([flow]).groups()):
             return True
