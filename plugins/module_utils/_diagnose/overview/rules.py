@@ -275,11 +275,14 @@ class SwitchRules:
     def _dropping_acls(self) -> Iterator[tuple[Row, set[Switch]]]:
         """Return the ACLs that drop or reject packets, each with the switches in which it applies.
 
-        A refusal of a network filters only the members of its group, which the default deny concerns anyway.
+        A refusal of a network filters only the members of its group, which the default deny concerns anyway. So does
+        its rule for DNS queries.
         """
         scope = self._scope
         holders = [(switch.row, {switch}) for switch in scope.switches]
         for group in self._present:
+            if _is_of_network(group, "names"):
+                continue
             holders.append((group, {scope.switch_of[uuid] for uuid in group["ports"] if uuid in scope.switch_of}))
         for holder, switches in holders:
             for uuid in holder["acls"]:
