@@ -28,7 +28,8 @@ def note_rest(*slices: NorthboundSlice, with_names: bool = True) -> None:
     routers = [row for row in first.outline.datapaths.values() if row.table == ROUTER]
     gateways = {row["chassis_name"] for row in all_rows(first.outline.client, *_GATEWAYS)}
     gateways.update(router["options"].get("chassis") for router in routers)
-    uplinks = {router["external_ids"].get(marks.UPLINK) for router in routers if router.uuid not in first.datapaths}
+    kept = first.datapaths
+    uplinks = {router["external_ids"].get(marks.UPLINK) for router in routers if router.uuid not in kept}
     omitted = Omitted(_neighbors(first), uplinks=sorted(uplinks - {None}), gateways=sorted(gateways - {None}))
     if with_names:
         for kind in (WORKLOAD, GROUP, SUBNET, LOAD_BALANCER):

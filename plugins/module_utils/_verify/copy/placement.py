@@ -17,6 +17,7 @@ from ..._ovn.inside_host import inside
 from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, pairs
 from ..._ovn.southbound.unchecked_backends import CheckedBackend
 from ..._ovn.southbound.vxlan import uses_vxlan
+from ..trace.places import REQUESTS_CHASSIS
 from .chassis import Place
 from .learned_routes import learned_routes
 from .wire import VlanLink
@@ -390,7 +391,7 @@ def _homes(
 
 def _requested_by(port: Row) -> str:
     """Return the first chassis that the options of a port binding name, or else the one for all other workloads."""
-    for option in ("requested-chassis", "l3gateway-chassis", "l2gateway-chassis"):
+    for option in REQUESTS_CHASSIS:
         if port["options"].get(option):
             return items(port["options"][option])[0]
     return HYPERVISOR
