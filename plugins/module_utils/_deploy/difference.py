@@ -17,6 +17,8 @@ class DifferenceKind(Enum):
 
     FILE_CONTENT = "{subject} differs"  # also a file that is missing, or must not exist
     FILE_MODE = "{subject} has the mode {detail}"
+    FILE_OWNER = "{subject} has the owner {detail}"
+    FILE_UNWANTED = "{subject} is to be removed"
     LINK_TARGET = "{subject} is not a link to {detail}"
     SELINUX_LABELS = "the SELinux labels change"
 
@@ -24,6 +26,11 @@ class DifferenceKind(Enum):
     UNIT_NOT_RUNNING = "{subject} is not running"
     UNIT_ENABLED = "{subject} is enabled"
     UNIT_NOT_ENABLED = "{subject} is not enabled"
+    UNIT_MASKED = "{subject} is masked"
+    UNIT_NOT_MASKED = "{subject} is not masked"
+    UNIT_UNLOADED = "systemd has not loaded the files of {subject}"
+    UNIT_OUTDATED = "the running {subject} is older than {detail}"
+    RESTART_REQUESTED = "{subject} has to restart"
 
     OPTION_MISSING = "the running {subject} lacks {detail}"
     OPTION_UNWANTED = "the running {subject} has {detail}"
@@ -46,6 +53,8 @@ class DifferenceKind(Enum):
     UPLINK_STATE = "{subject}: {detail}"
     DPDK_NOT_COMPARED = "only the role compares the DPDK settings"
     IPSEC_NOT_COMPARED = "only the role ovn_ipsec compares the IPsec settings"
+    FILTER_MISSING = "{subject} lacks the ingress filter"
+    ROLES_CHANGED = "the roles or their variables have changed, or the last run was not complete"
     REMOVAL = "the chassis is to be removed"
 
     FAULT = "{detail}"  # another check has found and described it
@@ -73,5 +82,5 @@ def sentences(**parts: list[Difference]) -> dict[str, list[str]]:
     result = {}
     for part, differences in parts.items():
         if differences:
-            result[part] = [difference.sentence for difference in differences]
+            result[part] = list(dict.fromkeys(difference.sentence for difference in differences))
     return result

@@ -58,6 +58,7 @@ FILES = {
     "not_from_inventory": "explain_tasks",
     "offload_plan": "chassis",
     "overview_table": "overview",
+    "packages_of": "lists",
     "packet_on_path": "explain_tasks",
     "pki_endpoints": "certificates",
     "pki_problems": "certificates",

@@ -9,11 +9,12 @@ from __future__ import annotations
 import glob
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any, Optional
 
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_process, read_text
+from ..difference import Difference, DifferenceKind
 from . import liveness
 
 
@@ -68,6 +69,21 @@ def other_options(pidfile: str, wanted: Iterable[str], pattern: str = "") -> lis
     except (OSError, ValueError):
         return []
     return sorted(option for option in running ^ set(wanted) if re.match(pattern, option))
+
+
+def option_differences(name: str, command: Sequence[str], pidfile: str = "", pattern: str = "") -> list[Difference]:
+    """Return a difference for each of the `other_options` of a daemon.
+
+    :param pidfile: needed if the command names none.
+    """
+    for word in command:
+        if word.startswith("--pidfile="):
+            pidfile = word.partition("=")[2]
+    differences = []
+    for option in other_options(pidfile, command, pattern):
+        kind = DifferenceKind.OPTION_MISSING if option in command else DifferenceKind.OPTION_UNWANTED
+        differences.append(Difference(kind, name, option))
+    return differences
 
 
 def waiting(run: Run, directories: Iterable[str]) -> dict[str, dict[str, list[str]]]:

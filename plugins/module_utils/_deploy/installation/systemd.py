@@ -1,0 +1,107 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read and change the state of systemd units."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from ..._base.program.run import Run, run_checked
+from ..difference import Difference, DifferenceKind
+from .model import InstallationFailed, ListedUnit
+
+UNIT_DIRECTORY = "/etc/systemd/"
+# systemd does not tell when it has reloaded a service. A file in this directory has that time.
+RELOADS = "/run/northbound-ovn-reloads"
+
+_PROPERTIES = "ActiveState,UnitFileState,LoadState,NeedDaemonReload,ActiveEnterTimestampMonotonic"
+_STARTS_WITH_HOST = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
+
+
+class UnitState(NamedTuple):
+    """What systemd knows about a unit.
+
+    :param is_stopped: neither running, nor about to start.
+    :param is_unloaded: systemd has not read the current files of the unit.
+    :param started: when it has started or was reloaded last, in seconds since 1970.
+    """
+
+    is_running: bool
+    is_stopped: bool
+    file_state: str
+    is_unloaded: bool
+    started: float
+
+
+class UnitChange(NamedTuple):
+    """A command of systemctl, with its reason."""
+
+    verb: str
+    reason: Difference
+
+    @property
+    def unit(self) -> str:
+        """The name of the unit."""
+        return self.reason.subject
+
+
+def states(run: Run, names: Iterable[str]) -> dict[str, UnitState]:
+    """Return the state of each unit. One that does not exist is stopped, as are all on a host without systemd."""
+    units = sorted(set(names))
+    if not units:
+        return {}
+    text = run(["systemctl", "show", f"--property={_PROPERTIES}", *units])[1]
+    blocks = dict(zip(units, text.strip().split("\n\n")))
+    result = {}
+    for name in units:
+        lines = blocks.get(name, "").splitlines()
+        result[name] = _state(name, dict(line.split("=", 1) for line in lines))
+    return result
+
+
+def _state(name: str, properties: Mapping[str, str]) -> UnitState:
+    # The monotonic time is right also for a unit that has started before the clock was set.
+    boot = time.time() - time.monotonic()
+    started = boot + int(properties.get("ActiveEnterTimestampMonotonic", 0)) / 1e6
+    if os.path.exists(f"{RELOADS}/{name}"):
+        started = max(started, os.stat(f"{RELOADS}/{name}").st_mtime)
+    active = properties.get("ActiveState", "inactive")
+    return UnitState(
+        is_running=active in ("active", "reloading"),
+        is_stopped=active in ("inactive", "failed"),
+        file_state=properties.get("UnitFileState", ""),
+        is_unloaded=properties.get("LoadState") == "loaded" and properties.get("NeedDaemonReload") == "yes",
+        started=started,
+    )
+
+
+def changes(unit: ListedUnit, state: UnitState) -> list[UnitChange]:
+    """Return the commands that give a unit its state, in their order."""
+    is_masked = state.file_state == "masked"
+    commands = (
+        ("unmask", DifferenceKind.UNIT_MASKED, unit.masked is False and is_masked),
+        ("start", DifferenceKind.UNIT_NOT_RUNNING, unit.running and not state.is_running),
+        ("stop", DifferenceKind.UNIT_RUNNING, unit.running is False and not state.is_stopped),
+        ("enable", DifferenceKind.UNIT_NOT_ENABLED, unit.enabled and state.file_state not in _STARTS_WITH_HOST),
+        ("disable", DifferenceKind.UNIT_ENABLED, unit.enabled is False and state.file_state == "enabled"),
+        ("mask", DifferenceKind.UNIT_NOT_MASKED, unit.masked and not is_masked),
+    )
+    return [UnitChange(verb, Difference(kind, unit.name)) for verb, kind, is_needed in commands if is_needed]
+
+
+def execute(run: Run, change: UnitChange) -> None:
+    """Run a command, and wait until systemd has completed it."""
+    run_checked(run, ["systemctl", change.verb, change.unit], InstallationFailed)
+    if change.verb == "reload":
+        os.makedirs(RELOADS, 0o700, exist_ok=True)
+        with open(f"{RELOADS}/{change.unit}", "wb"):
+            pass
+
+
+def load_units(run: Run) -> None:
+    """Let systemd read the files of all units."""
+    run_checked(run, ["systemctl", "daemon-reload"], InstallationFailed)
