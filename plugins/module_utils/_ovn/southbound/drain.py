@@ -275,28 +275,37 @@ def _refuse_stopped(southbound: Client, silent: Collection[str]) -> None:
 
 
 def _require_networks(southbound: Client, plan: DrainPlan, running: Collection[str]) -> None:
-    """Refuse to move a port from a chassis that has its physical network to one that lacks it."""
+    """Refuse to move a port from a chassis that has its physical network to one that lacks it.
+
+    A port counts as on its best running chassis, and as on the one that has claimed it. The claim alone does not tell:
+    while BFD is down for a moment, another chassis has it, or none.
+    """
     chassis, groups, redirects, external = native_rows(southbound, _MAPPINGS, HA_GROUPS, *_CARRIED)
     names = {row["_uuid"]: row["name"] for row in (*chassis, *groups)}  # ovn-northd names each group after its gateway
     mapped = {row["name"]: set(pairs(row["other_config"].get("ovn-bridge-mappings"))) for row in chassis}
+    usable = set(mapped).intersection(running)
     ports = {
-        port["logical_port"]: port
-        for port in redirects + external
-        if port["chassis"] and names.get(port["ha_chassis_group"]) in plan.after
+        port["logical_port"]: port for port in redirects + external if names.get(port["ha_chassis_group"]) in plan.after
     }
     for name, networks in gateway_networks(southbound, ports.values()).items():
-        old = names[ports[name]["chassis"]]
-        ranking = plan.after[names[ports[name]["ha_chassis_group"]]]
-        usable = [candidate for candidate in ranking if candidate in running and candidate in mapped]
-        new = usable[0] if usable else old
-        if mapped[old].intersection(networks) and not mapped[new].intersection(networks):
-            raise Conflict(
-                f"{name} would move from {old} to {new}, which lacks the physical network {' or '.join(networks)}",
-                option="names",
-                remedy=f"add it to the bridge mappings of {new}, or remove {new} from this gateway",
-                table="Chassis",
-                object=new,
-            )
+        gateway = names[ports[name]["ha_chassis_group"]]
+        connected = {candidate for candidate, its_networks in mapped.items() if its_networks.intersection(networks)}
+        new = _first_usable(plan.after[gateway], usable)
+        if new is None or new in connected:
+            continue
+        for old in (_first_usable(plan.before[gateway], usable), names.get(ports[name]["chassis"])):
+            if old in connected:
+                raise Conflict(
+                    f"{name} would move from {old} to {new}, which lacks the physical network {' or '.join(networks)}",
+                    option="names",
+                    remedy=f"add it to the bridge mappings of {new}, or remove {new} from this gateway",
+                    table="Chassis",
+                    object=new,
+                )
+
+
+def _first_usable(ranking: dict[str, int], usable: Collection[str]) -> Optional[str]:
+    return next((name for name in ranking if name in usable), None)
 
 
 def _carriers(

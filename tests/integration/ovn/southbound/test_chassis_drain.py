@@ -18,6 +18,8 @@ from ansible_collections.northbound.ovn.tests.support.underlay import Underlay
 
 GATEWAYS = ("gw1", "gw2", "gw3")
 RELEASES = [*suites()]
+PATIENCE = 90  # seconds
+WITH_A_PAUSED_DAEMON = 15  # seconds; the module waits for a third of them, or for all
 
 
 @pytest.fixture(params=[RELEASES[0], RELEASES[-1]], name="running", scope="module")
@@ -27,6 +29,8 @@ def _running(request: pytest.FixtureRequest, session_directory: Path) -> Iterato
     directory.mkdir()
     site = Site(directory, request.param)
     try:
+        # a daemon that stalls on a busy machine must not cause a failover
+        nbctl(site, f"set NB_Global . options:bfd-mult={PATIENCE}")
         for name in GATEWAYS:
             site.add(name)
         underlay = Underlay(site)
@@ -55,8 +59,24 @@ def _site(running: Site) -> Site:
         )
     group = running.nb.row("HA_Chassis_Group")["_uuid"][1]
     nbctl(running, f"lsp-set-type printer external -- set Logical_Switch_Port printer ha_chassis_group={group}")
-    wait_for(lambda: active_chassis(running) == ["gw1", "gw1"], "gw1 carries both")
+    running.settle("hv")
+    wait_for(lambda: is_bfd_up(running), "BFD is up")  # until then, a standby may rightly claim the ports
+    running.settle("hv")
+    wait_for_carrier(running, "gw1")
     return running
+
+
+def is_bfd_up(site: Site) -> bool:
+    """Whether all chassis see each other."""
+    tunnels = []
+    for chassis in site.chassis.values():
+        tunnels += chassis.ovs.rows("Interface", ["type", "==", "geneve"])
+    return all(["state", "up"] in row["bfd_status"][1] for row in tunnels)
+
+
+def wait_for_carrier(site: Site, name: str) -> None:
+    """Wait until a chassis carries both ports. A late release by the earlier one clears its claim for a moment."""
+    wait_for(lambda: active_chassis(site) == [name, name], f"{name} carries both")
 
 
 def nbctl(site: Site, *lines: str) -> None:
@@ -65,17 +85,17 @@ def nbctl(site: Site, *lines: str) -> None:
         site.nb.ctl(*line.split())
 
 
-def drain(site: Site, *names: str, state: str = "present", timeout: int = 30, **how: Any) -> Result:
+def drain(site: Site, *names: str, state: str = "present", timeout: int = PATIENCE, **how: Any) -> Result:
     """Run the module."""
     args = {"names": list(names), "state": state, "timeout": timeout}
     return run_module("chassis_drain", {**args, "remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}, **how)
 
 
-def refused(site: Site, *names: str) -> str:
+def refused(site: Site, *names: str, timeout: int = PATIENCE) -> str:
     """The error message of a drain that must fail and change nothing."""
     before = gateways(site)
     for check in (True, False):
-        result = drain(site, *names, check=check, timeout=6, fails=True)
+        result = drain(site, *names, check=check, timeout=timeout, fails=True)
         assert gateways(site) == before
     return str(result["msg"])
 
@@ -108,7 +128,7 @@ def test_drain_and_restore(site: Site) -> None:
     }
     site.nb.transact(others)
     assert drain(site, "gw1", state="absent")["changed"] is False
-    assert active_chassis(site) == ["gw1", "gw1"]
+    wait_for_carrier(site, "gw1")
     before = gateways(site)
 
     predicted = drain(site, "gw1", check=True)
@@ -127,7 +147,7 @@ def test_drain_and_restore(site: Site) -> None:
         == {"edge-public": {"gw2": 10, "gw3": 1, "gw1": 0}, "outside": {"gw2": 15, "gw3": 5, "gw1": 0}}
     )
     assert done["carriers"] == {"cr-edge-public": "gw2", "printer": "gw2"}
-    assert active_chassis(site) == ["gw2", "gw2"]
+    wait_for_carrier(site, "gw2")
 
     drained = gateways(site)
     for check in (True, False):
@@ -138,18 +158,19 @@ def test_drain_and_restore(site: Site) -> None:
     assert gateways(site) == drained
     back = drain(site, "gw1", state="absent")
     assert back["changed"] is True
+    assert back["carriers"] == {"cr-edge-public": "gw1", "printer": "gw1"}
     assert back["diff"] == {"before": done["diff"]["after"], "after": done["diff"]["before"]}
-    assert active_chassis(site) == ["gw1", "gw1"]
+    wait_for_carrier(site, "gw1")
     assert gateways(site) == before
 
 
 def test_several_drained_chassis(site: Site) -> None:
     before = gateways(site)
     assert drain(site, "gw1", "gw2")["gateways"]["edge-public"] == {"gw3": 2, "gw1": 1, "gw2": 0}
-    assert active_chassis(site) == ["gw3", "gw3"]
+    wait_for_carrier(site, "gw3")
     assert "gw1 is drained, gw2 is drained" in refused(site, "gw3")
     drain(site, "gw2", state="absent")
-    assert active_chassis(site) == ["gw2", "gw2"]
+    wait_for_carrier(site, "gw2")
     drain(site, "gw1", state="absent")
     assert gateways(site) == before
 
@@ -159,7 +180,7 @@ def test_no_other_running_chassis(site: Site) -> None:
     site.chassis["gw2"].controller.pause()
     try:
         site.settle()
-        message = refused(site, "gw1")
+        message = refused(site, "gw1", timeout=WITH_A_PAUSED_DAEMON)
     finally:
         site.chassis["gw2"].controller.resume()
     assert "edge-public (gw2 does not respond), outside (gw2 does not respond)" in message
@@ -219,24 +240,23 @@ def test_priorities_set_by_other_tasks(site: Site) -> None:
     assert "northbound.ovn:drain" not in str(gateways(site))
 
 
+def add_physical_network(site: Site, *names: str) -> None:
+    """Connect the switch to a physical network that only these chassis have."""
+
+    def connected() -> tuple[str, ...]:
+        chassis = run_module("chassis_info", {"remotes": site.sb.remotes})["chassis"]
+        return tuple(row["name"] for row in chassis if "public" in row["bridge_mappings"])
+
+    nbctl(site, "lsp-add public uplink -- lsp-set-type uplink localnet -- lsp-set-options uplink network_name=public")
+    for name in GATEWAYS:
+        network = "public" if name in names else "other"
+        site.chassis[name].ovs.ctl("set", "open_vswitch", ".", f"external_ids:ovn-bridge-mappings={network}:br-ex")
+    wait_for(lambda: connected() == names, "the mappings are registered")
+    site.settle("hv")
+
+
 @pytest.mark.parametrize("port", ["cr-edge-public", "printer"])
 def test_chassis_without_the_physical_network(site: Site, port: str) -> None:
-    def info() -> Result:
-        return run_module("chassis_info", {"remotes": site.sb.remotes})
-
-    def connect(*names: str) -> None:
-        for name in GATEWAYS:
-            site.chassis[name].ovs.ctl(
-                "set",
-                "open_vswitch",
-                ".",
-                f"external_ids:ovn-bridge-mappings={'public' if name in names else 'other'}:br-ex",
-            )
-        wait_for(
-            lambda: tuple(one["name"] for one in info()["chassis"] if "public" in one["bridge_mappings"]) == names,
-            "the mappings are registered",
-        )
-
     if port != "printer":
         nbctl(
             site,
@@ -245,16 +265,28 @@ def test_chassis_without_the_physical_network(site: Site, port: str) -> None:
                 "router-port=edge-public"
             ),
         )
-    nbctl(
-        site,
-        "--wait=sb lsp-add public uplink -- lsp-set-type uplink localnet -- lsp-set-options uplink network_name=public",
-    )
-    assert info()["gateway_networks"] == ({} if port == "printer" else {port: ["public"]})
-    connect("gw1", "gw3")
+    add_physical_network(site, "gw1", "gw3")
+    info = run_module("chassis_info", {"remotes": site.sb.remotes})
+    assert info["gateway_networks"] == ({} if port == "printer" else {port: ["public"]})
     assert f"{port} would move from gw1 to gw2, which lacks the physical network public" in refused(site, "gw1")
     assert drain(site, "gw1", "gw2")["changed"]
     assert f"{port} would move from gw3 to gw2" in drain(site, "gw2", state="absent", fails=True)["msg"]
     assert drain(site, "gw1", "gw2", state="absent")["changed"]
+
+
+def test_physical_network_during_a_failover(site: Site) -> None:
+    """The refusal is the same whichever chassis has claimed the port at the moment."""
+    add_physical_network(site, "gw1", "gw3")
+    update = {"op": "update", "table": "Port_Binding", "where": [["logical_port", "==", "printer"]]}
+    for chassis in site.chassis.values():
+        chassis.controller.pause()  # in check mode, it still counts as running
+    try:
+        for claim in (["set", []], site.uuid("gw2"), site.uuid("gw3"), site.uuid("gw1")):
+            site.sb.transact({**update, "row": {"chassis": claim}})
+            assert "printer would move from gw1 to gw2" in drain(site, "gw1", check=True, fails=True)["msg"]
+    finally:
+        for chassis in site.chassis.values():
+            chassis.controller.resume()
 
 
 def test_daemons_that_stop_after_the_drain(site: Site) -> None:
@@ -268,7 +300,8 @@ def test_daemons_that_stop_after_the_drain(site: Site) -> None:
     ):
         daemon.pause()
         try:
-            assert said in drain(site, "gw1", state=state, timeout=15, fails=True)["msg"]
+            assert said in drain(site, "gw1", state=state, timeout=WITH_A_PAUSED_DAEMON, fails=True)["msg"]
         finally:
             daemon.resume()
+        site.settle("hv")
     assert gateways(site) == before

@@ -181,6 +181,7 @@ def test_gateways(site: Site) -> None:
     assert gateways(site)["hv1"] == [("cr-edge-pub", "chassisredirect", True, None, "edge-pub")]
     for name in ("hv1", "hv2"):
         site.chassis[name].controller.resume()
+    site.settle("hv")  # the release by hv1 can clear the claim of hv2
     site.until("cr-edge-pub", "chassis", site.uuid("hv2"))
     assert gateways(site) == {"hv1": [], "hv2": [("cr-edge-pub", "chassisredirect", True, 10, "edge-pub"), *routers]}
 
@@ -188,7 +189,8 @@ def test_gateways(site: Site) -> None:
     site.chassis["hv1"].controller.pause()
     site.nb.ctl("set", "Logical_Router", "gw", "options:chassis=hv1")
     site.settle()
-    site.until("gw-public", "chassis", ["set", []])
+    for port in ("gw-public", "public-gw"):
+        site.until(port, "chassis", ["set", []])
     assert [port for port in gateways(site)["hv1"] if port[2]] == []
     assert [port[0] for port in gateways(site)["hv1"]] == ["gw-public", "public-gw"]
     site.chassis["hv1"].controller.resume()

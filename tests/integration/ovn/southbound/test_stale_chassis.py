@@ -34,7 +34,7 @@ def _site(request: pytest.FixtureRequest, directory: Path) -> Iterator[Site]:
 
 def remove(site: Site, name: str, **how: Any) -> Result:
     """Run the module, also on a chassis that has just reported."""
-    args = {key: how.pop(key) for key in ("min_age", "release_ports") if key in how}
+    args = {key: how.pop(key) for key in ("min_age", "release_ports", "timeout") if key in how}
     remotes = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "timeout": 6}
     return run_module("stale_chassis", {"name": name, "min_age": 0, **remotes, **args}, **how)
 
@@ -45,7 +45,7 @@ def test_remove_only_stopped_chassis(site: Site) -> None:
         assert "hv2 last reported" in remove(site, "hv2", min_age=600, check=check, fails=True)["msg"]
         assert "hv2 still has ports: web-1" in remove(site, "hv2", check=check, fails=True)["msg"]
     assert site.sb.stamp() == before
-    assert "hv1 is still running" in remove(site, "hv1", fails=True)["msg"]
+    assert "hv1 is still running" in remove(site, "hv1", timeout=90, fails=True)["msg"]
 
     predicted = remove(site, "hv2", release_ports=True, check=True)
     assert len(site.sb.rows("Chassis")) == 2
