@@ -44,6 +44,11 @@
   any_errors_fatal: true
   vars_files: [vars/backups.yml, vars/remove.yml]
   tasks:
+    - name: Load the names of the distribution
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_names
+        public: true
+
     - name: Read the OVN units, files, packages and bridges
       ansible.builtin.command:
         argv: [sh, -c, "{{ __ovn_reading }}"]
@@ -210,19 +215,23 @@
         - __ovn_deleted is changed
         - not ansible_check_mode
 
-    # Unlike apt and dnf, these commands fail if a package of another program needs one of them.
+    - name: Load the names of the distribution
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_names
+        public: true
+
     - name: Remove the packages
-      ansible.builtin.command:
-        argv: "{{ (ansible_facts['pkg_mgr'] == 'apt') | ternary(['dpkg', '--purge'], ['rpm', '--erase']) + __ovn_here.packages }}"
-        removes: /usr # lets check mode predict the change
+      northbound.ovn.packages:
+        names: "{{ __ovn_here.packages }}"
+        step: remove
       when: __ovn_here.packages | length > 0
 
-    # Of Debian's packages, which leave it. It has no bridges any more. The directory may also have keys of ovs-pki.
+    # Some packages leave it. It has no bridges any more. The directory may also have keys of ovs-pki.
     - name: Remove the Open vSwitch database
       ansible.builtin.command:
         argv: [find, /var/lib/openvswitch, -maxdepth, "1", "(", -regex, ".*/[.]?conf[.]db.*", -o, -path, /var/lib/openvswitch, -empty, ")", -delete]
         removes: /var/lib/openvswitch # lets check mode predict the change
-      when: "'openvswitch-switch' in __ovn_here.packages"
+      when: __ovn_here.packages | length > 0 and __ovn_names_own.switch_database_package in __ovn_here.packages
 
     - name: Show the backups and files that are kept
       ansible.builtin.debug:

@@ -17,22 +17,25 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [../vars/upgrade.yml, ../../roles/ovn_names/vars/main/redhat.yml]
+  vars_files: [../vars/upgrade.yml]
   tasks:
+    - name: Load the names of the distribution
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_names
+        public: true
+
     # The host can have the programs of a chassis for tests. A new release can bring new units, such as ovsdb-server.socket.
     - name: Keep new units of a chassis disabled
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_packages
-        tasks_from: add_preset
+      northbound.ovn.packages:
+        step: add_preset
       when: &idle inventory_hostname not in groups['ovn_chassis'] | default([]) and 'ovn-host' in __ovn_releases.packages | map(attribute='name')
 
     - name: Install the packages
       ansible.builtin.import_tasks: ../tasks/upgrade_packages.yml
 
     - name: Remove the preset that keeps units disabled
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_packages
-        tasks_from: remove_preset
+      northbound.ovn.packages:
+        step: remove_preset
       when: *idle
 
     - name: Start ovn-controller on central hosts that are chassis as well

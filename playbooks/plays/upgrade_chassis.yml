@@ -6,16 +6,16 @@
   gather_facts: false
   any_errors_fatal: true
   serial: "{{ ovn_upgrade_batch | default([1, '10%'], true) }}"
-  vars_files:
-    - ../vars/databases.yml
-    - ../vars/upgrade.yml
-    - ../../roles/ovn_names/vars/main/main.yml
-    - ../../roles/ovn_names/vars/main/debian.yml
-    - ../../roles/ovn_names/vars/main/redhat.yml
+  vars_files: [../vars/databases.yml, ../vars/upgrade.yml]
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
     group/northbound.ovn.sb: "{{ __ovn_names_southbound }}"
     northbound.ovn.controller_info: "{{ __ovn_names_identity }}"
   tasks:
+    - name: Load the names of the distribution
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_names
+        public: true
+
     - name: Upgrade the chassis
       ansible.builtin.import_tasks: ../tasks/upgrade_chassis.yml

@@ -9,9 +9,8 @@
   vars_files: [../vars/databases.yml, ../vars/upgrade.yml]
   tasks:
     - name: Update the package lists
-      ansible.builtin.apt:
-        update_cache: true
-      changed_when: false # the lists alone change nothing
+      northbound.ovn.packages:
+        step: refresh
 
     - name: Read the installed, running and offered releases
       northbound.ovn.release_info:

@@ -5,7 +5,7 @@
   become: true
   gather_facts: true
   gather_subset: ["!all", network]
-  vars_files: [../vars/databases.yml, ../vars/upgrade.yml, ../../roles/ovn_names/vars/main/redhat.yml]
+  vars_files: [../vars/databases.yml, ../vars/upgrade.yml]
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
   tasks:
@@ -19,13 +19,18 @@
         quiet: true
       run_once: true
 
+    - name: Load the names of the distribution
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_names
+        public: true
+
     # Otherwise the plan would leave out a host that fails here.
     - name: Read all hosts
       any_errors_fatal: true
       block:
-        - name: Check that the hosts use apt or dnf
+        - name: Check that the package manager is supported
           ansible.builtin.assert:
-            that: ansible_facts['pkg_mgr'] in ['apt', 'dnf']
+            that: ansible_facts['pkg_mgr'] == __ovn_names_own.package_manager | default('')
             fail_msg: >-
               Nothing was changed. {{ inventory_hostname }} runs {{ ansible_facts['distribution'] }} with {{ ansible_facts['pkg_mgr'] }}, but this playbook
               supports only apt and dnf 4: Debian, Ubuntu and Enterprise Linux.
@@ -41,22 +46,13 @@
             quiet: true
           vars:
             __ovn_wanted: "{{ ovn_upgrade_release | default('', true) | string }}"
-            __ovn_named: "{{ __ovn_names_ovn_release | string }}"
-          when: ansible_facts['pkg_mgr'] == 'dnf'
+            __ovn_named: "{{ __ovn_names_own.releases.ovn | string }}"
+          when: __ovn_names_own.releases | length > 0
 
-        - name: Update the package lists of apt
-          ansible.builtin.apt:
-            update_cache: true
-          changed_when: false # the lists alone change nothing
+        - name: Update the package lists
+          northbound.ovn.packages:
+            step: refresh
           check_mode: false # outdated lists would not offer the new release
-          when: ansible_facts['pkg_mgr'] == 'apt'
-
-        # The module dnf only updates lists that have expired.
-        - name: Update the package lists of dnf
-          ansible.builtin.command: dnf --assumeyes --refresh makecache
-          changed_when: false # as above
-          check_mode: false
-          when: ansible_facts['pkg_mgr'] == 'dnf'
 
         - name: Read releases, databases and chassis
           ansible.builtin.import_tasks: ../tasks/upgrade_state.yml

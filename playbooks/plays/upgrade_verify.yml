@@ -3,8 +3,13 @@
   hosts: "{{ ['ovn_central', ovn_upgrade_chassis | default('ovn_chassis')] if __ovn_plan.procedure | default('none') != 'none' else [] }}"
   become: true
   gather_facts: false
-  vars_files: [../vars/upgrade.yml, ../../roles/ovn_names/vars/main/redhat.yml]
+  vars_files: [../vars/upgrade.yml]
   tasks:
+    - name: Load the names of the distribution
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_names
+        public: true
+
     - name: Read the final state of releases, databases and chassis
       ansible.builtin.import_tasks: ../tasks/upgrade_state.yml
 

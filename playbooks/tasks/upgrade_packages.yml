@@ -1,12 +1,7 @@
 ---
 # Installs the offered packages of `__ovn_releases`, and restarts no daemon that forwards packets. `__ovn_installed` has the results for Open vSwitch and OVN.
-- name: Install the packages with apt
-  ansible.builtin.include_tasks: upgrade_apt.yml
-  when: __ovn_releases.manager == 'apt'
-
-- name: Install the packages with dnf
-  ansible.builtin.include_tasks: upgrade_dnf.yml
-  when: __ovn_releases.manager == 'dnf'
+- name: Install the packages with the package manager of the host
+  ansible.builtin.include_tasks: upgrade_{{ __ovn_releases.manager | basename }}.yml
 
 # ovs-vswitchd of Open vSwitch 4 requires a socket unit, which systemd cannot start while ovsdb-server runs: a crashed ovs-vswitchd would stay down.
 # The job mode keeps ovs-vswitchd running. In the userspace datapath, packets wait until it has reconnected.

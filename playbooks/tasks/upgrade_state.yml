@@ -3,7 +3,7 @@
 - name: Read the installed, running and offered releases
   northbound.ovn.release_info:
     release: "{{ ovn_upgrade_release | default(omit, true) }}"
-    rpm_releases: {ovn: "{{ __ovn_names_ovn_release }}", openvswitch: "{{ __ovn_names_openvswitch_release }}"}
+    rpm_releases: "{{ __ovn_names_own.releases }}"
   register: __ovn_releases
 
 - name: Read the state of the database servers

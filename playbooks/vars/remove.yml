@@ -143,20 +143,6 @@ __ovn_directories:
 # With ovn_remove_data, the data is deleted, and the backups as well.
 __ovn_backup_files: "{{ ['OVN_*Z.db.gz', 'OVN_*Z.db.gz.sha256', 'removed-*'] | map('regex_replace', '^', __ovn_backups ~ '/') | list }}"
 
-# With ovn_remove_packages. python3-netaddr, openssl, nftables and others stay, because nothing tells whether the host had them before.
-__ovn_packages:
-  - ovn-central
-  - ovn-common
-  - ovn-controller-vtep
-  - ovn-host
-  - ovn-ic
-  - ovn-ic-db
-  - openvswitch-common
-  - openvswitch-ipsec
-  - openvswitch-switch
-  - openvswitch-switch-dpdk
-  - python3-openvswitch
-
 # What the plan is made from. The confirmation differs between deployments, so that a command for a test site does not remove another one.
 __ovn_removal_settings:
   units: "{{ __ovn_units }}"
@@ -174,4 +160,6 @@ __ovn_removal_settings:
 __ovn_reading: >-
   {{ __ovn_units | northbound.ovn.removal_script(
        files=__ovn_files, data=__ovn_data + (__ovn_backup_files if __ovn_removal_settings.data else []),
-       packages=__ovn_packages, manager=ansible_facts['pkg_mgr'] if ovn_remove_packages | default(false) | bool else '') }}
+       packages=__ovn_packages, manager=__ovn_package_manager) }}
+__ovn_packages: "{{ __ovn_names_own.removed_packages if __ovn_package_manager else [] }}"
+__ovn_package_manager: "{{ __ovn_names_own.package_manager if ovn_remove_packages | default(false) | bool else '' }}"

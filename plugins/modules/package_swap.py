@@ -68,16 +68,16 @@ quick_start()
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.upgrade import dnf
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.upgrade.packages import PackageError
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages import dnf_library
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageError
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def swap(module: AnsibleModule) -> dict[str, Any]:
     """Replace the packages, unless this concerns others."""
-    with dnf.opened() as base:
-        change = dnf.resolve(base, {name: str(new) for name, new in module.params["packages"].items()})
+    with dnf_library.opened() as base:
+        change = dnf_library.resolve(base, {name: str(new) for name, new in module.params["packages"].items()})
         if change.removed:
             raise PackageError(
                 f"dnf would also remove {', '.join(change.removed)}; update or remove these packages first",
@@ -91,7 +91,7 @@ def swap(module: AnsibleModule) -> dict[str, Any]:
             )
         changed = bool(change.old or change.new)
         if changed and not module.check_mode:
-            dnf.commit(base)
+            dnf_library.commit(base)
     return {
         "changed": changed,
         "installed": change.new,

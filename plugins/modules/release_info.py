@@ -130,7 +130,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import daemons
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.upgrade import dnf, packages
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageError
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.managers import host_manager
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
@@ -145,40 +146,15 @@ def size_of(directory: str) -> int:
     return sum(entry.stat().st_size for entry in os.scandir(directory) if entry.name.endswith(".db"))
 
 
-def from_apt(module: AnsibleModule) -> dict[str, Any]:
-    """The packages, and what apt removes and needs to upgrade them."""
-    found = packages.packages(module.run_command, module.params["release"])
-    wanted = [f"{package['name']}={package['offered']}" for package in found if package["offered"]]
-    removed, needed = packages.consequences(module.run_command, wanted) if wanted else ([], 0)
-    return {"manager": "apt", "packages": found, "removed": removed, "needed": needed}
-
-
-def from_dnf(module: AnsibleModule) -> dict[str, Any]:
-    """The packages, and what dnf removes and needs to replace them."""
-    with dnf.opened() as base:
-        found = dnf.packages(base, module.params["release"], module.params["rpm_releases"])
-        possible = all(
-            package["offered"] and not (package["held"] and package["offered"] != package["installed"])
-            for package in found
-        )
-        change = dnf.consequences(
-            base, {package["name"]: f"{package['successor']}-{package['offered']}" for package in found if possible}
-        )
-    return {
-        "manager": "dnf",
-        "packages": found,
-        "removed": change.removed,
-        "dependencies": change.dependencies,
-        "needed": change.needed,
-    }
-
-
-def releases(module: AnsibleModule, offer: dict[str, Any]) -> dict[str, Any]:
+def releases(module: AnsibleModule) -> dict[str, Any]:
     """Add the running daemons and the disk space to what the package manager offers."""
     params = module.params
+    manager = host_manager()
+    offer = manager.offer(module.run_command, params["release"], params["rpm_releases"])
     directories = ("/usr", "/var/cache", "/var/backups", params["data_directory"])
     return {
         **offer,
+        "manager": manager.name,
         "changed": False,
         "daemons": daemons(module.run_command, params["run_directories"]),
         "needed": offer["needed"] + COPIES * size_of(params["data_directory"]),
@@ -187,7 +163,10 @@ def releases(module: AnsibleModule, offer: dict[str, Any]) -> dict[str, Any]:
 
 
 def main() -> None:
-    has_apt = all(shutil.which(program) for program in ("dpkg-query", "apt-cache", "apt-get"))
+    try:
+        libraries = host_manager().libraries
+    except PackageError:
+        libraries = ()  # `releases` reports it
     module = start(
         {
             "release": {"type": "str"},
@@ -203,10 +182,10 @@ def main() -> None:
             },
             "data_directory": {"type": "path", "default": "/var/lib/ovn"},
         },
-        libraries=() if has_apt else ("dnf",),
+        libraries=libraries,
     )
     module.run_command_environ_update = {"LC_ALL": "C"}
-    guarded(module, lambda: releases(module, from_apt(module) if has_apt else from_dnf(module)))
+    guarded(module, lambda: releases(module))
 
 
 if __name__ == "__main__":

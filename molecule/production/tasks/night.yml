@@ -2,8 +2,7 @@
 - name: Set whether unattended upgrades include OVN
   ansible.builtin.include_role:
     name: northbound.ovn.ovn_packages
-    tasks_from: hold.yml
-  vars: {ovn_hold_packages: "{{ lab_hold }}"}
+  vars: {ovn_hold_packages: "{{ lab_hold }}", __ovn_packages_names: []}
 
 # dpkg believes that older versions are installed, so that apt offers newer ones.
 - name: Simulate the unattended upgrades of OVN

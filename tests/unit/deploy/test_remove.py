@@ -214,7 +214,7 @@ def test_script(manager: str, packages: list[str], tmp_path: Path) -> None:
     """The script prints every section that the plan reads. In its paths, only `*` is a wildcard."""
     for name, output in {
         "dpkg-query": "installed ovn-host\\nconfig-files ovn-ic",
-        "rpm": "ovn25.03",
+        "rpm": "installed ovn25.03",
         "ls": "$2",
         "cut": "",
         "find": "",

@@ -15,6 +15,7 @@ from ..._base.program.run import Run
 from ..._base.untrusted_files import read_file
 from ..difference import Difference, DifferenceKind
 from ..firewall import firewalld, ufw
+from ..packages.managers import host_manager
 from ..tls.files import Files, examine
 from ..tls.handshake import check_own
 
@@ -28,12 +29,7 @@ def packages(run: Run, names: Iterable[str]) -> list[Difference]:
     wanted = list(names)
     if not wanted:
         return []
-    if shutil.which("dpkg-query"):
-        command = ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Package}\\n"]
-    else:
-        command = ["rpm", "--query", "--queryformat=installed %{NAME}\\n"]
-    lines = run([*command, *wanted])[1].splitlines()
-    return [Difference(DifferenceKind.PACKAGE_MISSING, name) for name in wanted if f"installed {name}" not in lines]
+    return [Difference(DifferenceKind.PACKAGE_MISSING, name) for name in host_manager().missing(run, wanted)]
 
 
 def units(run: Run, running: Mapping[str, bool], enabled: Mapping[str, bool]) -> list[Difference]:

@@ -18,6 +18,7 @@ from ..._base.untrusted_files import read_text
 from ..chassis import uplinks
 from ..faults import uplink_findings
 from ..ovs import host_ports
+from ..packages.managers import host_manager
 
 # in the order in which Podman searches them
 _PODMAN_HELPERS = ("/usr/local/libexec/podman", "/usr/local/lib/podman", "/usr/libexec/podman", "/usr/lib/podman")
@@ -106,11 +107,9 @@ def _has_module(run: Run, name: str) -> bool:
 
 def _release(run: Run, packages: Iterable[str]) -> str:
     """Return the release of OVN that the host has or would install; empty if the packages are not managed."""
-    # apt-cache shows the installed version before the available one
-    query = ["apt-cache", "policy"] if shutil.which("apt-cache") else ["rpm", "--query", "--queryformat=%{VERSION}"]
     for name in packages:
         if name.endswith("-host"):
-            return _version(run, [*query, name])
+            return _version(run, [*host_manager().release_command, name])
     return ""
 
 

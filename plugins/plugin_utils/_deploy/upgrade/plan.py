@@ -17,6 +17,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import restart_problems
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import leads
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageManager
 
 from .upgrades import BARRIERS, can_roll
 
@@ -30,7 +31,7 @@ _SWITCH = ("ovs-vswitchd", "ovsdb-server")
 # The daemons whose release counts. The database servers are programs of Open vSwitch.
 _PROGRAMS = {"ovn": ("ovn-controller", "ovn-northd"), "openvswitch": ("ovnnb_db", "ovnsb_db", *_SWITCH)}
 _TITLES = {"ovn": "OVN", "openvswitch": "Open vSwitch"}
-# With dnf, these variables have the releases in the names of the packages.
+# Where the names of the packages contain the releases, these variables have them.
 _VARIABLES = {"ovn": "ovn_release", "openvswitch": "ovn_openvswitch_release"}
 
 
@@ -39,7 +40,7 @@ class HostState:
     """The state of a host before the upgrade."""
 
     name: str
-    manager: str
+    manager: PackageManager
     packages: Sequence[Mapping[str, Any]]
     daemons: Mapping[str, Mapping[str, Any]]
     removed: Sequence[str]
@@ -60,12 +61,12 @@ class HostState:
         return ""
 
     def versions(self, source: str) -> list[str]:
-        """The known versions of a source. The sources of dnf keep hundreds of builds, so only their releases count."""
+        """The known versions of a source. Packages that are named by release have hundreds of builds, left out here."""
         known: set[str] = set()
         for package in self.packages:
             if package["source"] == source:
                 known.update(package["versions"])
-        if self.manager == "apt":
+        if not self.manager.release_in_names:
             return sorted(known)
         return sorted(set(map(release, known)), key=numbers)
 
@@ -185,7 +186,7 @@ def describe(planned: Mapping[str, Any], hosts: Mapping[str, HostState]) -> str:
 def _describe_up_to_date(running: str, hosts: Mapping[str, HostState]) -> str:
     text = f"All hosts run OVN {running}."
     any_host = next(iter(hosts.values()))
-    if any_host.manager == "dnf":
+    if any_host.manager.release_in_names:
         newest = any_host.versions("ovn")[-1]
         if numbers(newest)[:2] > numbers(running)[:2]:
             text += f" The package sources also have {newest}; ovn_release selects the release."
@@ -215,7 +216,9 @@ def _refuse(central: Mapping[str, HostState], chassis: Mapping[str, HostState]) 
         )
     if len(offers) > 1:
         listed = "; ".join(f"{offer} on {', '.join(names)}" for offer, names in offers.items())
-        same = "sources and ovn_release" if any(host.manager == "dnf" for host in hosts.values()) else "sources"
+        same = "sources"
+        if any(host.manager.release_in_names for host in hosts.values()):
+            same = "sources and ovn_release"
         refusals.append(
             f"The hosts' package sources offer different releases of OVN: {listed}. Give all hosts the same {same}, "
             "or set ovn_upgrade_release."
@@ -231,12 +234,14 @@ def _refuse_host(host: HostState) -> list[str]:
         offer = host.offered(source)
         newest = max(host.installed(source), key=numbers, default="")
         if offer and numbers(offer) < numbers(newest):
-            keep = f"Set {_VARIABLES[source]} to the installed release. " if host.manager == "dnf" else ""
+            keep = f"Set {_VARIABLES[source]} to the installed release. " if host.manager.release_in_names else ""
             refusals.append(
                 f"{host.name}: {title} {newest} is installed, and {offer} is older. A downgrade is not possible. {keep}"
                 "To roll back, restore a backup into a new deployment."
             )
-    refusals += _refuse_apt(host) if host.manager == "apt" else _refuse_dnf(host)
+    if host.manager.release_in_names:
+        refusals += _refuse_lacking_successors(host)
+    refusals += _refuse_held_and_removed(host)
     if host.needed > host.free:
         refusals.append(
             f"{host.name}: the upgrade needs {host.needed >> 20} MiB of disk space, "
@@ -245,25 +250,18 @@ def _refuse_host(host: HostState) -> list[str]:
     return refusals
 
 
-def _refuse_apt(host: HostState) -> list[str]:
+def _refuse_held_and_removed(host: HostState) -> list[str]:
     refusals = []
-    held = [package["name"] for package in host.packages if package["held"] and _changes(package)]
+    held = [package["successor"] for package in host.packages if package["held"] and _changes(package)]
     if held:
-        refusals.append(
-            f"{host.name}: packages on hold: {', '.join(held)}. To allow the upgrade, "
-            f"run apt-mark unhold {' '.join(held)}."
-        )
-    # Old libraries are replaced by new ones. Any other package may be needed.
-    lost = [name for name in host.removed if not name.startswith("lib")]
-    if lost:
-        refusals.append(
-            f"{host.name}: apt would remove {', '.join(lost)}. "
-            f"Find out why with 'apt-get --simulate install {host.packages[0]['name']}'."
-        )
+        refusals.append(f"{host.name}: {host.manager.hold_refusal(held)}")
+    removal = host.manager.removal_refusal(host.removed, [package["name"] for package in host.packages])
+    if removal:
+        refusals.append(f"{host.name}: {removal}")
     return refusals
 
 
-def _refuse_dnf(host: HostState) -> list[str]:
+def _refuse_lacking_successors(host: HostState) -> list[str]:
     refusals = []
     for source, variable in _VARIABLES.items():
         lacking = [
@@ -274,17 +272,6 @@ def _refuse_dnf(host: HostState) -> list[str]:
                 f"{host.name}: the package sources do not have {', '.join(lacking)}. Add a source, change {variable}, "
                 "or remove the old package."
             )
-    held = [package["successor"] for package in host.packages if package["held"] and _changes(package)]
-    if held:
-        refusals.append(
-            f"{host.name}: dnf excludes {', '.join(held)}. To allow the upgrade, "
-            "change excludepkgs in the settings of dnf, or its versionlock."
-        )
-    if host.removed:
-        refusals.append(
-            f"{host.name}: dnf would remove {', '.join(host.removed)} with the old packages. "
-            "Update or remove these packages first."
-        )
     return refusals
 
 

@@ -10,6 +10,8 @@ import json
 import shlex
 from collections.abc import Iterable
 
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.managers import MANAGERS
+
 # Other users can write some of the directories, so this omits names that would be read as two lines, or that Ansible
 # would expand. No role creates such files.
 LIST = 'list() { for path; do case $path in *[[:cntrl:]*?[$]*) ;; *) ls -d "$path" 2>/dev/null || true ;; esac; done; }'
@@ -42,7 +44,7 @@ def removal_script(
     Programs and files that the host lacks are not a failure.
 
     :param files: paths, in which only `*` is a wildcard. The same holds for `data`.
-    :param packages: their names on Debian.
+    :param packages: their names or wildcards.
     :param manager: the package manager of the host; empty if the packages stay.
     """
     sections = {
@@ -69,9 +71,5 @@ def _list(paths: Iterable[str]) -> str:
 
 
 def _installed(packages: Iterable[str], manager: str) -> str:
-    if manager == "apt":
-        return (
-            f"dpkg-query --show --showformat='${{db:Status-Status}} ${{Package}}\\n' {' '.join(packages)} 2>/dev/null "
-            "| sed -n 's/^installed //p'"
-        )
-    return r"rpm --query --all --queryformat='%{NAME}\n' 'ovn[0-9]*' 'openvswitch[0-9]*' 'python3-openvswitch[0-9]*'"
+    query = shlex.join(MANAGERS[manager].query_command(packages))
+    return f"{query} 2>/dev/null | sed -n 's/^installed //p'"

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.managers import MANAGERS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.upgrade.plan import HostState, describe, plan
 
 
@@ -21,8 +22,14 @@ def upgrade_plan(
     """The plan for all hosts."""
     hosts = {}
     for name, found in releases.items():
-        known = {part: found[part] for part in ("manager", "packages", "daemons", "removed", "needed", "free")}
-        hosts[name] = HostState(name=name, **known, clusters=clusters.get(name, ()), keys=keys.get(name, {}))
+        known = {part: found[part] for part in ("packages", "daemons", "removed", "needed", "free")}
+        hosts[name] = HostState(
+            name=name,
+            manager=MANAGERS[found["manager"]],
+            **known,
+            clusters=clusters.get(name, ()),
+            keys=keys.get(name, {}),
+        )
     found = plan({name: hosts[name] for name in clusters}, {name: hosts[name] for name in keys}, bool(restart_switch))
     text = describe(found, hosts)
     return {**found, "text": text, "notes": [] if found["refusals"] else [text]}

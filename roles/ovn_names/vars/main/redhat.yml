@@ -2,12 +2,18 @@
 # The packages of the CentOS NFV SIG. They have no units for the databases, so the roles write whole units, with the names of Debian's.
 __ovn_names_redhat:
   features: []
+  package_manager: dnf
+  releases: {ovn: "{{ __ovn_names_ovn_release }}", openvswitch: "{{ __ovn_names_openvswitch_release }}"}
   central_packages: ["ovn{{ __ovn_names_ovn_release }}-central", policycoreutils-python-utils] # the second one has semanage
   chassis_packages: ["openvswitch{{ __ovn_names_openvswitch_release }}", "ovn{{ __ovn_names_ovn_release }}-host"]
   module_packages: ["python3-openvswitch{{ __ovn_names_openvswitch_release }}", python3-netaddr]
   filter_packages: [iproute-tc]
   bgp_packages: [bird]
+  evpn_packages: []
   dpdk_packages: []
+  removed_packages: ["ovn[0-9]*", "openvswitch[0-9]*", "python3-openvswitch[0-9]*"]
+  switch_database_package: ""
+  hold_files: []
   dpdk_program: "" # the only ovs-vswitchd has DPDK
   user: openvswitch
   database_unit_file: /etc/systemd/system/%s.service

@@ -11,20 +11,17 @@ only the library of dnf can do for several packages.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import cmp_to_key
 from typing import Any, Optional
 
-from .packages import SOURCES, PackageError, choose
+from .manager import SOURCE_NAME, PackageError, choose
 
 with suppress(ImportError):  # the modules check it
     import dnf
     import hawkey
-
-_SOURCE = re.compile(rf"({'|'.join(SOURCES)})(\d+\.\d+)?")
 
 
 @dataclass(frozen=True)
@@ -68,7 +65,7 @@ def packages(base: Any, wanted: Optional[str], releases: Mapping[str, Optional[s
     known = base.sack.query(flags=hawkey.IGNORE_EXCLUDES).filter(arch=[base.conf.arch, "noarch"])
     found = []
     for package in sorted(known.installed()):
-        source = _SOURCE.fullmatch(package.source_name or "")
+        source = SOURCE_NAME.fullmatch(package.source_name or "")
         if not source:
             continue
         start, _name, end = package.name.partition(source[0])

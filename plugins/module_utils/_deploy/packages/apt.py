@@ -2,27 +2,75 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The packages of OVN and Open vSwitch on a host, the versions that apt offers, and the effects of installing them."""
+"""The package manager of Debian and Ubuntu."""
 
 from __future__ import annotations
 
+import os
 import re
-from collections.abc import Iterable
+import shutil
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Optional
 
-from ..._base.errors import OvsdbError
 from ..._base.program.run import Run, run_checked
+from .manager import LOCK_TIMEOUT, SOURCES, ModuleCall, PackageError, PackageManager, choose
 
-SOURCES = ("ovn", "openvswitch")
 _FIELDS = "${source:Package} ${Package} ${db:Status-Want} ${db:Status-Status} ${Version}\n"
 _VERSION = re.compile(r"^ (?:\*\*\*|   ) (\S+) -?\d+")
 _UNITS = {"B": 1, "kB": 1000, "MB": 1000**2, "GB": 1000**3}
 
 
-class PackageError(OvsdbError):
-    """A command of the package manager failed."""
+class Apt(PackageManager):
+    """apt and dpkg."""
 
-    code = "package_error"
+    name = "apt"
+    removal_command = ("dpkg", "--purge")
+    release_command = ("apt-cache", "policy")  # it shows the installed version before the available one
+    refreshes_itself = False
+    release_in_names = False
+
+    def manages_host(self) -> bool:
+        has_programs = all(shutil.which(program) for program in ("dpkg-query", "apt-cache", "apt-get"))
+        return has_programs and os.path.exists("/etc/debian_version")  # other families offer these programs too
+
+    def query_command(self, patterns: Iterable[str]) -> list[str]:
+        return ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Package}\\n", *patterns]
+
+    def install_options(self, without_daemons: bool) -> dict[str, Any]:
+        options = {"lock_timeout": LOCK_TIMEOUT}
+        if without_daemons:
+            options["policy_rc_d"] = 101
+        return options
+
+    def refresh_call(self, optional: bool) -> ModuleCall:
+        options: dict[str, Any] = {"update_cache": True}
+        if optional:
+            options.update(update_cache_retries=2, lock_timeout=LOCK_TIMEOUT)
+        return ModuleCall("ansible.legacy.apt", options)
+
+    def is_unavailable(self, result: Mapping[str, Any]) -> bool:
+        return bool(re.search("No package (matching|.* available)|maybe run apt-get update", str(result.get("msg"))))
+
+    def sources_remedy(self, host: str) -> str:
+        return f"Correct /etc/apt/sources.list.d, the network or the name server of {host}"
+
+    def offer(self, run: Run, wanted: Optional[str], releases: Mapping[str, Optional[str]]) -> dict[str, Any]:
+        found = packages(run, wanted)
+        names = [f"{package['name']}={package['offered']}" for package in found if package["offered"]]
+        if not names:
+            return {"packages": found, "removed": [], "needed": 0}
+        removed, needed = consequences(run, names)
+        return {"packages": found, "removed": removed, "needed": needed}
+
+    def hold_refusal(self, held: Sequence[str]) -> str:
+        return f"packages on hold: {', '.join(held)}. To allow the upgrade, run apt-mark unhold {' '.join(held)}."
+
+    def removal_refusal(self, removed: Sequence[str], upgraded: Sequence[str]) -> Optional[str]:
+        # Old libraries are replaced by new ones. Any other package may be needed.
+        lost = [name for name in removed if not name.startswith("lib")]
+        if not lost:
+            return None
+        return f"apt would remove {', '.join(lost)}. Find out why with 'apt-get --simulate install {upgraded[0]}'."
 
 
 def packages(run: Run, wanted: Optional[str]) -> list[dict[str, Any]]:
@@ -66,14 +114,6 @@ def offered(text: str) -> dict[str, tuple[Optional[str], list[str]]]:
         elif version and name:
             known[name][1].append(version[1])
     return known
-
-
-def choose(versions: Iterable[str], wanted: str) -> Optional[str]:
-    """The newest version that matches a release such as 25.03, 25.03.1 or 25.03.1-2."""
-    for version in versions:
-        if re.match(rf"(\d+:)?{re.escape(wanted)}(?![0-9a-z])", version):
-            return version
-    return None
 
 
 def consequences(run: Run, names: list[str]) -> tuple[list[str], int]:
