@@ -24,7 +24,7 @@ from typing import Any, NamedTuple
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.tests.support.container_host import FILES, ContainerHost
+from ansible_collections.northbound.ovn.tests.support.container_host import ENTRY_SCRIPTS, FILES, ContainerHost
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
@@ -84,6 +84,9 @@ class Bench:
         nb.ctl("--wait=hv", "set", "Logical_Router_Port", "edge-web", "networks=10.1.0.1/16")
 
         installed = shutil.copytree(files, directory / "files")
+        for script in ENTRY_SCRIPTS.iterdir():
+            if not (installed / script.stem).exists():  # the files of another checkout can have their own
+                shutil.copy(script, installed / script.stem)
         service = stack.enter_context(
             subprocess.Popen(
                 [*host.enter, "/usr/bin/python3", installed / "ingress_filter.py", "watch"], env=host.environment

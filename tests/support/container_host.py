@@ -17,6 +17,12 @@ from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 FILES = ROOT / "roles/ovn_controller/files"
+ENTRY_SCRIPTS = ROOT / "roles/ovn_controller/templates/programs"
+
+
+def chassis_program(name: str) -> list[str]:
+    """Return the command that runs an entry script, such as jump.py, with the package of this checkout."""
+    return ["/usr/bin/env", f"PYTHONPATH={FILES}", sys.executable, str(ENTRY_SCRIPTS / f"{name}.j2")]
 
 
 def mac_of(number: int) -> str:
@@ -46,7 +52,7 @@ class DriverHost(Sandbox):
 
     def command(self, driver: str) -> list[str]:
         """Return the command that runs a driver on the host."""
-        return [*self.enter, sys.executable, str(FILES / driver)]
+        return [*self.enter, *chassis_program(driver)]
 
     def connected(self) -> set[str]:
         """Return the switch ports that have an interface."""

@@ -116,6 +116,7 @@ class Code(Enum):
     # The interfaces of workloads
     NO_INTERFACE = "no_interface"
     INTERFACE_DOWN = "interface_down"
+    NO_INGRESS_FILTER = "no_ingress_filter", Trait.HARMLESS | Trait.PACKETS_CAN_PASS
     PORT_BLOCKED = "port_blocked", Trait.NOT_UP_TO_THE_HOST
     PORT_MOVES = "port_moves", Trait.PACKETS_CAN_PASS | Trait.NOT_UP_TO_THE_HOST
 

@@ -77,6 +77,7 @@ FILES = {
     "undo_host": "documents",
     "undo_settings": "documents",
     "upgrade_plan": "upgrade",
+    "uplink_needs": "uplinks",
 }
 
 

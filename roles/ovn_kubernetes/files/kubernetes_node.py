@@ -22,9 +22,8 @@ from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from pathlib import Path
 from typing import NamedTuple
 
-import chassis
-import devices
-from port_settings import Problem, Row, Wanted
+from ovn_chassis import chassis, devices, programs
+from ovn_chassis.port_settings import Problem, Row, Wanted
 
 # the last one is the number of a routing table, and of its rule
 DEVICE, TABLE, ROUTES = ("k8s0", "ovn_kubernetes", "6642")
@@ -112,7 +111,7 @@ def add_interface(port: Port) -> None:
         f"external_ids:iface-id={json.dumps(port.name)}",
     ]
     add_port = ["--may-exist", "add-port", port.bridge, DEVICE]
-    devices.run("ovs-vsctl", "--timeout=30", "--", *add_port, "--", "set", "Interface", DEVICE, *columns)
+    programs.run("ovs-vsctl", "--timeout=30", "--", *add_port, "--", "set", "Interface", DEVICE, *columns)
 
 
 def address_commands(port: Port) -> list[list[str]]:
@@ -159,19 +158,19 @@ def announce() -> None:
 
 def ip(*words: str) -> list[Row]:
     """Return what the command ip shows of IPv4."""
-    return list(json.loads(devices.run("ip", "-4", "-json", *words) or "[]"))
+    return list(json.loads(programs.run("ip", "-4", "-json", *words) or "[]"))
 
 
 def has_rules() -> bool:
     """Return whether no rule of the table is missing."""
     with contextlib.suppress(Problem):  # no such table
-        return devices.run("nft", "list", "table", "ip", TABLE).count("nat to ") == RULES.count(" hook ")
+        return programs.run("nft", "list", "table", "ip", TABLE).count("nat to ") == RULES.count(" hook ")
     return False
 
 
 def replace_rules(rules: str) -> None:
     """Replace the table of nftables in one transaction."""
-    devices.run("nft", "-f", "-", given=f"add table ip {TABLE}\ndelete table ip {TABLE}\n{rules}")
+    programs.run("nft", "-f", "-", given=f"add table ip {TABLE}\ndelete table ip {TABLE}\n{rules}")
 
 
 def follow(node: str) -> None:
@@ -241,7 +240,7 @@ def clean() -> None:
         ["ovs-vsctl", "--timeout=30", "--if-exists", "del-port", DEVICE],
     ):
         with contextlib.suppress(Problem):  # the node was never connected, or Open vSwitch is already gone
-            devices.run(*command)
+            programs.run(*command)
 
 
 if __name__ == "__main__":

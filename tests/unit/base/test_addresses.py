@@ -18,7 +18,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses imp
     split_remote,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import addresses
-from port_settings import Wanted, choose_addresses
+from ovn_chassis.port_settings import Wanted, choose_addresses
 
 MAC = "02:00:00:00:01:ab"
 

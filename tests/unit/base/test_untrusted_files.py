@@ -140,11 +140,12 @@ _READS = re.compile(r"(io\.)?open\((?!.*'[wxa]b?')|.*\.read_(text|bytes)\(")
 # What the programs of the roles read, which cannot import the guard: files of the kernel and of root, and files that
 # they open without waiting.
 _OWN_READS = {
-    "ovn-underlay.py": {"open(path, encoding='utf-8')"},
+    "underlay.py": {"open(path, encoding='utf-8')"},
     "ovn_metrics.py": {"open(os.open(f'{directory}/{daemon}.pid', os.O_RDONLY | os.O_NONBLOCK), 'rb', buffering=0)"},
-    "uplink_firewalls.py": {"open(f'/proc/net/{family}_tables_names', encoding='ascii')"},
-    "uplink_steps.py": {"open(f'/proc/sys/net/{name}', encoding='ascii')", "open(f'{STATE}/{name}', encoding='utf-8')"},
-    "uplinks.py": {"open(os.path.join(os.path.dirname(__file__), 'uplinks.json'), encoding='utf-8')"},
+    "firewalls.py": {"open(f'/proc/net/{family}_tables_names', encoding='ascii')"},
+    "devices.py": {"open(f'/proc/sys/net/{name}', encoding='ascii')"},
+    "steps.py": {"open(f'{STATE}/{name}', encoding='utf-8')"},
+    "service.py": {"open(path, encoding='utf-8')"},
     "jump.py": {"open('/proc/self/ns/net', encoding='utf-8')", "open(netns, encoding='utf-8')"},
     "kubernetes_node.py": {
         "CNI_FILE.read_text(encoding='utf-8')",
@@ -172,7 +173,7 @@ def test_nothing_else_reads_files_of_a_host() -> None:
     assert not {path.name: calls for path in files if (calls := _reads(path))}, (
         "use module_utils/_base/untrusted_files.py"
     )
-    assert {path.name: calls for path in ROOT.glob("roles/*/files/*.py") if (calls := _reads(path))} == _OWN_READS
+    assert {path.name: calls for path in ROOT.glob("roles/*/files/**/*.py") if (calls := _reads(path))} == _OWN_READS
 
 
 _CLIENT = re.compile(r"\b(?:ov[sn]-appctl|ovs-vsctl|ovn-(?:ic-)?[ns]bctl|ovsdb-client)\b[^|&;)\n]*")

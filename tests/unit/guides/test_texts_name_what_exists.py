@@ -110,7 +110,9 @@ def _strings(data: Any, key: str = "") -> Iterator[tuple[str, str]]:
 def _python_words() -> frozenset[str]:
     """Return the strings in the code of plugins and programs that consist of one word."""
     nodes = [
-        node for text in _texts("plugins/**/*.py", "roles/*/files/*.py").values() for node in ast.walk(ast.parse(text))
+        node
+        for text in _texts("plugins/**/*.py", "roles/*/files/**/*.py").values()
+        for node in ast.walk(ast.parse(text))
     ]
     return frozenset(
         node.value

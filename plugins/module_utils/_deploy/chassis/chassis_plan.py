@@ -191,16 +191,11 @@ def _bridges(facts: Facts, settings: Settings) -> list[dict[str, Any]]:
         bridges[underlay] = _underlay_bridge(facts, settings)
     for mapping in settings.get("bridge_mappings") or []:
         name = mapping["bridge"]
-        interfaces = mapping.get("interfaces") or []
         if name != underlay:
-            for interface in interfaces:
+            for interface in uplinks.INTERFACES.names(mapping):
                 refuse_unusable(facts, settings, interface, name)
         bridge = bridges.setdefault(name, {"name": name, "interfaces": [], "prune": True})
-        bridge["interfaces"] += [interface for interface in interfaces if interface not in bridge["interfaces"]]
-        if mapping.get("bond"):
-            bridge["bond"] = mapping["bond"]
-        if uplinks.is_paired(mapping):
-            bridge["interfaces"] = [uplinks.ends(str(name)).port]
+        uplinks.kind_of(mapping).attach(mapping, bridge)
     if settings.get("datapath") == "netdev":
         for bridge in bridges.values():
             bridge["datapath_type"] = "netdev"
@@ -434,7 +429,7 @@ def plan(facts: Facts, settings: Settings) -> dict[str, Any]:
     planned["underlay_differences"] = list(_underlay_differences(facts, settings, ips))
     cms_options = _cms_options(facts, settings, ips)
     for uplink in planned["uplinks"]:
-        if "host" in uplink:
+        if uplinks.paired_kind_of(uplink).is_routed:
             uplink["workload_mtu"] = _workload_mtu(settings, cms_options, ips)
     planned["cms_options"] = [*cms_options, *inside_host.options(planned["uplinks"])]
     planned["needed"] = _needed_interfaces(facts, settings) if planned["bridge_mappings"] else {}

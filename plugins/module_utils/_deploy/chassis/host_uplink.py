@@ -35,7 +35,7 @@ def validate(host: Any, settings: Row, others: Sequence[Row]) -> dict[str, Any]:
 
     :param settings: the role's variables, with the `routes`, `listening` and `translated` ports, `resolvers` and
         `ssh_connection` of the host. Its `uplink_addresses` and `uplink_ports` are in use already, and are not refused.
-    :param others: the uplinks that are already planned.
+    :param others: the uplinks through the host that are already planned.
     """
     known_keys("host: ", host, ("addresses",), ("forward",))
     addresses = [_address(text) for text in _items(host, "addresses")]
@@ -45,10 +45,9 @@ def validate(host: Any, settings: Row, others: Sequence[Row]) -> dict[str, Any]:
     planned_subnets = []
     planned_forwards = []
     for other in others:
-        if "host" in other:
-            for text in other["host"]["addresses"]:
-                planned_subnets.append(_UsedNetwork(text, f"{text} of the network {other['network']}"))
-            planned_forwards += other["host"]["forward"]
+        for text in other["host"]["addresses"]:
+            planned_subnets.append(_UsedNetwork(text, f"{text} of the network {other['network']}"))
+        planned_forwards += other["host"]["forward"]
 
     for address in addresses:
         _check_subnet(address, settings, planned_subnets)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -18,7 +19,6 @@ Row = Mapping[str, Any]
 DIRECTORY = "/usr/local/lib/ovn-uplinks"  # of the service, and of its configuration
 MARK = "northbound.ovn uplink"  # the start of the alias of its links
 BONDS = ("active-backup", "lacp")
-_KINDS = ("interfaces", "linux_bridge", "host")
 _HIGHEST_MAC = "fe:ff:ff:ff:ff:ff"  # a Linux bridge takes the lowest address of its ports
 
 
@@ -40,52 +40,164 @@ def bond(bridge: str) -> str:
     return f"bond-{bridge}"
 
 
-def is_paired(mapping: Row) -> bool:
-    """Return whether a mapping needs a veth pair."""
-    return mapping.get("linux_bridge") is not None or mapping.get("host") is not None
-
-
 def _digest(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
+
+
+class UplinkKind(ABC):
+    """A way in which a bridge reaches its physical network. `KINDS` lists the subclasses.
+
+    A `mapping` is an item of `ovn_controller_bridge_mappings`.
+    """
+
+    key: str  # selects the kind, in a mapping and in uplinks.json
+    packages: tuple[str, ...] = ()
+
+    def is_selected(self, mapping: Row) -> bool:
+        """Return whether a mapping asks for this kind."""
+        return mapping.get(self.key) not in (None, [])
+
+    @abstractmethod
+    def needs_own_bridge(self, mapping: Row) -> bool:
+        """Return whether the bridge can serve neither another network nor the underlay."""
+
+    @abstractmethod
+    def attach(self, mapping: Row, bridge: dict[str, Any]) -> None:
+        """Add the uplink to an item of the option `bridges` of the module chassis."""
+
+
+class InterfacesKind(UplinkKind):
+    """Interfaces of the host are ports of the bridge, or form a bond. A mapping without an uplink has none."""
+
+    key = "interfaces"
+
+    def needs_own_bridge(self, mapping: Row) -> bool:
+        return bool(mapping.get("bond"))
+
+    def attach(self, mapping: Row, bridge: dict[str, Any]) -> None:
+        bridge["interfaces"] += [name for name in self.names(mapping) if name not in bridge["interfaces"]]
+        if mapping.get("bond"):
+            bridge["bond"] = mapping["bond"]
+
+    def names(self, mapping: Row) -> list[str]:
+        """Return the interfaces; none if the value is not a list."""
+        interfaces = mapping.get(self.key)
+        return interfaces if isinstance(interfaces, list) else []
+
+    def check(self, mapping: Row) -> None:
+        """Refuse a bond that the interfaces cannot form."""
+        name = mapping["network"]
+        interfaces = mapping.get(self.key) or []
+        if not isinstance(interfaces, list):
+            raise InvalidMapping(f"{name}: interfaces: {interfaces} is not a list. Write [{interfaces}].")
+        if mapping.get("bond") not in (None, *BONDS):
+            raise InvalidMapping(f"{name}: bond: {mapping['bond']} must be one of {', '.join(BONDS)}.")
+        if mapping.get("bond") and len(set(interfaces)) < 2:
+            raise InvalidMapping(
+                f"{name}: bond: {mapping['bond']} needs at least two interfaces. Add one to interfaces, or remove bond."
+            )
+
+
+class PairedKind(UplinkKind):
+    """The service ovn-uplinks connects the bridge with a veth pair. An `uplink` is an item of uplinks.json."""
+
+    is_routed = False  # whether it depends on the forwarding and the NAT rules of the host
+
+    def is_selected(self, mapping: Row) -> bool:
+        return mapping.get(self.key) is not None
+
+    def needs_own_bridge(self, mapping: Row) -> bool:
+        return True
+
+    def attach(self, mapping: Row, bridge: dict[str, Any]) -> None:
+        bridge["interfaces"] = [ends(str(mapping["bridge"])).port]
+
+    def among(self, uplinks: Sequence[Row]) -> list[Row]:
+        """Return the uplinks of this kind."""
+        return [uplink for uplink in uplinks if self.is_selected(uplink)]
+
+    @abstractmethod
+    def plan(self, facts: Facts, settings: Row, mapping: Row, earlier: Sequence[Row]) -> dict[str, Any]:
+        """Return `mac` and the kind's own key of an uplink. `earlier` has the uplinks that are already planned."""
+
+    @abstractmethod
+    def describe(self, uplink: Row) -> str:
+        """Return what the packets of an uplink pass through."""
+
+
+class LinuxBridgeKind(PairedKind):
+    """The veth pair leads into a Linux bridge."""
+
+    key = "linux_bridge"
+
+    def plan(self, facts: Facts, settings: Row, mapping: Row, earlier: Sequence[Row]) -> dict[str, Any]:
+        return {"mac": _HIGHEST_MAC, self.key: _linux_bridge(facts, str(mapping[self.key]))}
+
+    def describe(self, uplink: Row) -> str:
+        return f"the Linux bridge {uplink[self.key]}"
+
+
+class HostKind(PairedKind):
+    """The host routes and masquerades the packets of the veth pair."""
+
+    key = "host"
+    packages = ("nftables",)
+    is_routed = True
+
+    def plan(self, facts: Facts, settings: Row, mapping: Row, earlier: Sequence[Row]) -> dict[str, Any]:
+        # The same on all hosts, so that a router that moves to another gateway still reaches its next hop.
+        mac = ":".join(["02", *re.findall("..", _digest(str(mapping["network"]))[:10])])
+        return {"mac": mac, self.key: host_uplink.validate(mapping[self.key], settings, self.among(earlier))}
+
+    def describe(self, uplink: Row) -> str:
+        return "this host"
+
+    def forwarded_ports(self, uplink: Row) -> list[str]:
+        """Return the ports that the host forwards to workloads, such as 2222/tcp."""
+        return sorted({f"{forward['port']}/{forward['protocol']}" for forward in uplink[self.key]["forward"]})
+
+
+INTERFACES = InterfacesKind()
+LINUX_BRIDGE = LinuxBridgeKind()
+HOST = HostKind()
+PAIRED_KINDS = (LINUX_BRIDGE, HOST)
+KINDS = (INTERFACES, *PAIRED_KINDS)
+
+
+def kind_of(mapping: Row) -> UplinkKind:
+    """Return the kind of a mapping."""
+    for kind in KINDS:
+        if kind.is_selected(mapping):
+            return kind
+    return INTERFACES
+
+
+def paired_kind_of(uplink: Row) -> PairedKind:
+    """Return the kind of an item of uplinks.json."""
+    return next(kind for kind in PAIRED_KINDS if kind.is_selected(uplink))
 
 
 def check(mappings: Sequence[Any], underlay: str) -> None:
     """Refuse mappings whose keys contradict each other."""
     for mapping in mappings:
-        known_keys("", mapping, ("network", "bridge"), (*_KINDS, "bond"))
+        known_keys("", mapping, ("network", "bridge"), [*(kind.key for kind in KINDS), "bond"])
     bridges = [underlay, *(mapping["bridge"] for mapping in mappings)]
     for mapping in mappings:
-        _check_kind(mapping)
+        name = mapping["network"]
+        keys = [kind.key for kind in KINDS if kind.is_selected(mapping)]
+        if len(keys) > 1:
+            raise InvalidMapping(f"{name}: {' and '.join(keys)} exclude each other. Set one of them.")
+        INTERFACES.check(mapping)  # also refuses a bond beside another kind
         bridge = mapping["bridge"]
-        needs_own_bridge = is_paired(mapping) or mapping.get("bond")
-        if needs_own_bridge and bridges.count(bridge) > 1:
+        if kind_of(mapping).needs_own_bridge(mapping) and bridges.count(bridge) > 1:
             other_user = "the underlay" if bridge == underlay else "another network"
-            raise InvalidMapping(
-                f"{mapping['network']}: bridge: {bridge} also serves {other_user}. Name a bridge of its own."
-            )
-
-
-def _check_kind(mapping: Row) -> None:
-    """Refuse several kinds of uplink in one mapping, and a bond that its interfaces cannot form."""
-    name = mapping["network"]
-    interfaces = mapping.get("interfaces") or []
-    kinds = [kind for kind in _KINDS if mapping.get(kind) not in (None, [])]
-    if len(kinds) > 1:
-        raise InvalidMapping(f"{name}: {' and '.join(kinds)} exclude each other. Set one of them.")
-    if not isinstance(interfaces, list):
-        raise InvalidMapping(f"{name}: interfaces: {interfaces} is not a list. Write [{interfaces}].")
-    if mapping.get("bond") not in (None, *BONDS):
-        raise InvalidMapping(f"{name}: bond: {mapping['bond']} must be one of {', '.join(BONDS)}.")
-    if mapping.get("bond") and len(set(interfaces)) < 2:
-        raise InvalidMapping(
-            f"{name}: bond: {mapping['bond']} needs at least two interfaces. Add one to interfaces, or remove bond."
-        )
+            raise InvalidMapping(f"{name}: bridge: {bridge} also serves {other_user}. Name a bridge of its own.")
 
 
 def warnings(mappings: Sequence[Row]) -> Iterator[str]:
     """Yield a warning for each bridge that can form a loop."""
     for mapping in mappings:
-        if len(set(mapping.get("interfaces") or [])) > 1 and not mapping.get("bond"):
+        if len(set(INTERFACES.names(mapping))) > 1 and not mapping.get("bond"):
             yield (
                 f"ovn_controller_bridge_mappings: {mapping['network']}: {' and '.join(mapping['interfaces'])} form a "
                 "loop if they lead to the same network. Add bond: active-backup, or bond: lacp."
@@ -102,31 +214,23 @@ def plan(facts: Facts, settings: Row) -> list[dict[str, Any]]:
                     f"bridge: {mapping['bridge']} is a Linux bridge. Name it in linux_bridge, "
                     "and a new one such as br-ex in bridge."
                 )
-            if is_paired(mapping):
-                uplinks.append(_uplink(facts, settings, mapping, uplinks))
+            kind = kind_of(mapping)
+            if isinstance(kind, PairedKind):
+                uplinks.append(_pair(settings, mapping) | kind.plan(facts, settings, mapping, uplinks))
         except InvalidMapping as e:
             raise InvalidMapping(f"{mapping['network']}: {e}") from e
     return uplinks
 
 
-def _uplink(facts: Facts, settings: Row, mapping: Row, earlier: Sequence[Row]) -> dict[str, Any]:
-    """Return the configuration of an uplink into a Linux bridge, or through the host."""
-    network = str(mapping["network"])
+def _pair(settings: Row, mapping: Row) -> dict[str, Any]:
+    """Return the keys of uplinks.json that do not depend on the kind."""
     pair = ends(str(mapping["bridge"]))
-    uplink: dict[str, Any] = {
-        "network": network,
+    return {
+        "network": str(mapping["network"]),
         "port": pair.port,
         "device": pair.device,
         "datapath": settings.get("datapath") or "system",
     }
-    if mapping.get("linux_bridge") is not None:
-        uplink["mac"] = _HIGHEST_MAC
-        uplink["linux_bridge"] = _linux_bridge(facts, str(mapping["linux_bridge"]))
-    else:
-        # The same on all hosts, so that a router that moves to another gateway still reaches its next hop.
-        uplink["mac"] = ":".join(["02", *re.findall("..", _digest(network)[:10])])
-        uplink["host"] = host_uplink.validate(mapping["host"], settings, earlier)
-    return uplink
 
 
 def _linux_bridge(facts: Facts, name: str) -> str:

@@ -16,6 +16,7 @@ from ..ovs.controller_status import LocalStatus, Registration, Row, is_installed
 from . import (
     conntrack_limits,
     daemon_findings,
+    ingress_filter,
     interface_findings,
     openflow_settings,
     port_moves,
@@ -90,6 +91,7 @@ def examine(run: Run, state: ControllerState, needed: Needed, silent: Collection
     examination.add(openflow_settings.empty_bridges(examination.physical_flows))
     examination.add(port_moves.check(_connected_ports(local)))
     examination.add(conntrack_limits.check(run, local))
+    examination.add(ingress_filter.check(run))
     return examination
 
 

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from ..._base.program.run import Run
 from ..._ovn.fault import Code, Fault, Stops
-from ..chassis.uplinks import DIRECTORY
+from ..chassis.uplinks import DIRECTORY, HOST, LINUX_BRIDGE, paired_kind_of
 from ..ovs import host_ports, vlans
 from ..ovs.controller_status import LocalStatus, Row, mappings
 from ..ovs.finding import DEPLOY, Results
@@ -36,23 +36,18 @@ def read(run: Run) -> dict[str, Any]:
 
 def forwarded(uplinks: list[dict[str, Any]]) -> dict[str, list[str]]:
     """Return the forwarded ports of each uplink through the host, such as 2222/tcp."""
-    ports = {}
-    for uplink in uplinks:
-        if "host" in uplink:
-            forwards = uplink["host"]["forward"]
-            ports[uplink["network"]] = sorted({f"{forward['port']}/{forward['protocol']}" for forward in forwards})
-    return ports
+    return {uplink["network"]: HOST.forwarded_ports(uplink) for uplink in HOST.among(uplinks)}
 
 
 def vlan_devices(run: Run, uplinks: list[dict[str, Any]]) -> list[vlans.VlanDevice]:
     """Return the VLAN devices that take a VLAN away from the uplinks into a Linux bridge."""
-    bridged = [uplink for uplink in uplinks if "linux_bridge" in uplink]
+    bridged = LINUX_BRIDGE.among(uplinks)
     if not bridged:
         return []
     links = json.loads(run(["ip", "-details", "-json", "link", "show"])[1] or "[]")
     devices: list[vlans.VlanDevice] = []
     for uplink in bridged:
-        devices += vlans.devices(links, uplink["network"], uplink["linux_bridge"])
+        devices += vlans.devices(links, uplink["network"], uplink[LINUX_BRIDGE.key])
     return devices
 
 
@@ -115,7 +110,7 @@ def check(service: UplinkService, local: LocalStatus, needed: Collection[str]) -
         yield Fault(Code.UPLINK_UNKNOWN, text, f"{service.error}.", f"Run {DEPLOY}.", stops=Stops.SOME)
     for uplink in service.uplinks:
         network = uplink["network"]
-        through = "this host" if "host" in uplink else f"the Linux bridge {uplink['linux_bridge']}"
+        through = paired_kind_of(uplink).describe(uplink)
         defects = _defects_of_host(service, uplink) + _defects_of_bridge(local, uplink)
         if defects:
             code = Code.UPLINK_DOWN if defects[0].can_be_repaired else Code.NO_LINK
@@ -129,7 +124,7 @@ def check(service: UplinkService, local: LocalStatus, needed: Collection[str]) -
 def _defects_of_host(service: UplinkService, uplink: Row) -> list[_Defect]:
     """Return the differences that stop an uplink. Harmless ones are left to the service."""
     networks = {uplink["network"]}
-    if "host" in uplink:
+    if paired_kind_of(uplink).is_routed:
         networks.add("")  # the settings that all uplinks through the host share
     defects = []
     for difference in service.differences:

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the addresses, gateways, MTU and DNS settings of a workload in the Southbound.
 
-The module vif and the drivers of container platforms share this file. The role ovn_controller installs it beside the
-drivers, so it imports only the standard library.
+The module vif and the drivers of container platforms share this file. The role ovn_controller installs it in the
+package ovn_chassis, so it imports only the standard library.
 """
 
 from __future__ import annotations

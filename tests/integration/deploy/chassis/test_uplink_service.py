@@ -15,14 +15,16 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 UPLINK = {"network": "public", "port": "up-ex", "device": "veth-ex", "datapath": "system", "mac": "fe:ff:ff:ff:ff:ff"}
 # Without firewalld, which is that of the machine.
 APPLY = """
-import json, sys, uplinks
-uplinks.PARTS = [part for part in uplinks.PARTS if part.__name__ != "firewalld"]
+import json, sys
+from ovn_chassis.uplinks import service
+service.PARTS = [part for part in service.PARTS if part.__name__ != "firewalld"]
 wanted = json.loads(sys.argv[1])
 if sys.argv[2:]:
-    steps = [step for part in uplinks.PARTS for step in part(wanted) if not step.harmless]
+    uplinks = [service.uplink_of(row) for row in wanted]
+    steps = [step for part in service.PARTS for step in part(uplinks) if not step.harmless]
     print("\\n".join(f"{step.text} | {step.remedy}" for step in steps) or "nothing", end="\\n\\n")
 else:
-    uplinks.apply(wanted)
+    service.apply(wanted)
 """
 ADVERTISE = """
 import socket, struct

@@ -18,8 +18,6 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
 
-import attachments
-import chassis
 import pytest
 from ansible_collections.northbound.ovn.tests.support.container_host import FILES, ContainerHost, DriverHost
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -27,9 +25,11 @@ from ansible_collections.northbound.ovn.tests.support.process import run, wait_f
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
-from attachments import LOCK, device_of, peer_of
-from databases import Database
-from port_settings import Problem
+from ovn_chassis import chassis
+from ovn_chassis.databases import Database
+from ovn_chassis.drivers import attachments
+from ovn_chassis.drivers.attachments import LOCK, device_of, peer_of
+from ovn_chassis.port_settings import Problem
 
 Process = subprocess.Popen[str]
 
@@ -110,7 +110,7 @@ def test_members_fail(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         stack.callback(cluster.stop)
         leader = cluster.leader()
         hung, other = (member for member in cluster.members if member is not leader)
-        monkeypatch.setattr("databases.shuffled", list)
+        monkeypatch.setattr("ovn_chassis.databases.shuffled", list)
         southbound, later = (
             stack.enter_context(closing(Database("OVN_Southbound", [hung.remote, leader.remote], seconds=60)))
             for _number in range(2)
@@ -157,12 +157,15 @@ def test_tls(host: ContainerHost, nb: Ovsdb, sb: Ovsdb, directory: Path) -> None
     host.use_tls(sb, CertificateAuthority(directory))
     nb.ctl("--wait=hv", "sync")
     assert not error(cni(host, "one", "PORT=web-1"))
-    code = "import chassis; print(*chassis.tls_files(chassis.Process(1, 997)))"
+    code = "from ovn_chassis import chassis; print(*chassis.tls_files(chassis.Process(1, 997)))"
     environment = {**host.environment, "PYTHONPATH": str(FILES)}
     files = run(sys.executable, "-c", code, env=environment).split()
     assert [Path(file).name for file in files] == ["ca-h1-key.pem", "ca-h1-cert.pem", "ca-cert.pem"]
     host.use_tls(sb, CertificateAuthority(directory, "other"), port=6643)
-    code = f"import databases; databases.Database('OVN_Southbound', ['ssl:127.0.0.1:6643'], {files}).call('echo', [])"
+    code = (
+        "from ovn_chassis.databases import Database; "
+        f"Database('OVN_Southbound', ['ssl:127.0.0.1:6643'], {files}).call('echo', [])"
+    )
     done = subprocess.run(
         [*host.enter, sys.executable, "-c", code],
         env=environment,
@@ -355,7 +358,8 @@ def test_mtu_of_tunnel_addresses() -> None:
         ip address add 192.0.2.2/24 dev large; ip address add fd00::1/64 dev large
         for n in $(seq 1000); do echo "address add fd00:1::$n/128 dev small"; done | ip -batch -
         cd "$1"
-        "$2" -B -c 'import devices, sys; print(*(devices.largest_mtu(ips.split(",")) for ips in sys.argv[1:]))' \\
+        "$2" -B -c 'import sys; from ovn_chassis import devices; \\
+            print(*(devices.largest_mtu(ips.split(",")) for ips in sys.argv[1:]))' \\
             192.0.2.1 192.0.2.2 192.0.2.2,192.0.2.1 FD00:0::1 fd00:1::1 192.0.2.9 ""
     """
     found = run("unshare", "--user", "--map-root-user", "--net", "sh", "-ec", script, "sh", str(FILES), sys.executable)

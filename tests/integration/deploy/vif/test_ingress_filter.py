@@ -9,12 +9,16 @@ import json
 import subprocess
 import sys
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.container_host import FILES, ContainerHost, mac_of
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import ingress_filter
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code
+from ansible_collections.northbound.ovn.tests.support.container_host import ENTRY_SCRIPTS, FILES, ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ovn_chassis import ingress_filter as program
 
 HOST, HOST6, HOST_MAC = "10.1.0.200", "fe80::200", "02:00:00:00:99:01"
 ALL = {"ARP", "IPv4", "IPv6"}
@@ -149,6 +153,75 @@ def test_service(host: ContainerHost) -> None:
         assert has_filter(host) is stays
 
 
+def test_service_restores_a_lost_filter(host: ContainerHost) -> None:
+    add_device(host)
+    plug(host)
+    host.controller.stop()  # the database stays as it is
+    command = host.command("ingress_filter.py")
+    with subprocess.Popen([*command, "watch"], env=host.environment) as service:
+        try:
+            wait_for(lambda: has_filter(host), "the device has the filter")
+            for loss in (
+                "qdisc delete dev veth1 clsact",
+                "filter delete dev veth1 ingress",
+                "filter delete dev veth1 ingress pref 6642",
+            ):
+                host.run("tc", *loss.split())
+                wait_for(lambda: has_filter(host), f"the filter is back after: tc {loss}")
+            host.ovs.daemon.stop()
+            host.run("tc", "qdisc", "delete", "dev", "veth1", "clsact")
+            host.ovs.daemon.start()
+            wait_for(lambda: has_filter(host), "the filter is back after a restart of ovsdb-server")
+        finally:
+            service.kill()
+
+
+def run_on(host: ContainerHost, command: list[str]) -> tuple[int, str, str]:
+    environment = {**host.environment, "PYTHONPATH": str(FILES)}
+    done = subprocess.run(
+        [*host.enter, *command], env=environment, capture_output=True, text=True, timeout=90, check=False
+    )
+    return done.returncode, done.stdout, done.stderr
+
+
+def test_missing_filter_is_a_fault(host: ContainerHost, monkeypatch: pytest.MonkeyPatch) -> None:
+    script = str(ENTRY_SCRIPTS / "ingress_filter.py.j2")
+    monkeypatch.setattr(ingress_filter, "_PROGRAM", script)
+    run = partial(run_on, host)
+    add_device(host)
+    plug(host)
+    (fault,) = ingress_filter.check(run)
+    assert fault.code is Code.NO_INGRESS_FILTER
+    assert "veth1" in fault.seen
+    host.module("vif", VIF)
+    assert run([sys.executable, script, "check"]) == (0, "[]\n", "")
+
+    # The service still runs while `clean` prepares the kernel datapath, on which a filter would drop all packets.
+    host.controller.stop()
+    host.ovs.ctl("set", "Open_vSwitch", ".", "external_ids:ovn-bridge-datapath-type=system")
+    for action in ("clean", "apply"):
+        assert run([sys.executable, script, action]) == (0, "", "")
+    assert not has_filter(host)
+    assert run([sys.executable, script, "check"]) == (0, "[]\n", "")
+
+
+def test_new_devices_are_no_fault(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+    """Each look finds another device that the service has not filtered yet."""
+    looks = iter([{(7, "tap1")}, {(8, "tap2")}])
+    monkeypatch.setattr(program, "unfiltered", lambda: next(looks))
+    monkeypatch.setattr(program, "GRACE", 600)
+    program.check()
+    assert json.loads(capsys.readouterr().out) == []
+
+
+def test_host_without_the_command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    script = tmp_path / "ingress_filter.py"
+    monkeypatch.setattr(ingress_filter, "_PROGRAM", str(script))
+    assert ingress_filter.unfiltered_devices(lambda _command: pytest.fail("the host has no program")) == []
+    script.touch()
+    assert ingress_filter.unfiltered_devices(lambda _command: (1, "", "KeyError: 'check'")) == []
+
+
 def test_kernel_without_the_filter(host: ContainerHost) -> None:
     add_device(host)
     plug(host)
@@ -157,8 +230,9 @@ def test_kernel_without_the_filter(host: ContainerHost) -> None:
         sys.executable,
         "-c",
         (
-            f"import sys; sys.path.insert(0, '{FILES}'); import devices; devices.links.SHOT = b''; "
+            f"import sys; sys.path.insert(0, '{FILES}'); from ovn_chassis import devices; devices.links.SHOT = b''; "
             "devices.protect_host('veth1')"
         ),
     )
     assert not reached(host, opened=False)
+    assert run_on(host, [sys.executable, str(ENTRY_SCRIPTS / "ingress_filter.py.j2"), "check"]) == (0, "[]\n", "")

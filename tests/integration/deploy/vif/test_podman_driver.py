@@ -8,13 +8,12 @@ from __future__ import annotations
 import json
 import os
 import subprocess
-import sys
 from pathlib import Path
 
+from ansible_collections.northbound.ovn.tests.support.container_host import chassis_program
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
-from attachments import device_of
+from ovn_chassis.drivers.attachments import device_of
 
 
 def test_renamed_container(directory: Path, sb: Ovsdb) -> None:
@@ -45,8 +44,7 @@ def test_renamed_container(directory: Path, sb: Ovsdb) -> None:
         }
         command = [
             *host.enter,
-            sys.executable,
-            str(ROOT / "roles/ovn_controller/files/podman_driver.py"),
+            *chassis_program("podman_driver.py"),
             "teardown",
             "/run/netns/none",
         ]

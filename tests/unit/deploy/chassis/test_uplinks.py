@@ -13,15 +13,17 @@ import re
 from typing import Any
 
 import pytest
-import uplink_links
-import uplink_rules
-import uplink_steps
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import chassis_plan, uplinks
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import uplink_findings
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import LocalStatus
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import inside_host
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.guard import _addresses
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.uplinks import uplink_needs
+from ovn_chassis.uplinks import pairs, steps
+from ovn_chassis.uplinks import rules as uplink_rules
+from ovn_chassis.uplinks.service import KINDS, uplink_of
 
+PAIR = {"network": "public", "device": "veth", "port": "up", "datapath": "system", "mac": "02:00:00:00:00:01"}
 FACTS: dict[str, Any] = {
     "interfaces": ["eth0", "eth1", "eth2", "vmbr0"],
     "eth0": {"device": "eth0", "master": "vmbr0"},
@@ -125,15 +127,15 @@ def test_loop() -> None:
 
 def test_address_is_removed_before_its_ip_version(monkeypatch: pytest.MonkeyPatch) -> None:
     """The kernel removes it with disable_ipv6, and deleting it afterwards fails."""
-    monkeypatch.setattr(uplink_links, "sysctl", lambda _name: "0")
+    monkeypatch.setattr(pairs, "sysctl", lambda _name: "0")
     link = {
         "mtu": 1500,
         "flags": [],
         "addr_info": [{"family": "inet6", "local": "fd00:250::1", "prefixlen": 64, "scope": "global"}],
     }
-    uplink = {"device": "veth", "port": "up", "host": {"addresses": ["192.168.250.1/24"]}}
+    uplink = uplink_of({**PAIR, "host": {"addresses": ["192.168.250.1/24"], "forward": []}})
     first, second, *_others = (
-        step.text for step in uplink_links.routed(uplink, {"veth": link, "up": {"mtu": 1500, "addr_info": []}})
+        step.text for step in uplink.connect({"veth": link, "up": {"mtu": 1500, "addr_info": []}})
     )
     assert (first, "disable_ipv6" in second) == ("veth has the address fd00:250::1/64", True)
 
@@ -142,7 +144,7 @@ def test_address_is_removed_before_its_ip_version(monkeypatch: pytest.MonkeyPatc
 def test_placeholder_in_a_linux_bridge_needs_no_link(
     monkeypatch: pytest.MonkeyPatch, kind: str, faults: list[str]
 ) -> None:
-    monkeypatch.setattr(uplink_links, "sysctl", lambda _name: "")
+    monkeypatch.setattr(pairs, "sysctl", lambda _name: "")
     port = {"mtu": 1500, "flags": [], "master": "br0", "operstate": "DOWN"}
     links = {
         "br0": {
@@ -151,13 +153,11 @@ def test_placeholder_in_a_linux_bridge_needs_no_link(
             "addr_info": [{"local": "192.0.2.1", "prefixlen": 24, "scope": "global"}],
             "linkinfo": {"info_kind": "bridge"},
         },
-        "veth": {**port, "ifname": "veth", "ifalias": uplink_steps.MARK},
+        "veth": {**port, "ifname": "veth", "ifalias": steps.MARK},
         "up": {"mtu": 1500},
         "other": {**port, "ifname": "other", "linkinfo": {"info_kind": kind}},
     }
-    assert [
-        step.text for step in uplink_links.bridged({"device": "veth", "port": "up", "linux_bridge": "br0"}, links)
-    ] == faults
+    assert [step.text for step in uplink_of({**PAIR, "linux_bridge": "br0"}).connect(links)] == faults
 
 
 @pytest.mark.parametrize(
@@ -168,7 +168,7 @@ def test_metadata_services_are_rejected_before_workloads_are_accepted(
 ) -> None:
     """No test sends packets to these addresses."""
     monkeypatch.setattr(uplink_rules, "run", lambda *_command: "")
-    rules = "\n".join(rule for _chain, rule in uplink_rules._uplink({"device": "veth", **host()}, [], {})).partition(
+    rules = "\n".join(rule for _chain, rule in uplink_rules._uplink(uplink_of({**PAIR, **host()}), [], {})).partition(
         "counter accept"
     )[0]
     rejected = [
@@ -192,8 +192,33 @@ def test_finding_has_the_remedy_of_each_difference(monkeypatch: pytest.MonkeyPat
     assert finding.remedy == "Check this. Run: one. Run: two"
 
 
+@pytest.mark.parametrize(
+    ("mappings", "service", "packages", "interfaces"),
+    [
+        (
+            [{"interfaces": ["eth2", "eth1"], "host": None}, {"interfaces": ["eth0"]}],
+            False,
+            [],
+            ["eth2", "eth1", "eth0"],
+        ),
+        ([{"linux_bridge": "vmbr0", "interfaces": []}], True, [], []),
+        ([host(), host()], True, ["nftables"], []),
+        ([{}, "public:br-ex", None, {"interfaces": "eth1"}], False, [], []),
+        ({"public": "br-ex"}, False, [], []),
+        ("public:br-ex", False, [], []),
+        (None, False, [], []),
+    ],
+)
+def test_needs(mappings: Any, service: bool, packages: list[str], interfaces: list[str]) -> None:
+    assert uplink_needs(mappings) == {"service": service, "packages": packages, "interfaces": interfaces}
+
+
+def test_service_has_the_same_kinds() -> None:
+    assert [kind.KEY for kind in KINDS] == [kind.key for kind in uplinks.PAIRED_KINDS]
+
+
 def test_service_has_the_same_mark() -> None:
-    assert uplink_steps.MARK == uplinks.MARK
+    assert steps.MARK == uplinks.MARK
 
 
 @pytest.mark.parametrize(

@@ -7,13 +7,12 @@ from __future__ import annotations
 
 import json
 import subprocess
-import sys
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from podman_driver import WORDS, port_of, wanted_by
-from port_settings import Wanted
+from ansible_collections.northbound.ovn.tests.support.container_host import chassis_program
+from ovn_chassis.drivers.podman import WORDS, port_of, wanted_by
+from ovn_chassis.port_settings import Wanted
 
 NETWORK = {
     "name": "ovn",
@@ -30,7 +29,7 @@ NET = ("10.1.0.0/24", None)
 
 def drive(action: str, given: Any) -> tuple[int, Any]:
     """Run the driver as netavark does, and return its exit status and answer."""
-    command = [sys.executable, ROOT / "roles/ovn_controller/files/podman_driver.py", action]
+    command = [*chassis_program("podman_driver.py"), action]
     done = subprocess.run(command, input=json.dumps(given), capture_output=True, text=True, timeout=60, check=False)
     assert done.stderr == ""
     return done.returncode, json.loads(done.stdout)

@@ -14,9 +14,9 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import marks
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from attachments import DEVICE, device_of, networks_of, peer_of
-from chassis import Process, southbound_of
-from port_settings import Port, Problem, Wanted, choose_addresses, recorded, with_gateway
+from ovn_chassis.chassis import Process, southbound_of
+from ovn_chassis.drivers.attachments import DEVICE, device_of, networks_of, peer_of
+from ovn_chassis.port_settings import Port, Problem, Wanted, choose_addresses, recorded, with_gateway
 
 MAC = "02:00:00:00:01:21"
 
@@ -34,7 +34,9 @@ def test_server_that_is_an_option() -> None:
 
 
 def test_start_needs_no_slow_import() -> None:
-    code = "import sys; sys.path.insert(0, sys.argv[1]); import cni, podman_driver; print(*sys.modules)"
+    code = (
+        "import sys; sys.path.insert(0, sys.argv[1]); from ovn_chassis.drivers import cni, podman; print(*sys.modules)"
+    )
     loaded = run(sys.executable, "-BES", "-c", code, ROOT / "roles/ovn_controller/files")
     assert not {"dataclasses", "pathlib", "ssl", "subprocess", "typing"}.intersection(loaded.split())
 
@@ -42,8 +44,15 @@ def test_start_needs_no_slow_import() -> None:
 def test_no_platform() -> None:
     """The drivers add the words of their platforms."""
     text = "".join(
-        (ROOT / "roles/ovn_controller/files" / name).read_text()
-        for name in ("attachments.py", "chassis.py", "databases.py", "devices.py", "links.py", "port_settings.py")
+        (ROOT / "roles/ovn_controller/files/ovn_chassis" / name).read_text()
+        for name in (
+            "drivers/attachments.py",
+            "chassis.py",
+            "databases.py",
+            "devices.py",
+            "links.py",
+            "port_settings.py",
+        )
     )
     assert not re.findall("(?i)podman|docker|containerd|nomad|kubernetes|--(?:ip|opt|network)", text)
 

@@ -1,0 +1,1 @@
+../../../../plugins/module_utils/_deploy/vif/port_settings.py
