@@ -47,6 +47,7 @@ FILES = {
     "guarded_ports": "guard",
     "health": "health",
     "hosts_on_path": "explain_tasks",
+    "identity_options": "interconnect",
     "inventory": "selection",
     "kubernetes_nodes": "kubernetes",
     "kubernetes_problems": "kubernetes",
@@ -78,6 +79,7 @@ FILES = {
     "undo_settings": "documents",
     "upgrade_plan": "upgrade",
     "uplink_needs": "uplinks",
+    "with_cluster_id": "interconnect",
 }
 
 

@@ -1,18 +1,6 @@
 ---
-- name: Find the BIRD unit
-  ansible.builtin.stat:
-    path: /etc/systemd/system/ovn-bgp.service
-  register: __ovn_bgp_existing
-
-- name: Stop BIRD
-  ansible.builtin.systemd_service:
-    name: ovn-bgp
-    state: stopped
-    enabled: false
-  when: __ovn_bgp_existing.stat.exists
-
-- name: Remove the files of the role
-  ansible.builtin.file:
-    path: "{{ item }}"
+- name: Stop BIRD, and remove its files
+  northbound.ovn.installation:
+    list: "{{ __ovn_bgp_list }}"
+    parts: "{{ __ovn_bgp_bird_parts }}"
     state: absent
-  loop: ["{{ __ovn_bgp_file }}", "{{ __ovn_bgp_directory }}", "{{ __ovn_bgp_directory }}.conf", /etc/systemd/system/ovn-bgp.service]

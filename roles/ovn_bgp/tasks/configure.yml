@@ -18,10 +18,10 @@
     mode: "0600"
     validate: "{{ __ovn_bgp_without_passwords }} bird -p -c %s"
   diff: false # the old file may have passwords, too
+  register: __ovn_bgp_written
 
 - name: Write the BIRD unit
-  ansible.builtin.template:
-    src: ovn-bgp.service.j2
-    dest: /etc/systemd/system/ovn-bgp.service
-    mode: "0644"
-  register: __ovn_bgp_unit
+  northbound.ovn.installation:
+    list: "{{ __ovn_bgp_list }}"
+    parts: "{{ __ovn_bgp_bird_parts }}"
+    steps: [files]

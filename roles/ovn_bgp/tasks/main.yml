@@ -23,6 +23,16 @@
   when: __ovn_bgp_connects
   tags: [ovn_bgp_preflight, always]
 
+- name: Find the FRR and network device units
+  ansible.builtin.find:
+    paths: [/etc/systemd/system]
+    recurse: true
+    depth: 2 # the devices only have links, in a directory that may be missing
+    patterns: ["ovn-frr-*.service", "ovn-evpn@?*.service"]
+    file_type: any
+  register: __ovn_bgp_existing
+  tags: [ovn_bgp_preflight, always]
+
 - name: Stop announcing
   ansible.builtin.include_tasks: absent.yml
   when: ovn_bgp_state == 'absent' or __ovn_bgp_connects
@@ -43,12 +53,12 @@
 
     - name: Configure the routers and BIRD
       ansible.builtin.import_tasks: configure.yml
-      when: not __ovn_bgp_fresh
+      when: not __ovn_bgp_unplanned
       tags: [ovn_bgp_configure]
 
     - name: Start or reload BIRD
       ansible.builtin.import_tasks: service.yml
-      when: not __ovn_bgp_fresh
+      when: not __ovn_bgp_unplanned
       tags: [ovn_bgp_service]
 
     - name: Verify the BGP sessions
@@ -68,12 +78,12 @@
 
     - name: Configure the logical switches, Open vSwitch and FRR
       ansible.builtin.import_tasks: evpn/configure.yml
-      when: not __ovn_bgp_fresh
+      when: not __ovn_bgp_unplanned
       tags: [ovn_bgp_configure]
 
     - name: Start or reload FRR
       ansible.builtin.import_tasks: evpn/service.yml
-      when: not __ovn_bgp_fresh
+      when: not __ovn_bgp_unplanned
       tags: [ovn_bgp_service]
 
     - name: Verify the BGP sessions

@@ -1,10 +1,75 @@
 ---
+# What the role puts on a host. docs/roles.md describes the keys.
+__ovn_bgp_list:
+  role: ovn_bgp
+  parts:
+    # No service of this role restarts: a reload keeps the sessions and the network devices.
+    - name: bird
+      wanted: "{{ __ovn_bgp_announces }}"
+      packages: "{{ __ovn_names_own.bgp_packages | default([]) }}" # a removal needs no facts
+      files:
+        - {path: "{{ __ovn_bgp_file }}", mode: "0600", secret: true} # tasks/configure.yml validates and writes it
+        - {path: /etc/systemd/system/ovn-bgp.service, template: ovn-bgp.service.j2}
+      leftovers: ["{{ __ovn_bgp_directory }}", "{{ __ovn_bgp_directory }}.conf"]
+      services:
+        - {name: ovn-bgp, on_change: reload}
+
+    # Earlier releases have left this copy of the configuration, which has passwords.
+    - name: old_copy
+      wanted: false
+      leftovers: ["{{ __ovn_bgp_directory }}/bird.conf"]
+
+    - name: devices
+      wanted: "{{ __ovn_bgp_connects }}"
+      files:
+        - {path: /etc/systemd/system/ovn-evpn@.service, template: ovn-evpn@.service.j2}
+      services:
+        - {name: "{{ __ovn_bgp_plan.device_units | default([]) }}", on_change: reload}
+
+    # Removes the devices of all other VNIs, also those that the host has not recorded.
+    - name: other_devices
+      wanted: false
+      services:
+        - {name: "{{ __ovn_bgp_existing_units | select('match', 'ovn-evpn@') | list }}"}
+
+    - name: apparmor
+      wanted: "{{ __ovn_bgp_connects and __ovn_bgp_confined | length > 0 }}"
+      files:
+        - {path: /etc/apparmor.d/abstractions/frr.d/northbound-ovn, template: apparmor.j2} # the units load it
+
+    - name: frr
+      wanted: "{{ __ovn_bgp_connects }}"
+      packages: "{{ __ovn_names_own.evpn_packages | default([]) }}"
+      files:
+        - {path: /etc/systemd/system/ovn-frr-mgmtd.service, template: ovn-frr.service.j2, vars: {daemon: mgmtd}, restart: false}
+        - {path: /etc/systemd/system/ovn-frr-zebra.service, template: ovn-frr.service.j2, vars: {daemon: zebra}, restart: false}
+        - {path: /etc/systemd/system/ovn-frr-bfdd.service, template: ovn-frr.service.j2, vars: {daemon: bfdd}, restart: false}
+      services:
+        - {name: [ovn-frr-mgmtd, ovn-frr-zebra, ovn-frr-bfdd]}
+
+    - name: bgpd
+      wanted: "{{ __ovn_bgp_connects }}"
+      files:
+        - {path: "{{ __ovn_bgp_frr_file }}", mode: "0600", secret: true} # tasks/evpn/configure.yml validates and writes it
+        - {path: /etc/systemd/system/ovn-frr-bgpd.service, template: ovn-frr.service.j2, vars: {daemon: bgpd}, restart: false}
+      leftovers: ["{{ __ovn_bgp_frr_copy }}", "{{ __ovn_bgp_frr_copy }}.new"]
+      services:
+        - {name: ovn-frr-bgpd, on_change: reload}
+
+# The tasks in tasks/evpn/ change all other parts.
+__ovn_bgp_bird_parts: [bird, old_copy]
+
 # What the role does on this host.
 __ovn_bgp_connects: "{{ ovn_bgp_state == 'present' and ovn_bgp_evpn | length > 0 }}"
 __ovn_bgp_announces: "{{ ovn_bgp_state == 'present' and ovn_bgp_evpn | length == 0 and ovn_controller_gateway | default(true) | bool }}"
 
-# Whether check mode runs without the packages or the databases, where nothing after their installation can be predicted.
-__ovn_bgp_fresh: "{{ ansible_check_mode and (__ovn_packages_installed | default({}) is changed or __ovn_bgp_found.tables is undefined) }}"
+# Whether check mode runs without the databases, so that there is no plan; and without the packages, which some modules need.
+__ovn_bgp_unplanned: "{{ ansible_check_mode and __ovn_bgp_found.tables is undefined }}"
+__ovn_bgp_fresh: "{{ ansible_check_mode and __ovn_packages_installed | default({}) is changed }}"
+
+# The EVPN units that the host has, and the FRR daemons that have an AppArmor profile.
+__ovn_bgp_existing_units: "{{ __ovn_bgp_existing.files | default([]) | map(attribute='path') | map('basename') | list }}"
+__ovn_bgp_confined: "{{ __ovn_bgp_profiles.files | default([]) | map(attribute='path') | map('basename') | list }}"
 
 # What the sessions are planned from. Passwords are only in the file.
 __ovn_bgp_settings:
@@ -25,7 +90,6 @@ __ovn_bgp_frr_file: /etc/ovn-frr.conf
 __ovn_bgp_frr_copy: /run/ovn-frr.conf
 __ovn_bgp_frr_directory: /run/frr/ovn
 __ovn_bgp_frr_daemons: [mgmtd, zebra, bfdd, bgpd]
-__ovn_bgp_frr_apparmor: /etc/apparmor.d/abstractions/frr.d/northbound-ovn
 __ovn_bgp_frr_capabilities: {mgmtd: "", zebra: CAP_NET_ADMIN CAP_NET_RAW, bfdd: "", bgpd: CAP_NET_BIND_SERVICE}
 
 # Runs the command that follows. Messages about a configuration can quote its lines.

@@ -1,15 +1,6 @@
 ---
-# In check mode, the databases may not exist yet.
 - name: Read the IDs of the database clusters
-  ansible.builtin.command:
-    argv: "{{ ['ovsdb-client', '--timeout=30'] + __ovn_interconnect_tls_options + ['query', __ovn_interconnect_remotes[item] | join(','), __query] }}"
-  vars:
-    __query: '["_Server",{"op":"select","table":"Database","where":[["name","==","{{ item }}"]],"columns":["cid"]}]'
-  register: __ovn_interconnect_ids
-  changed_when: false # it only reads
-  failed_when: __ovn_interconnect_ids is failed and not ansible_check_mode
-  check_mode: false
-  loop: &databases [OVN_IC_Northbound, OVN_IC_Southbound]
+  ansible.builtin.import_tasks: clusters.yml
 
 - name: Read the transit switches and zones of the interconnection
   northbound.ovn.row_info:
@@ -17,7 +8,7 @@
     remotes: "{{ __ovn_interconnect_remotes[item] }}"
     tables: "{{ {'OVN_IC_Northbound': {'Transit_Switch': {'columns': ['name']}}, 'OVN_IC_Southbound': {'Availability_Zone': {'columns': ['name']}}}[item] }}"
   register: __ovn_interconnect_found
-  loop: *databases
+  loop: [OVN_IC_Northbound, OVN_IC_Southbound]
   run_once: true
   when: __ovn_interconnect_reached
 

@@ -18,7 +18,7 @@
 
 - name: Trust the CAs of other sites
   ansible.builtin.import_tasks: trust.yml
-  when: __ovn_names_tls and ovn_interconnect_ca_certs | length > 0
+  when: __ovn_interconnect_trusts
 
 - name: Deploy the interconnection databases
   ansible.builtin.include_role:
@@ -29,3 +29,9 @@
     __ovn_databases_group: ovn_interconnect
     __ovn_databases_packages: [ovn-ic-db, python3-openvswitch, python3-netaddr]
     __ovn_databases_boot_units: [ovn-ic-db] # wants the units of both databases
+
+- name: Record the CA certificates of all sites for their removal
+  northbound.ovn.installation:
+    list: "{{ __ovn_interconnect_list }}"
+    parts: [trust]
+  when: __ovn_interconnect_trusts

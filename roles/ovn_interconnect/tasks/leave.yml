@@ -46,10 +46,13 @@
   run_once: true
   when: not ansible_check_mode
 
-- name: Stop ovn-ic
+- name: Stop ovn-ic, and remove its unit settings
+  northbound.ovn.installation:
+    list: "{{ __ovn_interconnect_list }}"
+
+- name: Mask ovn-ic, which its package would start again
   ansible.builtin.systemd_service:
     name: ovn-ic
-    state: stopped
     masked: true
 
 - name: Delete the transit switches

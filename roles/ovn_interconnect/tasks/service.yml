@@ -1,4 +1,11 @@
 ---
+- name: Read the IDs of the database clusters
+  ansible.builtin.include_tasks:
+    file: clusters.yml
+    apply:
+      tags: [ovn_interconnect_service]
+  when: __ovn_interconnect_ids is undefined # tags have skipped the installation
+
 - name: Start or restart ovn-ic
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_daemon

@@ -1,7 +1,27 @@
 ---
+# What the role puts on a host. docs/roles.md describes the keys.
+__ovn_interconnect_list:
+  role: ovn_interconnect
+  parts:
+    - name: trust
+      wanted: "{{ __ovn_interconnect_trusts }}"
+      removal: with_role # running daemons may still read the file
+      files:
+        - {path: "{{ __ovn_interconnect_ca_cert }}"} # tasks/trust.yml writes it, also during a rotation
+
+    - name: daemon
+      wanted: "{{ ovn_interconnect_state == 'present' }}"
+      packages: [ovn-ic]
+      files:
+        - path: /etc/systemd/system/ovn-ic.service.d/northbound.conf
+          template: ovn-ic.j2
+          vars: {ovn_daemon: {command: "{{ __ovn_interconnect_command }}"}}
+      daemons:
+        - {name: ovn-ic, command: "{{ __ovn_interconnect_command }}", masked: false}
+
 # How this host connects to the databases of the interconnection. Only these trust the CAs of other sites.
-__ovn_interconnect_identity: >-
-  {{ __ovn_names_identity | combine({'ca_cert': __ovn_interconnect_ca_cert} if __ovn_names_tls and ovn_interconnect_ca_certs else {}) }}
+__ovn_interconnect_identity: "{{ __ovn_names_identity | combine({'ca_cert': __ovn_interconnect_ca_cert} if __ovn_interconnect_trusts else {}) }}"
+__ovn_interconnect_trusts: "{{ __ovn_names_tls and ovn_interconnect_ca_certs | length > 0 }}"
 __ovn_interconnect_ca_cert: /etc/ovn/tls/interconnect-ca.pem
 __ovn_interconnect_remotes:
   OVN_Northbound: "{{ __ovn_names_northbound.remotes }}"
@@ -11,24 +31,23 @@ __ovn_interconnect_remotes:
 
 __ovn_interconnect_daemon:
   name: ovn-ic
-  template: ovn-ic.j2
-  file: /etc/systemd/system/ovn-ic.service.d/northbound.conf
   command: "{{ __ovn_interconnect_command }}"
-# It connects only to the clusters with these IDs: it would delete the transit switches that another interconnection lacks.
-# The daemon finds the ID only in a sorted list, and otherwise aborts.
-__ovn_interconnect_command: >-
-  {{ ['/usr/bin/ovn-ic', '-vconsole:off', '-vsyslog:err', '-vfile:info', '--log-file=/var/log/ovn/ovn-ic.log', '--pidfile=/run/ovn/ovn-ic.pid']
-     + __ovn_interconnect_tls_options
-     + ['--ovnnb-db=' ~ __ovn_interconnect_remotes.OVN_Northbound | join(','), '--ovnsb-db=' ~ __ovn_interconnect_remotes.OVN_Southbound | join(','),
-        '--ic-nb-db=' ~ (__ovn_interconnect_remotes.OVN_IC_Northbound + __ovn_interconnect_clusters.OVN_IC_Northbound) | sort | join(','),
-        '--ic-sb-db=' ~ (__ovn_interconnect_remotes.OVN_IC_Southbound + __ovn_interconnect_clusters.OVN_IC_Southbound) | sort | join(',')] }}
-__ovn_interconnect_tls_options: >-
-  {{ ['--private-key=' ~ __ovn_interconnect_identity.private_key, '--certificate=' ~ __ovn_interconnect_identity.certificate,
-      '--ca-cert=' ~ __ovn_interconnect_identity.ca_cert] if __ovn_names_tls else [] }}
-# Empty for a standalone database, which has no ID.
-__ovn_interconnect_clusters: >-
-  {{ dict(['OVN_IC_Northbound', 'OVN_IC_Southbound'] | zip(__ovn_interconnect_ids.results | map(attribute='stdout', default='')
-     | map('regex_findall', '[0-9a-f]{8}-[0-9a-f-]{27}') | map('map', 'regex_replace', '^', 'cid:') | map('list'))) }}
+  list: "{{ __ovn_interconnect_list }}"
+__ovn_interconnect_command: "{{ __ovn_interconnect_arguments | flatten }}"
+__ovn_interconnect_arguments:
+  - /usr/bin/ovn-ic
+  - -vconsole:off
+  - -vsyslog:err
+  - -vfile:info
+  - --log-file=/var/log/ovn/ovn-ic.log
+  - --pidfile=/run/ovn/ovn-ic.pid
+  - "{{ __ovn_interconnect_tls_options }}"
+  - --ovnnb-db={{ __ovn_interconnect_remotes.OVN_Northbound | join(',') }}
+  - --ovnsb-db={{ __ovn_interconnect_remotes.OVN_Southbound | join(',') }}
+  # It connects only to the clusters with these IDs: it would delete the transit switches that another interconnection lacks.
+  - --ic-nb-db={{ __ovn_interconnect_remotes.OVN_IC_Northbound | northbound.ovn.with_cluster_id(__ovn_interconnect_ids.results[0].stdout | default('')) }}
+  - --ic-sb-db={{ __ovn_interconnect_remotes.OVN_IC_Southbound | northbound.ovn.with_cluster_id(__ovn_interconnect_ids.results[1].stdout | default('')) }}
+__ovn_interconnect_tls_options: "{{ __ovn_interconnect_identity | northbound.ovn.identity_options }}"
 
 # Whether the databases respond. In check mode, they may not exist yet.
 __ovn_interconnect_reached: "{{ __ovn_interconnect_ids.results | rejectattr('rc', 'eq', 0) | length == 0 }}"

@@ -3,7 +3,7 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_ipsec_packages }}"
+    __ovn_packages_names: "{{ __ovn_ipsec_list | northbound.ovn.packages_of }}"
   tags: [ovn_ipsec_install]
 
 - name: Configure IPsec
@@ -13,7 +13,6 @@
 
 - name: Start the daemons
   ansible.builtin.import_tasks: service.yml
-  when: not __ovn_ipsec_fresh
   tags: [ovn_ipsec_service]
 
 - name: Verify the daemons

@@ -1,8 +1,25 @@
 ---
-# Whether check mode runs on a host without the packages, where nothing after their installation can be predicted.
+# What the role puts on a host. docs/roles.md describes the keys.
+__ovn_ipsec_list:
+  role: ovn_ipsec
+  parts:
+    # The IPsec daemon of Open vSwitch starts strongSwan itself, with its own configuration.
+    - name: strongswan
+      removal: never
+      packages: [strongswan-charon, strongswan-starter]
+      services:
+        - {name: strongswan-starter, running: false, enabled: false}
+
+    # strongSwan reads the certificate only when it starts. During a restart, the tunnels exchange no packets for some seconds.
+    - name: monitor
+      packages: [openvswitch-ipsec]
+      watches: ["{{ __ovn_ipsec_files.certificate }}"]
+      services:
+        - {name: openvswitch-ipsec}
+
+# Whether check mode runs on a host without the packages, which some modules need.
 __ovn_ipsec_fresh: "{{ ansible_check_mode and __ovn_packages_installed | default({}) is changed }}"
 
-__ovn_ipsec_packages: [openvswitch-ipsec, strongswan-charon, strongswan-starter]
 # AppArmor lets strongSwan read keys and certificates only below /etc/ipsec.d. It loads the CA certificates in cacerts, but not the one in the configuration
 # that Open vSwitch writes.
 __ovn_ipsec_files:

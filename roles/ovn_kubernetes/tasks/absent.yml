@@ -1,16 +1,10 @@
 ---
-- name: Find the Kubernetes network services
-  ansible.builtin.stat:
-    path: /etc/systemd/system/{{ item }}.service
-  loop: "{{ __ovn_kubernetes_units }}"
-  register: __ovn_kubernetes_found
-
 - name: Stop the Kubernetes network services
-  ansible.builtin.systemd_service:
-    name: "{{ item }}"
-    state: stopped
-    enabled: false
-  loop: "{{ __ovn_kubernetes_found.results | selectattr('stat.exists') | map(attribute='item') }}"
+  northbound.ovn.installation:
+    list: "{{ __ovn_kubernetes_list }}"
+    steps: [services]
+    state: absent
+  register: __ovn_kubernetes_stopped
 
 - name: Remove the interface, routes, rules and CNI scripts of the node
   ansible.builtin.command:
@@ -18,10 +12,9 @@
     removes: /usr/local/libexec/ovn/kubernetes_node.py
 
 - name: Remove the Kubernetes network files
-  ansible.builtin.file:
-    path: "{{ item }}"
+  northbound.ovn.installation:
+    list: "{{ __ovn_kubernetes_list }}"
     state: absent
-  loop: "{{ __ovn_kubernetes_files | map(attribute='dest') }}"
 
 - name: Remove the rows of the cluster from the Northbound
   northbound.ovn.topology:
@@ -37,4 +30,4 @@
   # Only if no controller is left, which would create them again, with other addresses for the pods that are starting.
   when:
     - inventory_hostname == groups['ovn_central'] | first
-    - groups['ovn_central'] | map('extract', hostvars, '__ovn_kubernetes_found') | select('undefined') | length == 0
+    - groups['ovn_central'] | map('extract', hostvars, '__ovn_kubernetes_stopped') | select('undefined') | length == 0

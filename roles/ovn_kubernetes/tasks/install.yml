@@ -3,8 +3,7 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: >-
-      {{ (['python3-kubernetes'] + __ovn_names_own.module_packages) * (__ovn_kubernetes_is_central | int) + ['nftables'] * (__ovn_kubernetes_is_node | int) }}
+    __ovn_packages_names: "{{ __ovn_kubernetes_list | northbound.ovn.packages_of }}"
 
 - name: Install the CNI plugins on nodes
   ansible.builtin.include_tasks:

@@ -23,5 +23,5 @@
 
 - name: Verify the controller
   ansible.builtin.import_tasks: verify.yml
-  when: __ovn_kubernetes_present and __ovn_kubernetes_is_central and not ansible_check_mode
+  when: __ovn_kubernetes_controls and not ansible_check_mode
   tags: [ovn_kubernetes_verify]

@@ -1,8 +1,39 @@
 ---
+# What the role puts on a host. docs/roles.md describes the keys.
+__ovn_kubernetes_list:
+  role: ovn_kubernetes
+  parts:
+    - name: controller
+      wanted: "{{ __ovn_kubernetes_controls }}"
+      packages: "{{ ['python3-kubernetes'] + __ovn_names_own.module_packages | default([]) }}" # a removal needs no facts
+      files:
+        - {path: "{{ __ovn_kubernetes_archive }}"} # tasks/service.yml builds it, and sends it only if it differs
+        - path: /etc/ovn/kubernetes.kubeconfig
+          base64: "{{ lookup('ansible.builtin.file', ovn_kubernetes_kubeconfig, rstrip=false) | b64encode if __ovn_kubernetes_controls else '' }}"
+          mode: "0600"
+          secret: true
+        - {path: /etc/ovn/kubernetes.json, template: kubernetes.json.j2}
+        - {path: /etc/systemd/system/ovn-kubernetes.service, template: ovn-kubernetes.service.j2}
+      services:
+        - {name: ovn-kubernetes}
+
+    # The CNI scripts of tasks/plugins.yml are not listed, because programs of others can have their paths.
+    - name: node
+      wanted: "{{ __ovn_kubernetes_present and __ovn_kubernetes_is_node }}"
+      removal: with_role # only its program can remove the interface, routes, rules and CNI scripts
+      packages: [nftables]
+      files:
+        - {path: /usr/local/libexec/ovn/kubernetes_node.py, src: kubernetes_node.py}
+        - {path: /etc/systemd/system/ovn-kubernetes-node.service, template: ovn-kubernetes-node.service.j2}
+      watches: [/usr/local/libexec/ovn/ovn_chassis] # the program imports this package of the role ovn_controller
+      services:
+        - {name: ovn-kubernetes-node}
+
 __ovn_kubernetes_present: "{{ ovn_kubernetes_state == 'present' }}"
 __ovn_kubernetes_is_central: "{{ 'ovn_central' in group_names }}"
 __ovn_kubernetes_is_node: "{{ 'ovn_kubernetes' in group_names }}"
-__ovn_kubernetes_units: "{{ ['ovn-kubernetes'] * (__ovn_kubernetes_is_central | int) + ['ovn-kubernetes-node'] * (__ovn_kubernetes_is_node | int) }}"
+__ovn_kubernetes_controls: "{{ __ovn_kubernetes_present and __ovn_kubernetes_is_central }}"
+__ovn_kubernetes_archive: /usr/local/lib/ovn-kubernetes.pyz
 
 __ovn_kubernetes_settings:
   router: "{{ ovn_kubernetes_router }}"
@@ -14,18 +45,6 @@ __ovn_kubernetes_settings:
   nodes: "{{ groups['ovn_kubernetes'] | default([]) | northbound.ovn.kubernetes_nodes(hostvars) }}"
   remotes: "{{ __ovn_names_northbound.remotes }}"
   local: "{{ [inventory_hostname] | northbound.ovn.host_addresses(hostvars) | northbound.ovn.remotes(6641, tls=__ovn_names_tls) | first }}"
-
-# The files of each unit. The first line of JSON is empty, because ansible-core 2.18 and earlier turn a text that begins with { into a dictionary.
-__ovn_kubernetes_files: "{{ __ovn_kubernetes_units | map('extract', __ovn_kubernetes_all_files) | flatten }}"
-__ovn_kubernetes_all_files:
-  ovn-kubernetes:
-    - {dest: /usr/local/lib/ovn-kubernetes.pyz, src: "{{ __ovn_kubernetes_program.path | default('') }}"}
-    - {dest: /etc/ovn/kubernetes.kubeconfig, src: "{{ ovn_kubernetes_kubeconfig }}", mode: "0600"}
-    - {dest: /etc/ovn/kubernetes.json, content: "\n{{ __ovn_kubernetes_settings | to_nice_json }}\n"}
-    - {dest: /etc/systemd/system/ovn-kubernetes.service, content: "{{ lookup('ansible.builtin.template', 'ovn-kubernetes.service.j2') }}"}
-  ovn-kubernetes-node:
-    - {dest: /usr/local/libexec/ovn/kubernetes_node.py, src: kubernetes_node.py}
-    - {dest: /etc/systemd/system/ovn-kubernetes-node.service, content: "{{ lookup('ansible.builtin.template', 'ovn-kubernetes-node.service.j2') }}"}
 
 # The usual directory of CNI plugins, and that of Debian's packages. The scripts of this role are small, and do not count as the plugin loopback.
 __ovn_kubernetes_cni_directories: [/opt/cni/bin, /usr/lib/cni]
@@ -40,7 +59,7 @@ __ovn_kubernetes_complaints: >-
   {{ __ovn_kubernetes_rules | rejectattr('holds') | map(attribute='message') | list
      + (__ovn_kubernetes_settings | northbound.ovn.kubernetes_problems if __ovn_kubernetes_is_central else []) }}
 __ovn_kubernetes_rules:
-  - holds: "{{ ansible_facts['os_family'] == 'Debian' }}"
+  - holds: "{{ 'kubernetes' in __ovn_names_own.features }}"
     message: The role ovn_kubernetes needs Debian or Ubuntu. Remove the hosts from the group ovn_kubernetes.
   - holds: "{{ not __ovn_kubernetes_is_central or lookup('ansible.builtin.first_found', [ovn_kubernetes_kubeconfig or '/-'], errors='ignore') is truthy }}"
     message: >-

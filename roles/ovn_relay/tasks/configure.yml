@@ -4,9 +4,9 @@
     database: OVN_Southbound
     relay: true
     listeners: "{{ __ovn_relay_listeners }}"
+  when: not __ovn_relay_fresh
 
 - name: Write the relay unit
-  ansible.builtin.import_role:
-    name: northbound.ovn.ovn_daemon
-    tasks_from: unit
-  vars: {ovn_daemon: "{{ __ovn_relay_daemon }}"}
+  northbound.ovn.installation:
+    list: "{{ __ovn_relay_list }}"
+    steps: [files]

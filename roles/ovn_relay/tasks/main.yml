@@ -9,12 +9,10 @@
 
 - name: Configure the relay
   ansible.builtin.import_tasks: configure.yml
-  when: not __ovn_relay_fresh
   tags: [ovn_relay_configure]
 
 - name: Start or restart the relay
   ansible.builtin.import_tasks: service.yml
-  when: not __ovn_relay_fresh
   tags: [ovn_relay_service]
 
 - name: Verify the relay

@@ -11,10 +11,11 @@
     ovn_pki_common_name: "{{ ovn_vtep_switch }}"
     ovn_pki_northbound: false
     __ovn_pki_names_host: false
-  when: __ovn_names_tls
+  when:
+    - __ovn_names_tls
+    - not __ovn_vtep_fresh
 
 - name: Write the ovn-controller-vtep unit
-  ansible.builtin.import_role:
-    name: northbound.ovn.ovn_daemon
-    tasks_from: unit
-  vars: {ovn_daemon: "{{ __ovn_vtep_daemon }}"}
+  northbound.ovn.installation:
+    list: "{{ __ovn_vtep_list }}"
+    steps: [files]

@@ -9,12 +9,10 @@
 
 - name: Configure ovn-controller-vtep
   ansible.builtin.import_tasks: configure.yml
-  when: not __ovn_vtep_fresh
   tags: [ovn_vtep_configure]
 
 - name: Start ovn-controller-vtep
   ansible.builtin.import_tasks: service.yml
-  when: not __ovn_vtep_fresh
   tags: [ovn_vtep_service]
 
 - name: Verify ovn-controller-vtep

@@ -1,17 +1,39 @@
 ---
-# Whether check mode runs on a host without the packages, where nothing after their installation can be predicted.
+# What the role puts on a host. docs/roles.md describes the keys.
+__ovn_vtep_list:
+  role: ovn_vtep
+  parts:
+    - name: controller
+      packages: [ovn-controller-vtep, openvswitch-common, python3-openvswitch] # the last two are for modules
+      files:
+        - path: /etc/systemd/system/ovn-controller-vtep.service
+          template: ovn-controller-vtep.j2
+          vars: {ovn_daemon: {command: "{{ __ovn_vtep_command }}"}}
+      daemons:
+        - {name: ovn-controller-vtep, command: "{{ __ovn_vtep_command }}", masked: false}
+
+# Whether check mode runs on a host without the packages, which some modules need.
 __ovn_vtep_fresh: "{{ ansible_check_mode and __ovn_packages_installed | default({}) is changed }}"
 
 __ovn_vtep_daemon:
   name: ovn-controller-vtep
-  template: ovn-controller-vtep.j2
   command: "{{ __ovn_vtep_command }}"
-__ovn_vtep_command: >-
-  {{ ['/usr/bin/ovn-controller-vtep', '-vconsole:off', '-vsyslog:err', '-vfile:info', '--log-file=/var/log/ovn/ovn-controller-vtep.log',
-      '--pidfile=/run/ovn/ovn-controller-vtep.pid']
-     + (['--private-key=' ~ ovn_vtep_private_key, '--certificate=' ~ ovn_vtep_certificate,
-         '--ca-cert=' ~ ovn_vtep_ca_cert] if __ovn_names_tls else [])
-     + ['--vtep-db=' ~ ovn_vtep_database, '--ovnsb-db=' ~ ovn_vtep_sb_remotes | join(',')] }}
+  list: "{{ __ovn_vtep_list }}"
+__ovn_vtep_command: "{{ __ovn_vtep_arguments | flatten }}"
+__ovn_vtep_arguments:
+  - /usr/bin/ovn-controller-vtep
+  - -vconsole:off
+  - -vsyslog:err
+  - -vfile:info
+  - --log-file=/var/log/ovn/ovn-controller-vtep.log
+  - --pidfile=/run/ovn/ovn-controller-vtep.pid
+  - "{{ __ovn_vtep_tls_options if __ovn_names_tls else [] }}"
+  - --vtep-db={{ ovn_vtep_database }}
+  - --ovnsb-db={{ ovn_vtep_sb_remotes | join(',') }}
+__ovn_vtep_tls_options:
+  - --private-key={{ ovn_vtep_private_key }}
+  - --certificate={{ ovn_vtep_certificate }}
+  - --ca-cert={{ ovn_vtep_ca_cert }}
 
 # Messages about wrong variables.
 __ovn_vtep_complaints: "{{ __ovn_vtep_rules | rejectattr('holds') | map(attribute='message') | list }}"

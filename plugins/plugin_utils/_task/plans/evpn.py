@@ -22,7 +22,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.bgp imp
 _KEY = "dynamic-routing-{}"
 # as in ovn-evpn@.service; the VNI follows
 _DEVICES = {"bridge-ifname": "evpn-br", "vxlan-ifname": "evpn-vx", "advertise-ifname": "evpn-lo"}
-_UNIT = re.compile(r"ovn-evpn@(\d+)\.service")
 _SINCE = (26, 3)
 
 
@@ -160,7 +159,6 @@ def evpn_plan(
     except InvalidBgpSetting as e:
         return {"refusals": [str(e)], "notes": []}
     missing = sorted(set(vnis) - {row["name"] for row in switches})
-    present = {int(unit[1]) for unit in map(_UNIT.fullmatch, services) if unit}
     return {
         "refusals": [],
         "notes": [
@@ -175,6 +173,6 @@ def evpn_plan(
         "sessions": sessions,
         "limit": limit,
         "vnis": sorted(vnis.values()),
-        "old_vnis": sorted(present - set(vnis.values())),
+        "device_units": [f"ovn-evpn@{vni}.service" for vni in sorted(vnis.values())],
         "switches": changed,
     }

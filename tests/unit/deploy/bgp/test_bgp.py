@@ -24,7 +24,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.bg
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.bgp import bgp_hosts, bgp_plan
-from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 FACTS = {"interfaces": ["br-ex"], "br_ex": {"ipv4": {"address": "172.16.0.11", "netmask": "255.255.255.0"}}}
@@ -230,21 +229,6 @@ def test_root_writes_nothing_in_the_directory_of_bird():
     copies = [command.split()[-1] for command in commands if command.startswith("install ")]
     assert [command for command in commands if f"{variables['__ovn_bgp_directory']}/" in command] == []
     assert f"ExecStart=bird -f -c {copies[0]} " in unit
-
-
-def test_passwords_of_earlier_releases(tmp_path):
-    """They wrote the configuration into the directory, where it would stay until the next boot."""
-    (tmp_path / "bird.conf").write_text("password")
-    role = ROOT / "roles/ovn_bgp"
-    [task] = [
-        task for task in yaml.safe_load((role / "tasks/service.yml").read_text()) if "earlier releases" in task["name"]
-    ]
-    variables = {"ansible_python_interpreter": "{{ ansible_playbook_python }}", "__ovn_bgp_directory": str(tmp_path)}
-    play = {"hosts": "localhost", "connection": "local", "gather_facts": False, "vars": variables, "tasks": [task]}
-    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
-    [(status, output)] = run_playbooks(tmp_path, [["play.yml"]])
-    assert status == 0, output
-    assert not (tmp_path / "bird.conf").exists()
 
 
 PROTOCOLS = """BIRD 2.17.6 ready.

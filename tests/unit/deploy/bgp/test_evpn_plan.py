@@ -43,12 +43,12 @@ def plan(
 
 def test_chassis() -> None:
     found = plan()
-    assert (found["refusals"], found["notes"], found["vtep"], found["vnis"], found["old_vnis"]) == (
+    assert (found["refusals"], found["notes"], found["vtep"], found["vnis"], found["device_units"]) == (
         [],
         [],
         "172.16.0.11",
         [10],
-        [],
+        ["ovn-evpn@10.service"],
     )
     assert found["sessions"] == [{"neighbor": "172.16.0.1", "as": 65000, "local": "172.16.0.11"}]
     assert found["switches"] == [{"name": "web", "other_config": {**CONNECTED, "dynamic-routing-vni": 10}}]
@@ -70,10 +70,9 @@ def test_removed_switch() -> None:
     }
     old = {"name": "old", "other_config": {key: value.replace("10", "30") for key, value in CONNECTED.items()}}
     rows = [{"name": "web", "other_config": {}}, other, old]
-    found = plan(rows, services=["ovn-evpn@10.service", "ovn-evpn@30.service"])
+    found = plan(rows)
     assert [switch["name"] for switch in found["switches"]] == ["web", "old"]
     assert set(found["switches"][1]["other_config"].values()) == {None}
-    assert found["old_vnis"] == [30]
     assert [switch["name"] for switch in plan(rows, site=[{"old": 30}])["switches"]] == ["web", "old"]
     assert plan(rows, site=[{"old": 30}])["switches"][1]["other_config"]["dynamic-routing-vni"] == 30
 
