@@ -227,7 +227,7 @@ releases:
       - description: 'Internal: Replace RPMs while their daemons run'
         name: package_swap
         namespace: ''
-      - description: 'Internal: Install missing packages.'
+      - description: 'Internal: Install missing packages'
         name: packages
         namespace: ''
       - description: Capture packets into a pcap file

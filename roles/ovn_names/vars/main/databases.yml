@@ -13,9 +13,11 @@ __ovn_names_databases:
 # How a central host connects to the databases: like ovn-northd, with the host's certificate and without an RBAC role.
 #   module_defaults: {group/northbound.ovn.nb: "{{ __ovn_names_northbound }}", group/northbound.ovn.sb: "{{ __ovn_names_southbound }}"}
 __ovn_names_tls: "{{ ovn_tls | default(true) | bool }}"
-__ovn_names_identity: >-
-  {{ {'private_key': ovn_tls_private_key | default('/etc/ovn/tls/key.pem'), 'certificate': ovn_tls_certificate | default('/etc/ovn/tls/cert.pem'),
-      'ca_cert': ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem')} if __ovn_names_tls else {} }}
+__ovn_names_tls_files:
+  private_key: "{{ ovn_tls_private_key | default('/etc/ovn/tls/key.pem') }}"
+  certificate: "{{ ovn_tls_certificate | default('/etc/ovn/tls/cert.pem') }}"
+  ca_cert: "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') }}"
+__ovn_names_identity: "{{ __ovn_names_tls_files if __ovn_names_tls else {} }}"
 __ovn_names_addresses: "{{ groups['ovn_central'] | northbound.ovn.host_addresses(hostvars, serving=true) }}"
 __ovn_names_northbound: >-
   {{ __ovn_names_identity
