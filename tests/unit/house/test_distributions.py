@@ -54,3 +54,9 @@ def test_only_the_classes_know_the_package_managers() -> None:
     pattern = rf"""['"]({programs})['"]|\b({programs}) -|\.({programs}|package):"""
     upgrades = {f"playbooks/tasks/upgrade_{name}.yml" for name in MANAGERS}
     assert _files_with(pattern) == {*upgrades, "plugins/modules/package_swap.py"}
+
+
+def test_no_code_asks_for_a_family() -> None:
+    """Give the files of the distributions a key or a feature instead."""
+    assert _files_with(r"""['"](Debian|RedHat)['"]|(os_family|distribution)['"]\] (==|!=|in|not in) """) == set()
+    assert _files_with("|".join(rf"__ovn_names_{family}|/{family}\.yml" for family in FAMILIES)) == set()
