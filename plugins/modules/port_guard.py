@@ -81,6 +81,18 @@ unsupported:
   returned: success
   type: str
   sample: nft is not installed
+ports:
+  description: Ports that the new rules guard.
+  returned: changed
+  type: list
+  elements: int
+  sample: [6641, 6643]
+closed:
+  description: Those of RV(ports) that only admitted hosts can reach.
+  returned: changed
+  type: list
+  elements: int
+  sample: [6643]
 added:
   description: Addresses and networks that are refused from now on.
   returned: success
@@ -183,6 +195,7 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
         save(module, text)
     if module._diff:
         result["diff"] = {"before": before, "after": text, "before_header": FILE, "after_header": FILE}
+    result.update(ports=sorted(after.admitted), closed=sorted(after.closed))
     added = sorted(turned_away(after) - turned_away(earlier))
     removed = sorted(turned_away(earlier) - turned_away(after))
     return {**result, "changed": True, "added": added, "removed": removed, "refused": refused}

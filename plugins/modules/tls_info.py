@@ -59,6 +59,12 @@ options:
         V(openvswitch).
       - The user with the same name can also own the file.
     type: str
+  writers:
+    description:
+      - Names of the users and groups that may write the three files, besides root and the user who runs the module.
+      - Not checked by default.
+    type: list
+    elements: str
   authority:
     description: CA certificates in PEM that O(ca_cert) must contain.
     type: str
@@ -176,6 +182,7 @@ def main() -> None:
             "usages": {"type": "list", "elements": "str", "choices": ["server", "client"]},
             "northbound": {"type": "bool"},
             "group": {"type": "str"},
+            "writers": {"type": "list", "elements": "str"},
             "authority": {"type": "str"},
             "valid_days": {"type": "int", "default": 0},
             "endpoints": {"type": "list", "elements": "str", "default": []},
@@ -194,7 +201,7 @@ def main() -> None:
     else:
         examine(module.run_command, files, options)
         if waiting:
-            examine(module.run_command, waiting, {**options, "authority": None})
+            examine(module.run_command, waiting, {**options, "authority": None, "writers": None})
             accepted = accepts_current(module.run_command, files)
     files.problems += malformed(params["endpoints"] + params["peers"])
     if not files.problems:

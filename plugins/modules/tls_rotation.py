@@ -28,9 +28,11 @@ options:
       - V(certificate) activates the new key and certificate. It also makes daemons load a certificate that was replaced
         without touching the key.
       - V(distrust) activates the new O(ca_cert). CAs that are not in it are no longer trusted.
-      - V(certificate) and V(distrust) fail if key, certificate and CA certificates would not match afterwards.
+      - V(install) writes O(ca_cert_content), and activates the new key with O(certificate_content). Afterward, only the
+        user who runs the module can write the files. The previous key is not kept. This step always reports a change.
+      - All steps but V(trust) fail if key, certificate and CA certificates would not match afterwards.
     type: str
-    choices: [trust, certificate, distrust]
+    choices: [trust, certificate, distrust, install]
     required: true
   private_key:
     description: Path of the private key.
@@ -44,6 +46,12 @@ options:
     description: Path of the trusted CA certificates.
     type: path
     default: /etc/ovn/tls/ca.pem
+  certificate_content:
+    description: The certificate of the new key, in PEM format. Required with O(step=install).
+    type: str
+  ca_cert_content:
+    description: The CA certificates to trust, in PEM format. Required with O(step=install).
+    type: str
 extends_documentation_fragment:
   - northbound.ovn._attributes
 seealso:
@@ -72,11 +80,14 @@ quick_start()
 import os
 import stat
 import time
+from contextlib import suppress
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import open_file
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import (
+    PEM,
     Files,
     certificates,
     exposed,
@@ -144,6 +155,61 @@ def unseen(files: Files) -> bool:
     return all(map(os.path.exists, both)) and os.path.getmtime(files.certificate) > os.path.getmtime(files.private_key)
 
 
+def activate(module: AnsibleModule, files: Files) -> dict[str, Any]:
+    """Make the daemons use the new key and certificate; return the new content of the files."""
+    after = replace(module, files, [files.certificate, files.private_key])
+    if after or unseen(files):
+        after[files.private_key] = "new" if files.private_key in after else "touched"
+        if not module.check_mode:
+            # An explicit time, because the kernel's "now" can be some milliseconds before the new time of the
+            # certificate.
+            os.utime(files.private_key, (time.time(), time.time()))
+    return after
+
+
+def protect(files: Files) -> None:
+    """Give the files to the current user, and let everyone read the certificates. Targets of links are not changed."""
+    for path in (files.private_key, files.certificate, files.ca_cert):
+        if os.path.islink(path) or not os.path.exists(path):
+            continue
+        with open_file(path) as file:
+            os.fchown(file.fileno(), os.geteuid(), -1)
+            if path != files.private_key:
+                os.fchmod(file.fileno(), 0o644)
+
+
+def install(module: AnsibleModule, files: Files) -> dict[str, Any]:
+    """Write the given certificates, and activate the new key; return the new content of the files."""
+    issued = PEM.findall(module.params["certificate_content"])
+    authorities = PEM.findall(module.params["ca_cert_content"])
+    later = Files(staged(files.private_key), f"{module.tmpdir}/certificate_content", f"{module.tmpdir}/ca_cert_content")
+    write_certificates(module, later.certificate, issued)
+    write_certificates(module, later.ca_cert, authorities)
+    inspect(module.run_command, later)
+    if later.problems:
+        problems = " ".join(later.problems)
+        problems = problems.replace(later.certificate, f"for {files.certificate}")
+        problems = problems.replace(later.ca_cert, f"for {files.ca_cert}")
+        raise InvalidValue(f"Nothing was changed. {problems}")
+    after = {
+        files.ca_cert: content(later.ca_cert),
+        files.certificate: content(later.certificate),
+        files.private_key: "new",
+    }
+    if module.check_mode:
+        return after
+
+    protect(files)  # a file inherits the owner and mode of the one that it replaces
+    write_certificates(module, files.ca_cert, authorities)
+    write_certificates(module, f"{files.certificate}.new", issued)
+    activate(module, files)
+    protect(files)  # the umask decides the mode of a file that replaces none
+    # Its certificate is valid until it expires, and can have had more rights than the new one.
+    with suppress(FileNotFoundError):
+        os.unlink(f"{files.private_key}.old")
+    return after
+
+
 def rotate(module: AnsibleModule) -> dict[str, Any]:
     """Carry out one step of a rotation."""
     files = Files(module.params["private_key"], module.params["certificate"], module.params["ca_cert"])
@@ -152,14 +218,10 @@ def rotate(module: AnsibleModule) -> dict[str, Any]:
         after = trust(module, files)
     elif module.params["step"] == "distrust":
         after = replace(module, files, [files.ca_cert])
+    elif module.params["step"] == "install":
+        after = install(module, files)
     else:
-        after = replace(module, files, [files.certificate, files.private_key])
-        if after or unseen(files):
-            after[files.private_key] = "new" if files.private_key in after else "touched"
-            if not module.check_mode:
-                # An explicit time, because the kernel's "now" can be some milliseconds before the new time of the
-                # certificate.
-                os.utime(files.private_key, (time.time(), time.time()))
+        after = activate(module, files)
     result: dict[str, Any] = {"changed": bool(after), "files": list(after)}
     if module._diff:
         result["diff"] = {"before": {path: before.get(path, "in use") for path in after}, "after": after}
@@ -169,11 +231,14 @@ def rotate(module: AnsibleModule) -> dict[str, Any]:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "step": {"type": "str", "choices": ["trust", "certificate", "distrust"], "required": True},
+            "step": {"type": "str", "choices": ["trust", "certificate", "distrust", "install"], "required": True},
             "private_key": {"type": "path", "default": "/etc/ovn/tls/key.pem", "no_log": False},
             "certificate": {"type": "path", "default": "/etc/ovn/tls/cert.pem"},
             "ca_cert": {"type": "path", "default": "/etc/ovn/tls/ca.pem"},
+            "certificate_content": {"type": "str"},
+            "ca_cert_content": {"type": "str"},
         },
+        required_if=[("step", "install", ("certificate_content", "ca_cert_content"))],
         supports_check_mode=True,
     )
     guarded(module, lambda: rotate(module))

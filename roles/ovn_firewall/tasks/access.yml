@@ -1,6 +1,5 @@
 ---
 - name: Find the hosts that may reach the databases
   ansible.builtin.set_fact:
-    __ovn_firewall_access: >-
-      {{ __ovn_firewall_ports | northbound.ovn.guarded_ports(groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
+    __ovn_firewall_access: "{{ __ovn_firewall_current_access }}"
   run_once: true

@@ -13,13 +13,13 @@
     ports: "{{ __ovn_firewall_guarded }}"
     refused: "{{ __ovn_firewall_access.refused }}"
   delegate_to: "{{ __ovn_firewall_host }}"
-  register: __ovn_firewall_guard
+  register: __ovn_firewall_other_guard
   ignore_unreachable: true
 
 - name: Show that the databases stay open to the chassis of this run
   ansible.builtin.debug:
     msg: >-
       {{ __ovn_firewall_host }} does not refuse the chassis of this run at its databases:
-      {{ __ovn_firewall_guard.unsupported | default('it is unreachable', true) }}. Run this playbook for {{ __ovn_firewall_host }} as soon as you have corrected
-      this.
-  when: __ovn_firewall_guard.unsupported | default('unreachable') | length > 0
+      {{ __ovn_firewall_other_guard.unsupported | default('it is unreachable', true) }}. Run this playbook for {{ __ovn_firewall_host }} as soon as you have
+      corrected this.
+  when: __ovn_firewall_other_guard.unsupported | default('unreachable') | length > 0

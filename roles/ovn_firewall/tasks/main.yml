@@ -4,10 +4,8 @@
   tags: [ovn_firewall_configure]
 
 - name: Block chassis at the database ports
-  ansible.builtin.include_tasks:
-    file: "{{ (ovn_firewall_refuse == 'nobody') | ternary('unguard.yml', 'guard.yml') }}"
-    apply: {tags: [ovn_firewall_guard]}
-  when: inventory_hostname in groups['ovn_central'] + groups['ovn_interconnect'] | default([])
+  ansible.builtin.import_tasks: guard.yml
+  when: inventory_hostname in __ovn_firewall_servers
   tags: [ovn_firewall_guard]
 
 - name: Show closed ports

@@ -1,4 +1,22 @@
 ---
+# What the role puts on a host. The module port_guard writes and loads the rules themselves.
+__ovn_firewall_list:
+  role: ovn_firewall
+  parts:
+    - name: guard
+      wanted: "{{ __ovn_firewall_refuses }}"
+      packages: [nftables]
+      files:
+        - {path: /etc/systemd/system/northbound-ovn-guard.service, template: northbound-ovn-guard.service.j2, restart: false}
+        - {path: /etc/systemd/system/nftables.service.d/northbound-ovn.conf, template: northbound-ovn.conf.j2, restart: false}
+      services:
+        - {name: northbound-ovn-guard.service, running: null} # loads the rules when the host starts
+
+# The hosts with databases, and whether this host guards their ports.
+__ovn_firewall_servers: "{{ groups['ovn_central'] + groups['ovn_interconnect'] | default([]) }}"
+__ovn_firewall_first_server: "{{ ansible_play_batch | select('in', __ovn_firewall_servers) | first }}"
+__ovn_firewall_refuses: "{{ inventory_hostname in __ovn_firewall_servers and ovn_firewall_refuse != 'nobody' }}"
+
 # The ports of OVN's daemons: to which hosts, and from whom. docs/deploy.md has the same table.
 __ovn_firewall_ports:
   - {port: 6641, to: central, from: [central, clients]}
@@ -32,9 +50,11 @@ __ovn_firewall_sources: {chassis: "{{ ovn_firewall_chassis }}", clients: "{{ ovn
 __ovn_firewall_neighbors: >-
   {{ ovn_bgp_neighbors | default([]) | map(attribute='address') | list if [inventory_hostname] | northbound.ovn.bgp_hosts(hostvars) else [] }}
 
+# Who may reach the databases. This reads the addresses of all hosts, so tasks store it in __ovn_firewall_access.
+__ovn_firewall_current_access: >-
+  {{ __ovn_firewall_ports | northbound.ovn.guarded_ports(groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
+__ovn_firewall_free_access: {refused: [], unknown: []}
+
 # The guarded ports of a host.
 __ovn_firewall_host: "{{ inventory_hostname }}"
-__ovn_firewall_guarded: >-
-  {{ (__ovn_firewall_access.central if __ovn_firewall_host in groups['ovn_central'] else [])
-     + (__ovn_firewall_access.interconnect if __ovn_firewall_host in groups['ovn_interconnect'] | default([]) else []) }}
-__ovn_firewall_units: [/etc/systemd/system/northbound-ovn-guard.service, /etc/systemd/system/nftables.service.d/northbound-ovn.conf]
+__ovn_firewall_guarded: "{{ __ovn_firewall_access | northbound.ovn.host_rules(hostvars[__ovn_firewall_host].group_names) }}"

@@ -7,29 +7,17 @@
     ansible_python_interpreter: "{{ __ovn_pki_pythons | last }}"
   block:
     - name: Install the packages of the CA
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_packages
-      vars:
-        __ovn_packages_names: "{{ __ovn_pki_packages }}"
+      northbound.ovn.packages:
+        names: "{{ __ovn_pki_packages }}"
 
-    # First, because a new parent of the CA directory gets the same mode, and the daemons could not read their key there.
-    - name: Create the directory of the private key
-      ansible.builtin.file:
-        path: "{{ ovn_pki_private_key | dirname }}"
-        state: directory
-        mode: "0755"
-
-    - name: Check whether the CA directory exists
-      ansible.builtin.stat:
-        path: "{{ ovn_pki_ca_directory }}"
-      register: __ovn_pki_ca_existing
-
-    # An existing one may have files that other programs read.
+    # Unlike the module file, this leaves an existing directory as it is: other programs may read files there.
     - name: Create the CA directory
-      ansible.builtin.file:
-        path: "{{ ovn_pki_ca_directory }}"
-        state: directory
-        mode: "{{ __ovn_pki_ca_existing.stat.exists | ternary(omit, '0700') }}"
+      ansible.builtin.command:
+        argv: [install, --directory, "--mode={{ item.mode }}", "{{ item.path }}"]
+        creates: "{{ item.path }}"
+      loop:
+        - {path: "{{ ovn_pki_private_key | dirname }}", mode: "0755"} # first, because it can be inside the other, and the daemons must reach it
+        - {path: "{{ ovn_pki_ca_directory }}", mode: "0700"}
 
     - name: Create the CA key
       community.crypto.openssl_privatekey:
@@ -60,6 +48,5 @@
         selfsigned_not_before: -1h
         selfsigned_not_after: +{{ ovn_pki_ca_days }}d
         mode: "0644"
-
-- name: Read the new CA certificate
-  ansible.builtin.import_tasks: read_ca.yml
+        return_content: true
+      register: __ovn_pki_authority

@@ -6,6 +6,10 @@
     __ovn_pki_next: .new
   when: __ovn_pki_plan.authority
 
+- name: Read the certificates of both CAs
+  ansible.builtin.include_tasks: read_ca.yml
+  when: __ovn_pki_plan.authority
+
 - name: Plan the certificates of the next CA
   ansible.builtin.include_tasks: plan.yml
   when: __ovn_pki_plan.authority

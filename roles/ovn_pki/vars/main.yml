@@ -16,6 +16,9 @@ __ovn_pki_organization: ""
 
 # Whether the common name is the name of this host's chassis. For the role ovn_vtep, it is the name of a switch.
 __ovn_pki_names_host: true
+__ovn_pki_renames_host: "{{ __ovn_pki_names_host and __ovn_pki_found.common_name not in [none, ovn_pki_common_name] }}"
+
+__ovn_pki_lacks_crypto: "{{ ['community.crypto'] | northbound.ovn.missing_collections | length > 0 }}"
 
 __ovn_pki_problems: "{{ ansible_facts | northbound.ovn.pki_problems(__ovn_pki_settings) }}"
 __ovn_pki_settings:
@@ -37,30 +40,35 @@ __ovn_pki_without_servers: >-
   {{ groups['ovn_chassis'] | default([]) | union(groups['ovn_clients'] | default([]))
      | difference(__ovn_pki_members + groups['ovn_sb_relay'] | default([])) }}
 
-# What the certificate must be, as options of tls_info. One that was provided may have any name.
-__ovn_pki_wanted: >-
-  {{ {'private_key': ovn_pki_private_key, 'certificate': ovn_pki_certificate, 'ca_cert': ovn_pki_ca_cert, 'common_name': ovn_pki_common_name,
-      'subject_alt_names': ovn_pki_subject_alt_names if ovn_pki_mode == 'authority' else [], 'valid_days': ovn_pki_renew_days | int,
-      'usages': ovn_pki_usages}
-     | combine({'group': __ovn_pki_group} if __ovn_pki_group else {},
-               {'authority': __ovn_pki_authorities | first} if __ovn_pki_authorities else {},
-               {'northbound': ovn_pki_northbound | bool} if __ovn_pki_demands_northbound else {}) }}
-
-# Whether a certificate is replaced because it opens the Northbound. Not one for IPsec, because the tunnels would be interrupted.
-__ovn_pki_demands_northbound: "{{ ovn_pki_mode == 'authority' and __ovn_pki_organization | length == 0 }}"
+# What the certificate must be, as options of tls_info.
+__ovn_pki_wanted: "{{ __ovn_pki_certificate_settings | northbound.ovn.pki_requirements }}"
+__ovn_pki_certificate_settings:
+  mode: "{{ ovn_pki_mode }}"
+  private_key: "{{ ovn_pki_private_key }}"
+  certificate: "{{ ovn_pki_certificate }}"
+  ca_cert: "{{ ovn_pki_ca_cert }}"
+  common_name: "{{ ovn_pki_common_name }}"
+  organization: "{{ __ovn_pki_organization }}"
+  subject_alt_names: "{{ ovn_pki_subject_alt_names if ovn_pki_mode == 'authority' else [] }}" # a provided certificate may have any
+  usages: "{{ ovn_pki_usages }}"
+  northbound: "{{ ovn_pki_northbound | bool }}"
+  renew_days: "{{ ovn_pki_renew_days | int }}"
+  user: "{{ __ovn_names_own.user | default('root') }}" # a client with ovn_pki_group can have any distribution
+  group: "{{ __ovn_pki_group }}"
+  authorities: "{{ __ovn_pki_authorities }}"
 
 # Suffix of the CA files: empty for the current CA, .new for the next one.
 __ovn_pki_next: ""
 
-# The CA certificate, followed by that of the next CA if there is one.
-__ovn_pki_authorities: >-
-  {{ __ovn_pki_authority.stdout | default('') | regex_findall('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----') }}
+# The CA certificate, followed by that of the next CA if there is one. read_ca.yml has read the text, or ca.yml has created it.
+__ovn_pki_authorities: "{{ __ovn_pki_authority_text | regex_findall('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----') }}"
+__ovn_pki_authority_text: "{{ __ovn_pki_authority.stdout | default(__ovn_pki_authority.certificate) | default('') }}"
 
 # Whether certificates must be issued before new files can be activated.
 __ovn_pki_incomplete: "{{ __ovn_pki_plan.authority or __ovn_pki_plan.trust + __ovn_pki_plan.certificates != [] }}"
 
-# The hosts that are known to have a certificate, of any CA.
-__ovn_pki_certified: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__ovn_pki_found', 'defined')
-     | selectattr('__ovn_pki_found.not_after') | map(attribute='inventory_hostname') | list
-     + __ovn_pki_outside.results | default([]) | selectattr('stat', 'defined') | selectattr('stat.exists') | map(attribute='item') | list }}
+# The hosts that are known to have a certificate, of any CA, inside and outside this run.
+__ovn_pki_certified: "{{ __ovn_pki_certified_inside + __ovn_pki_certified_outside }}"
+__ovn_pki_certified_inside: "{{ ansible_play_hosts | northbound.ovn.certified_hosts(hostvars) }}"
+__ovn_pki_certified_outside: "{{ __ovn_pki_outside.results | default([]) | selectattr('stat', 'defined') | selectattr('stat.exists') | map(attribute='item') }}"
+__ovn_pki_hosts_outside: "{{ (groups['ovn_chassis'] | default([]) + groups['ovn_central'] | default([])) | reject('in', ansible_play_hosts_all) }}"

@@ -341,7 +341,9 @@ def test_existing_directory_of_the_ca(tmp_path: Path) -> None:
         if "block" in entry
     ]
     tasks = [
-        task for task in block if task["name"] in ("Check whether the CA directory exists", "Create the CA directory")
+        {**task, "vars": {"ovn_pki_private_key": f"{tmp_path}/key.pem"}}
+        for task in block
+        if task["name"] == "Create the CA directory"
     ]
     local = {"hosts": "localhost", "connection": "local", "gather_facts": False, "tasks": tasks}
     interpreter = {"ansible_python_interpreter": "{{ ansible_playbook_python }}"}

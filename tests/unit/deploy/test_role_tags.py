@@ -39,6 +39,7 @@ def _tasks(tasks: list[dict[str, Any]], above: tuple[str, ...] = ()) -> Iterator
         if inner:
             yield from _tasks(inner, around)
         else:
+            task.get("northbound.ovn.plan", {}).pop("reported", None)  # these variables may be undefined
             yield task, "\n".join((*above, yaml.safe_dump(task, width=10**6)))
 
 

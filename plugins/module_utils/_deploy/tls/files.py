@@ -6,9 +6,11 @@
 
 from __future__ import annotations
 
+import grp
 import hashlib
 import ipaddress
 import os
+import pwd
 import re
 import ssl
 import stat
@@ -47,6 +49,10 @@ class Files:
     days_left: Optional[int] = None
     authorities: list[dict[str, Any]] = field(default_factory=list)
     authority: Optional[str] = None
+
+    def by_label(self) -> dict[str, str]:
+        """The paths, by their names in messages."""
+        return {"private key": self.private_key, "certificate": self.certificate, "CA certificate": self.ca_cert}
 
     def facts(self) -> dict[str, Any]:
         """The contents of the files, and their problems."""
@@ -89,6 +95,8 @@ def examine(run: Run, files: Files, options: Mapping[str, Any]) -> None:
     check_identity(files, options.get("common_name"), options["subject_alt_names"], options.get("northbound"))
     if options.get("group"):
         check_access(files, options["group"])
+    if options.get("writers"):
+        check_writers(files, options["writers"])
 
 
 def inspect(
@@ -195,12 +203,32 @@ def _permits(path: Path, group: str, permission: int) -> bool:
     return bool(allowed & permission)
 
 
+def check_writers(files: Files, writers: Iterable[str]) -> None:
+    """Check that only root, the current user, and the users and groups with these names can write the files."""
+    users = {0, os.geteuid()}
+    groups = {0, os.getegid()}
+    for name in writers:
+        with suppress(KeyError):
+            users.add(pwd.getpwnam(name).pw_uid)
+        with suppress(KeyError):
+            groups.add(grp.getgrnam(name).gr_gid)
+    for label, path in files.by_label().items():
+        if not os.path.isfile(path):
+            continue
+        status = os.stat(path)
+        forbidden = stat.S_IWOTH
+        if status.st_gid not in groups:
+            forbidden |= stat.S_IWGRP
+        if status.st_uid not in users:
+            files.problems.append(f"{label} {path} belongs to user {status.st_uid}, who can write it. Replace it.")
+        elif status.st_mode & forbidden:
+            files.problems.append(
+                f"{label} {path} has mode {stat.S_IMODE(status.st_mode):04o}: others can write it. Replace it."
+            )
+
+
 def _check_files(files: Files) -> None:
-    for label, path in (
-        ("private key", files.private_key),
-        ("certificate", files.certificate),
-        ("CA certificate", files.ca_cert),
-    ):
+    for label, path in files.by_label().items():
         if not os.path.isfile(path):
             files.problems.append(f"{label} {path} does not exist.")
     if os.path.isfile(files.private_key):

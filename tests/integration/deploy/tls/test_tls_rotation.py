@@ -159,3 +159,30 @@ def test_malformed_ca_certificate_is_rejected(identity: Identity, step: str, con
     failure = run_module("tls_rotation", {**identity.options(), "step": step}, fails=True)
     assert failure["msg"].startswith(f"Nothing was changed. CA certificate {new} cannot be read as PEM")
     assert identity.ca_cert.read_text() == before
+
+
+def install_options(identity: Identity, new: Identity) -> dict[str, str]:
+    contents = {"certificate_content": new.certificate.read_text(), "ca_cert_content": new.ca_cert.read_text()}
+    return {**identity.options(), **contents, "step": "install"}
+
+
+def test_install_replaces_writable_files(identity: Identity, endpoint: str, ca: CertificateAuthority) -> None:
+    paths = list(vars(identity).values())
+    for path in paths:
+        path.chmod(0o666)
+    new = ca.identity("renewed")
+    write_new_files(identity, new, "private_key")
+    predicted = run_module("tls_rotation", install_options(identity, new), check=True)
+    assert [path.stat().st_mode & 0o777 for path in paths] == [0o666] * 3
+    assert run_module("tls_rotation", install_options(identity, new)) == predicted
+    assert [path.stat().st_mode & 0o777 for path in paths] == [0o600, 0o644, 0o644]
+    assert not os.path.exists(f"{identity.private_key}.old")
+    wanted = {"common_name": "renewed", "writers": ["root"], "endpoints": [endpoint], "timeout": 120}
+    assert run_module("tls_info", {**identity.options(), **wanted})["problems"] == []
+
+
+def test_install_refuses_the_certificate_of_another_key(identity: Identity, other: CertificateAuthority) -> None:
+    before = [path.read_text() for path in vars(identity).values()]
+    refused = run_module("tls_rotation", install_options(identity, other.identity("c1")), fails=True)
+    assert f"does not belong to the certificate for {identity.certificate}" in refused["msg"]
+    assert [path.read_text() for path in vars(identity).values()] == before

@@ -5,15 +5,20 @@
 
 from __future__ import annotations
 
+import grp
 import os
+import pwd
+import stat
 import subprocess
 from pathlib import Path
+from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import (
     Files,
     check_access,
     check_identity,
+    check_writers,
     inspect,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import accepts_current
@@ -183,3 +188,35 @@ def test_new_ca_accepts_the_certificate_that_it_replaces(files: Files, tmp_path:
     assert accepts_current(run, files)
     Path(f"{files.ca_cert}.new").write_text(new_ca(tmp_path, "new").read_text())
     assert not accepts_current(run, files)
+
+
+@pytest.mark.parametrize("name", ["private_key", "certificate", "ca_cert"])
+@pytest.mark.parametrize(
+    ("owner", "group", "mode", "is_safe"),
+    [
+        ("root", "root", 0o644, True),
+        ("root", "root", 0o664, True),
+        ("daemon", "daemon", 0o664, True),
+        ("root", "bin", 0o640, True),
+        ("root", "bin", 0o660, False),
+        ("root", "root", 0o646, False),
+        ("bin", "root", 0o444, False),
+    ],
+)
+def test_writers(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, name: str, owner: str, group: str, mode: int, is_safe: bool
+) -> None:
+    """Only root could give a file to another user, so the test replaces its status."""
+    files = Files(str(tmp_path / "key"), str(tmp_path / "cert"), str(tmp_path / "ca"))
+    path = getattr(files, name)
+    status = os.stat_result(
+        (stat.S_IFREG | mode, 0, 0, 1, pwd.getpwnam(owner).pw_uid, grp.getgrnam(group).gr_gid, 0, 0, 0, 0)
+    )
+    real_stat = os.stat
+
+    def read_status(file: str, **options: Any) -> os.stat_result:
+        return status if file == path else real_stat(file, **options)
+
+    monkeypatch.setattr(os, "stat", read_status)
+    check_writers(files, ["daemon", "no-such-user"])
+    assert [path in problem for problem in files.problems] == ([] if is_safe else [True])

@@ -1,0 +1,79 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Report the ports that the role ovn_firewall has found closed, has guarded, or has left open."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+
+_SHOWN = 10  # addresses
+
+
+def firewall_report(
+    hosts: Iterable[str],
+    firewalls: Mapping[str, Mapping[str, Any]],
+    guards: Mapping[str, Mapping[str, Any]],
+    packages: Mapping[str, Mapping[str, Any]],
+    unknown: Sequence[str],
+    check_mode: bool,
+) -> dict[str, list[str]]:
+    """Return notes about the results of the modules firewall, port_guard and packages. Each can have been skipped.
+
+    :param unknown: the hosts for which no port could be opened.
+    """
+    notes: list[str] = []
+    for host in hosts:
+        would_install = check_mode and packages[host].get("changed", False)
+        notes += _guard_notes(host, guards[host], would_install)
+        notes += _firewall_notes(host, firewalls[host])
+    if unknown:
+        notes.append(
+            f"The firewalls were not opened for {', '.join(unknown)}, whose addresses this run does not know. "
+            "Run it without --limit, or set ovn_firewall_chassis to the networks of the chassis."
+        )
+    return {"notes": notes, "refusals": []}
+
+
+def _firewall_notes(host: str, firewall: Mapping[str, Any]) -> Iterator[str]:
+    if firewall.get("closed") and not firewall["changed"]:
+        yield (
+            f"{firewall['firewall']} is active on {host} and blocks {'; '.join(firewall['closed'])}. "
+            "Open these ports, or set ovn_manage_firewall: true."
+        )
+
+
+def _guard_notes(host: str, guard: Mapping[str, Any], would_install: bool) -> Iterator[str]:
+    if guard.get("changed") and guard["ports"]:
+        yield " ".join(_guard_change(host, guard))
+    if guard.get("spared"):
+        yield (
+            f"{host} is still open to everybody for {', '.join(guard['spared'])}: this host is connected, but not "
+            "listed. Add it to ovn_firewall_clients, or end its connection, and run this playbook again."
+        )
+    if guard.get("unsupported") and not would_install:
+        yield (
+            f"Any chassis can write the databases of {host}, because this host cannot refuse it: "
+            f"{guard['unsupported']}. Install nftables, or admit only the hosts that need the databases in another "
+            "firewall: docs/deploy.md in the directory of the collection lists them."
+        )
+
+
+def _guard_change(host: str, guard: Mapping[str, Any]) -> Iterator[str]:
+    ports = ", ".join(map(str, guard["ports"]))
+    closed = ", ".join(map(str, guard["closed"]))
+    if closed:
+        yield f"{host} refuses chassis at the ports {ports}, and at {closed} everybody who is not listed."
+    else:
+        yield f"{host} refuses chassis at the ports {ports}."
+    if guard["added"]:
+        yield f"New addresses: {few(guard['added'], _SHOWN)}."
+    if guard["removed"]:
+        yield f"No longer refused: {few(guard['removed'], _SHOWN)}."
+    if guard["refused"]:
+        yield f"This ends the connections of {', '.join(guard['refused'])}."
+    yield "If one of these hosts has to reach the databases, for instance for Incus, add it to the group ovn_clients."

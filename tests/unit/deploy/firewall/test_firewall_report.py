@@ -1,0 +1,54 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rules that the role ovn_firewall selects for a host, and its notes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.firewall_report import firewall_report
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.host_rules import host_rules
+
+SKIPPED = {"changed": False, "skipped": True}
+
+
+def notes(check_mode: bool = False, unknown: tuple[str, ...] = (), **results: dict[str, Any]) -> str:
+    reported = {name: {"c1": results.get(name, SKIPPED)} for name in ("firewalls", "guards", "packages")}
+    return "\n".join(firewall_report(["c1"], unknown=unknown, check_mode=check_mode, **reported)["notes"])
+
+
+def test_skipped_steps_have_no_notes() -> None:
+    assert not notes()
+    assert not notes(firewalls={}, guards={}, packages={})
+
+
+def test_closed_ports() -> None:
+    found = {"firewall": "ufw", "closed": ["6641/tcp from 192.0.2.1"]}
+    assert "ufw is active on c1 and blocks 6641/tcp from 192.0.2.1." in notes(firewalls={**found, "changed": False})
+    assert not notes(firewalls={**found, "changed": True})
+    assert "not opened for h1, h2," in notes(unknown=("h1", "h2"))
+
+
+def test_changed_guard() -> None:
+    guard = {"changed": True, "ports": [6641, 6643], "closed": [6643], "added": ["192.0.2.1"], "removed": ["192.0.2.2"]}
+    assert notes(guards={**guard, "refused": ["192.0.2.1 at 6641"]}).startswith(
+        "c1 refuses chassis at the ports 6641, 6643, and at 6643 everybody who is not listed. New addresses: "
+        "192.0.2.1. No longer refused: 192.0.2.2. This ends the connections of 192.0.2.1 at 6641. If one"
+    )
+    assert not notes(guards={**guard, "ports": []})
+
+
+def test_ports_that_stay_open() -> None:
+    assert "still open to everybody for 192.0.2.9 at 6643" in notes(guards={"spared": ["192.0.2.9 at 6643"]})
+    guard = {"unsupported": "nft is not installed"}
+    assert "Any chassis can write" in notes(guards=guard, packages={"changed": True})
+    assert "Any chassis can write" in notes(guards=guard, check_mode=True)
+    assert not notes(guards=guard, packages={"changed": True}, check_mode=True)
+
+
+def test_rules_of_a_host() -> None:
+    rules = {"central": [{"port": 6641}], "relay": [{"port": 6652}], "chassis": [{"port": 6081}], "unknown": ["h2"]}
+    assert host_rules(rules, ["ovn_chassis", "ovn_central", "ovn_clients"]) == [{"port": 6641}, {"port": 6081}]
+    assert [rule["port"] for rule in host_rules(rules, [], ["192.0.2.1"])] == [179, 3784]
+    assert [rule["port"] for rule in host_rules(rules, [], ["192.0.2.1"], {"red": {}})] == [179, 3784, 4789]
