@@ -60,10 +60,21 @@
         tasks_from: access
 
     - name: Compare the central hosts with their settings
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_daemon
-        tasks_from: compare
-      vars: {ovn_daemon: "{{ __ovn_databases_daemon }}"}
+      northbound.ovn.central_info:
+        roles: [ovn_firewall, ovn_pki, ovn_databases, ovn_northd]
+        lists: ["{{ __ovn_firewall_list }}", "{{ __ovn_databases_list }}", "{{ __ovn_northd_list }}", "{{ __ovn_names_hold_list }}"]
+        manage_packages: "{{ ovn_manage_packages | default(true) }}"
+        listeners: "{{ __ovn_databases_listeners }}"
+        addresses: "{{ [ovn_databases_address] + ovn_databases_listen_addresses }}"
+        files: "{{ {__ovn_names_closed_ca_cert: __ovn_central_restricted} if __ovn_central_restricted else {} }}"
+        links: "{{ {__ovn_names_closed_ca_cert: ovn_databases_ca_cert} if ovn_databases_tls | bool and ovn_pki_mode == 'provided' else {} }}"
+        selinux: "{{ __ovn_names_own.selinux }}"
+        host_certificate: "{{ __ovn_pki_wanted if __ovn_names_tls else omit }}"
+        endpoints: "{{ ovn_databases_listen_addresses[:1] | northbound.ovn.remotes(__ovn_central_ports) if ovn_databases_tls | bool else [] }}"
+        guard: "{{ __ovn_central_unguarded if ovn_firewall_refuse == 'nobody' else __ovn_central_guard }}"
+        backup_directory: "{{ ovn_databases_backup_directory }}"
+        partial: "{{ not __ovn_central_covered }}"
+      register: __ovn_central_found
 
     - name: Find the central hosts that differ
       northbound.ovn.plan:
@@ -85,13 +96,8 @@
   any_errors_fatal: true
   tasks:
     - name: Check the database settings
-      ansible.builtin.include_role:
+      ansible.builtin.import_role:
         name: northbound.ovn.ovn_databases
-        tasks_from: preflight
-
-    - name: Check the ovn-northd settings
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_northd
         tasks_from: preflight
 
 - name: Check the relay settings
@@ -124,6 +130,7 @@
         name: northbound.ovn.ovn_controller
         tasks_from: preflight
       vars:
+        __ovn_controller_compared_roles: [ovn_firewall, ovn_pki, ovn_controller]
         __ovn_controller_host_certificate: "{{ __ovn_pki_wanted if ovn_tls | default(true) | bool else omit }}"
 
     - name: Find the chassis that differ
@@ -167,6 +174,27 @@
         name: northbound.ovn.ovn_pki
         tasks_from: preflight
       when: ovn_tls | default(true) | bool
+
+# If this run is interrupted, the next one skips none of these hosts.
+- name: Begin to change the hosts that differ
+  hosts: "{{ [] if ansible_check_mode else __ovn_central_differing + __ovn_chassis_differing.chassis | default([]) }}"
+  vars_files: [vars/hosts.yml]
+  become: true
+  gather_facts: false
+  tags: always
+  tasks:
+    - name: Forget that the roles have completed
+      ansible.builtin.file:
+        path: /var/lib/northbound-ovn/{{ item.kind }}.fingerprints
+        state: absent
+      loop:
+        - {kind: central, differs: "{{ 'ovn_central' in group_names and __ovn_central_differing | length > 0 }}"}
+        - {kind: chassis, differs: "{{ inventory_hostname in __ovn_chassis_differing.chassis | default([]) }}"}
+      loop_control:
+        label: "{{ item.kind }}"
+      when: item.differs
+      diff: false
+      changed_when: false # nothing but deploy reads it
 
 # The databases refuse a chassis before it gets a certificate, also those of central hosts that --limit leaves out.
 - name: Block chassis at the databases of hosts outside this run
@@ -215,6 +243,10 @@
   roles:
     - role: northbound.ovn.ovn_databases
     - role: northbound.ovn.ovn_northd
+  post_tasks:
+    - name: Record that the roles have completed
+      ansible.builtin.import_tasks: tasks/store_fingerprints.yml
+      vars: {__ovn_kind: central, __ovn_compared: "{{ __ovn_central_found }}"}
 
 - name: Deploy the Southbound relays
   hosts: "{{ groups['ovn_sb_relay'] | default([]) }}"
@@ -238,6 +270,11 @@
         name: northbound.ovn.ovn_ipsec
       when: ovn_ipsec | default(0) | bool and ovn_controller_state | default('present') == 'present'
       tags: [always] # the role's own tags select its steps
+  post_tasks:
+    - name: Record that the roles have completed
+      ansible.builtin.import_tasks: tasks/store_fingerprints.yml
+      vars: {__ovn_kind: chassis, __ovn_compared: "{{ __ovn_controller_found }}"}
+      when: ovn_controller_state == 'present'
 
 - name: Announce addresses by BGP
   hosts: "{{ __ovn_speakers }}"

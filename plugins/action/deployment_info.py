@@ -11,17 +11,16 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible.plugins.action import ActionBase
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.list_action import ComparisonAction
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
 
 
-class ActionModule(ActionBase):
+class ActionModule(ComparisonAction):
     """What Ansible loads."""
 
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Run the module. A host without netaddr, as before its first deployment, returns an incomplete comparison."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        result.update(self._execute_module(task_vars=task_vars))
         settings = self._task.args.get("settings") or {}
         if not result.get("complete", True) and settings.get("state") != "absent":
             problems = plan("chassis_plan", (task_vars or {})["ansible_facts"], settings)["problems"]

@@ -87,6 +87,7 @@ options:
     default: false
 extends_documentation_fragment:
   - northbound.ovn._attributes.info
+  - northbound.ovn._roles
 seealso:
   - module: northbound.ovn.deployment_info
 """
@@ -127,6 +128,11 @@ northd:
   returned: success
   type: str
   sample: standby
+fingerprints:
+  description: What the host has to store when O(roles) have completed.
+  returned: success
+  type: list
+  elements: str
 backed_up:
   description: Whether the host has a backup of the Northbound.
   returned: success
@@ -146,6 +152,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.bac
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.listeners import is_foreign
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import database, observe
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import central, host
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare.roles import ROLES_SPEC, RoleComparison
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.difference import (
     Difference,
     DifferenceKind,
@@ -180,32 +187,38 @@ def daemon_differences(run: Run, params: dict[str, Any], members: dict[str, Any]
     differences += host.packages(run, params["packages"])
     differences += central.files(texts, params["checksums"], params["links"])
     differences += host.units(run, running, params["enabled"])
-    differences += central.daemons(run, {daemon["name"]: daemon["text"] for daemon in daemons})
     differences += central.listeners(run, members, params["listeners"])
     differences += central.labels(run, params["selinux"])
     return differences
 
 
-def compare(run: Run, params: dict[str, Any], members: dict[str, Any]) -> dict[str, list[str]]:
+def compare(run: Run, params: dict[str, Any], members: dict[str, Any], roles: RoleComparison) -> dict[str, list[str]]:
     """Return the result `differences`."""
     of_daemons = daemon_differences(run, params, members)
+    listed = [daemon.name for part in roles.wanted_parts for daemon in part.daemons]
+    of_daemons += central.daemons(run, {daemon["name"]: daemon["text"] for daemon in params["daemons"]}, listed)
+    parts = {"certificate": [], "firewall": firewall_differences(run, params["guard"]), "central": of_daemons}
+    roles.add_differences(run, parts)
     # A server with another certificate gets time to load the new one. The roles wait for it, if they run anyway.
-    endpoints = [] if of_daemons else params["endpoints"]
-    return sentences(
-        certificate=host.certificate(run, params["host_certificate"], endpoints),
-        firewall=firewall_differences(run, params["guard"]),
-        central=of_daemons,
-    )
+    endpoints = [] if parts["central"] else params["endpoints"]
+    parts["certificate"] += host.certificate(run, params["host_certificate"], endpoints)
+    return sentences(**parts)
 
 
 def look(run: Run, params: dict[str, Any]) -> dict[str, Any]:
     """Read the host, and compare it."""
     members = {name: observe(run, database(name)) for name in params["listeners"]}
     has_database = any(member["storage"] != "none" for member in members.values())
-    has_unit = any(os.path.exists(daemon["file"]) for daemon in params["daemons"])
+    roles = RoleComparison(params, "central")
+    unit_files = [daemon["file"] for daemon in params["daemons"]]
+    for part in roles.wanted_parts:
+        if part.daemons:
+            unit_files += [file.path for file in part.files]
+    has_unit = any(map(os.path.exists, unit_files))
     return {
         "changed": False,
-        "differences": None if params["partial"] else compare(run, params, members),
+        "differences": None if params["partial"] else compare(run, params, members, roles),
+        "fingerprints": list(params["fingerprints"].values()),
         "new": not has_database and not has_unit,
         "members": members,
         "northd": central.northd(run),
@@ -222,6 +235,7 @@ def main() -> None:
     }
     module = AnsibleModule(
         argument_spec={
+            **ROLES_SPEC,
             "listeners": {"type": "dict", "required": True},
             "daemons": {"type": "list", "elements": "dict", "default": [], "options": daemon},
             "addresses": {"type": "list", "elements": "str", "default": []},

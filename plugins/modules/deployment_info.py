@@ -65,6 +65,7 @@ options:
     default: 30
 extends_documentation_fragment:
   - northbound.ovn._attributes.info
+  - northbound.ovn._roles
 seealso:
   - module: northbound.ovn.controller_info
   - module: northbound.ovn.tls_info
@@ -97,18 +98,29 @@ differences:
       elements: str
       sample: [ufw is active]
     chassis: {description: Reasons to run the role., type: list, elements: str, sample: [ovn-controller is not running]}
-differing_files:
-  description: The files of O(files) and O(drop_ins) that have to be written or removed.
-  returned: success
-  type: list
-  elements: str
-  sample: [/etc/openvswitch/system-id.conf]
-differing_features:
-  description: The features whose tasks have to run, among V(offload) and V(uplinks).
+features:
+  description: The features whose tasks have to run, among V(dpdk), V(offload), V(uplinks) and V(remove_uplinks).
   returned: success
   type: list
   elements: str
   sample: [uplinks]
+faulty_services:
+  description: The services that have to restart, because the host lacks what they set up.
+  returned: success
+  type: list
+  elements: str
+  sample: [ovn-ingress-filter]
+unwanted_parts:
+  description: The parts of O(lists) that the host has, but that are not wanted.
+  returned: success
+  type: list
+  elements: str
+  sample: [docker]
+fingerprints:
+  description: What the host has to store when O(roles) have completed.
+  returned: success
+  type: list
+  elements: str
 complete:
   description: Whether the host has the Python package C(netaddr). Without it, Open vSwitch is not compared, and the
     controller checks the settings.
@@ -146,13 +158,14 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import Run
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import chassis_plan
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import chassis, host, host_facts
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare.roles import ROLES_SPEC, RoleComparison
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.difference import (
     Difference,
     DifferenceKind,
     sentences,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import uplink_findings
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import other_options
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import ingress_filter, uplink_findings
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import option_differences
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import (
     LOCAL_SPEC,
     PID_FILE,
@@ -184,13 +197,24 @@ def installation_differences(
     differences += host.units(run, running=units, enabled=units)
     differences += host.files(params["files"])
     differences += host.drop_ins(params["drop_ins"])
-    differences += [Difference(DifferenceKind.FAULT, "ovn-underlay", text) for text in plan["underlay_differences"]]
-    differences += chassis.uplink_service(run, plan["uplinks"])
     if plan["dpdk"]:
         differences.append(Difference(DifferenceKind.DPDK_NOT_COMPARED))
     if settings["ipsec"]:
         differences.append(Difference(DifferenceKind.IPSEC_NOT_COMPARED))
     return differences
+
+
+def service_differences(run: Run, plan: dict[str, Any]) -> dict[str, list[Difference]]:
+    """Return what the host lacks of the work of each service."""
+    return {
+        "ovn-underlay": [
+            Difference(DifferenceKind.FAULT, "ovn-underlay", text) for text in plan["underlay_differences"]
+        ],
+        "ovn-uplinks": chassis.uplink_service(run, plan["uplinks"]),
+        "ovn-ingress-filter": [
+            Difference(DifferenceKind.FILTER_MISSING, device) for device in ingress_filter.unfiltered_devices(run)
+        ],
+    }
 
 
 def tls_option_differences(params: dict[str, Any]) -> list[Difference]:
@@ -200,8 +224,7 @@ def tls_option_differences(params: dict[str, Any]) -> list[Difference]:
         for name in ("private_key", "certificate", "ca_cert")
         if params[name]
     ]
-    differing = other_options(PID_FILE, wanted, "--(private-key|certificate|ca-cert)=")
-    return host.daemon_options("ovn-controller", differing, wanted)
+    return option_differences("ovn-controller", wanted, PID_FILE, "--(private-key|certificate|ca-cert)=")
 
 
 def compare(module: AnsibleModule) -> dict[str, Any]:
@@ -209,7 +232,8 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
     run = module.run_command
     settings = {**DEFAULTS, **params["settings"]}
-    settings.update(host_facts.readings(run, settings, params["packages"]))
+    roles = RoleComparison(params, "chassis")
+    settings.update(host_facts.readings(run, settings, params["packages"] + roles.packages(roles.wanted_parts)))
     plan = chassis_plan.plan(host_facts.facts(run, settings), settings)
     running = controller_runs(params)
     result: dict[str, Any] = {
@@ -219,14 +243,20 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
         "complete": importlib.util.find_spec("netaddr") is not None,
         "running": running,
         "new": not running and not os.path.exists(DROP_IN) and settings["state"] != "absent",
-        "differing_files": [],
-        "differing_features": [],
+        "features": [],
+        "faulty_services": [],
+        "unwanted_parts": roles.unwanted_parts(),
+        "fingerprints": list(params["fingerprints"].values()),
     }
     if settings["state"] == "absent":
         result["differences"] = sentences(chassis=[Difference(DifferenceKind.REMOVAL)])
         return result
 
     differences = installation_differences(run, params, settings, plan)
+    for service, reasons in service_differences(run, plan).items():
+        differences += reasons
+        if reasons:
+            result["faulty_services"].append(service)
     if result["complete"] and importlib.util.find_spec("ovs"):
         comparison = chassis.compare(run, params, result["options"], plan["needed"], tls(params), running)
         differences += tls_option_differences(params)
@@ -239,13 +269,16 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
         plan["warnings"].append(f"ovn_controller_bridge_mappings: {device.warning}")
     warn(module, plan["warnings"])
 
-    result["differences"] = sentences(
-        certificate=host.certificate(run, params["host_certificate"]),
-        firewall=host.firewalls(run),
-        chassis=differences,
-    )
-    result["differing_files"] = chassis.differing_files(differences)
-    result["differing_features"] = chassis.differing_features(differences)
+    parts = {
+        "certificate": host.certificate(run, params["host_certificate"]),
+        "firewall": host.firewalls(run),
+        "chassis": differences,
+    }
+    roles.add_differences(run, parts)
+    result["differences"] = sentences(**parts)
+    result["features"] = chassis.features(settings, plan, differences)
+    if "uplinks" in result["unwanted_parts"]:
+        result["features"].append("remove_uplinks")
     return result
 
 
@@ -255,6 +288,7 @@ def main() -> None:
         {
             **TLS_SPEC,
             **LOCAL_SPEC,
+            **ROLES_SPEC,
             "settings": {"type": "dict", "required": True},
             "packages": {"type": "list", "elements": "str", "default": []},
             "units": {"type": "list", "elements": "str", "default": []},

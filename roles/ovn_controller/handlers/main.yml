@@ -1,8 +1,4 @@
 ---
-- name: Reload systemd
-  ansible.builtin.systemd_service:
-    daemon_reload: true
-
 - name: Keep the flows during the restart of ovn-controller
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/keep_flows.yml"
   listen: Restart ovn-controller

@@ -37,11 +37,11 @@
       when: not ansible_check_mode
 
     - name: Disable the services of the chassis
-      ansible.builtin.systemd_service:
-        name: "{{ item }}"
-        state: stopped
-        enabled: false
-      loop: "{{ __ovn_names_own.chassis_boot_units | intersect(ansible_facts['services']) }}"
+      northbound.ovn.installation:
+        list: "{{ __ovn_controller_list }}"
+        parts: [underlay, controller, boot]
+        steps: [services]
+        state: absent
 
     - name: Remove the chassis configuration and its own bridges
       northbound.ovn.chassis:
@@ -51,36 +51,10 @@
     - name: Turn off the hardware offload that the role has turned on
       ansible.builtin.include_tasks: offload.yml
 
-- name: Disable the Docker network driver
-  ansible.builtin.systemd_service:
-    name: ovn-docker.socket
-    state: stopped
-    enabled: false
-  when: "'ovn-docker.service' in ansible_facts['services']"
-
-- name: Disable the ingress filter
-  ansible.builtin.systemd_service:
-    name: ovn-ingress-filter
-    state: stopped
-    enabled: false
-  when: "'ovn-ingress-filter.service' in ansible_facts['services']"
-
 - name: Remove the uplinks into a Linux bridge and through the host
   ansible.builtin.include_tasks: remove_uplinks.yml
 
-- name: Remove the files of the role
-  ansible.builtin.file:
-    path: "{{ item }}"
+- name: Remove the files and services of the role
+  northbound.ovn.installation:
+    list: "{{ __ovn_controller_list }}"
     state: absent
-  loop: "{{ __ovn_controller_removable | list + __ovn_controller_own_files }}"
-  vars:
-    __ovn_controller_own_files:
-      - "{{ __ovn_names_own.chassis_options_file }}"
-      - "{{ __ovn_controller_drop_in }}/northbound.conf"
-      - "{{ __ovn_controller_proxmox_drop_in }}"
-      - "{{ __ovn_controller_underlay_unit }}"
-      - "{{ __ovn_controller_underlay_program }}"
-      - "{{ __ovn_controller_underlay_state }}"
-      - "{{ __ovn_controller_driver_directory }}"
-      - /usr/local/libexec/netavark/ovn
-  notify: Reload systemd

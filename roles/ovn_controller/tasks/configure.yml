@@ -1,27 +1,27 @@
 ---
-- name: Start Open vSwitch with DPDK
-  ansible.builtin.include_tasks: dpdk.yml
-  when: __ovn_controller_plan.dpdk | length > 0
+# Not every installation starts Open vSwitch, and the configuration is in its database.
+- name: Start Open vSwitch, and install the chassis programs
+  northbound.ovn.installation:
+    list: "{{ __ovn_controller_list }}"
+    parts: [switch, programs]
+  register: __ovn_controller_switch
 
-- name: Keep the Open vSwitch database when Proxmox VE boots
-  ansible.builtin.include_tasks: proxmox.yml
-  when: __ovn_controller_proxmox_drop_in in __ovn_controller_found.differing_files | default([])
-
-- name: Configure hardware offload
-  ansible.builtin.include_tasks: offload.yml
-  when: >-
-    __ovn_controller_offload_settings.hardware_offload is not none or ovn_controller_tc_policy is truthy
-    or 'offload' in __ovn_controller_found.differing_features | default([])
-
-- name: Connect the uplinks into a Linux bridge and through the host
-  ansible.builtin.include_tasks: "{{ 'uplinks.yml' if __ovn_controller_paired else 'remove_uplinks.yml' }}"
-  when: "'uplinks' in __ovn_controller_found.differing_features | default([])"
+- name: Configure DPDK, hardware offload and uplinks
+  ansible.builtin.include_tasks:
+    file: "{{ __ovn_controller_feature }}.yml"
+    apply:
+      tags: [ovn_controller_configure]
+  loop: [dpdk, offload, uplinks, remove_uplinks]
+  loop_control:
+    loop_var: __ovn_controller_feature
+  when: __ovn_controller_feature in __ovn_controller_found.features and not __ovn_controller_fresh
 
 - name: Configure ovn-controller and its bridges
   northbound.ovn.chassis:
   module_defaults:
     northbound.ovn.chassis: "{{ __ovn_controller_found.options }}"
   register: __ovn_controller_configured
+  when: not __ovn_controller_fresh
 
 - name: Show settings of other programs
   ansible.builtin.debug:
@@ -29,48 +29,28 @@
       {{ item.key }}: keeps {{ item.value | join(',') }}, since the role has no record of adding it. If no other program needs it, remove it:
       ovs-vsctl set Open_vSwitch . 'external_ids:{{ item.key }}="{{
         __ovn_controller_configured.row.external_ids[item.key].split(',') | difference(item.value) | join(',') }}"'
-  loop: "{{ __ovn_controller_configured.others | dict2items }}"
+  loop: "{{ __ovn_controller_configured.others | default({}) | dict2items }}"
   loop_control:
     label: "{{ item.key }}"
 
-- name: Move the tunnel addresses to the underlay bridge
-  ansible.builtin.include_tasks: underlay.yml
-  when: __ovn_controller_underlay
+- name: Install the files and services of the chassis
+  northbound.ovn.installation:
+    list: "{{ __ovn_controller_list }}"
+    except_parts: [switch, programs, uplinks]
+    steps: [files, services]
+    restart: "{{ __ovn_controller_found.faulty_services }}"
+  register: __ovn_controller_installed
 
-- name: Create the ovn-controller drop-in directory
-  ansible.builtin.file:
-    path: "{{ __ovn_controller_drop_in }}"
-    state: directory
-    mode: "0755"
-  register: __ovn_controller_directory
-
-- name: Write the ovn-controller configuration files
-  ansible.builtin.copy:
-    dest: "{{ item.key }}"
-    content: "{{ item.value }}"
-    mode: "0644"
-  loop: "{{ __ovn_controller_files | dict2items }}"
-  loop_control:
-    label: "{{ item.key }}"
-  when: not (ansible_check_mode and __ovn_controller_directory is changed and __ovn_controller_drop_in in item.key)
-  notify: Reload systemd
-
-- name: Install the container network drivers and the ingress filter
-  ansible.builtin.include_tasks: drivers.yml
-  when: __ovn_controller_platforms | length > 0
-
-- name: Remove the drivers of other platforms
-  ansible.builtin.include_tasks: remove_drivers.yml
-  when: __ovn_controller_removed | length > 0
-
-# Compares the running process, not the files: an interrupted run may have written the files without restarting ovn-controller.
-- name: Compare the TLS options of the running ovn-controller
+# The package can have started it before it had its files.
+- name: Compare the running ovn-controller with its files and TLS options
   northbound.ovn.daemon_info:
-    commands: {ovn-controller: "{{ __ovn_controller_options }}"}
+    commands: {ovn-controller: "{{ __ovn_controller_tls_options if ovn_controller_tls | bool else [] }}"}
   register: __ovn_controller_running
   changed_when: >-
-    __ovn_controller_running.others['ovn-controller'] | default([]) | select('match', '--(private-key|certificate|ca-cert)=') | length > 0
+    'ovn-controller' in __ovn_controller_installed.outdated
+    or __ovn_controller_running.others['ovn-controller'] | default([]) | select('match', '--(private-key|certificate|ca-cert)=') | length > 0
   notify: Restart ovn-controller
+  when: not __ovn_controller_fresh
 
-- name: Restart ovn-controller if its TLS options changed
+- name: Restart ovn-controller if it is outdated
   ansible.builtin.meta: flush_handlers

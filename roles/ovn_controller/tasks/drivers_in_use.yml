@@ -2,7 +2,7 @@
 - name: Find containers that use a driver that will be removed
   ansible.builtin.command:
     argv: [ovs-vsctl, --timeout=30, --bare, --columns=name, find, Interface, "external_ids:{{ __ovn_controller_driver_keys[item] }}!=''"]
-  loop: "{{ __ovn_controller_removed | map(attribute='value') | select('in', __ovn_controller_driver_keys) | unique }}"
+  loop: "{{ __ovn_controller_removed_drivers }}"
   register: __ovn_controller_driver_users
   changed_when: false # it only reads
   check_mode: false
@@ -24,7 +24,7 @@
     excludes: 80-northbound-ovn.conflist
     contains: .*"northbound-ovn"
   register: __ovn_controller_cni_networks
-  when: __ovn_controller_removed | map(attribute='value') is contains('cni')
+  when: __ovn_controller_removed_drivers is contains('cni')
 
 - name: Check that no network loses the CNI plugin
   ansible.builtin.assert:

@@ -1,11 +1,10 @@
 ---
 - name: Compare the chassis with its settings
   northbound.ovn.deployment_info:
-    settings: "{{ __ovn_controller_settings }}"
-    packages: "{{ __ovn_controller_packages if __ovn_controller_manages_packages else [] }}"
-    units: "{{ __ovn_controller_units }}"
-    files: "{{ __ovn_controller_checksums }}"
-    drop_ins: "{{ {__ovn_controller_proxmox_drop_in: __ovn_controller_proxmox_text | hash('sha256')} }}"
+    settings: "{{ __ovn_controller_settings | combine(__ovn_controller_offload_settings) }}"
+    lists: "{{ [__ovn_controller_list] + ([__ovn_names_hold_list] if __ovn_controller_manages_packages else []) }}"
+    manage_packages: "{{ __ovn_controller_manages_packages }}"
+    roles: "{{ __ovn_controller_compared_roles | default([]) }}"
     host_certificate: "{{ __ovn_controller_host_certificate | default(omit) }}"
     private_key: "{{ ovn_controller_tls_private_key if ovn_controller_tls | bool else omit }}"
     certificate: "{{ ovn_controller_tls_certificate if ovn_controller_tls | bool else omit }}"
@@ -16,4 +15,4 @@
   ansible.builtin.include_tasks:
     file: drivers_in_use.yml
     apply: {tags: [always]}
-  when: ovn_controller_state == 'present' and __ovn_controller_removed | length > 0
+  when: ovn_controller_state == 'present' and __ovn_controller_removed_drivers | length > 0

@@ -1,14 +1,7 @@
 ---
-- name: Start ovn-controller
-  ansible.builtin.systemd_service:
-    name: "{{ item }}"
-    state: started
-    enabled: true
-  loop: "{{ __ovn_names_own.chassis_units }}"
-
-- name: Start the service that connects libvirt machines
-  ansible.builtin.systemd_service:
-    name: ovn-libvirt
-    state: "{{ 'restarted' if __ovn_controller_driver_written | default({}) is changed else 'started' }}"
-    daemon_reload: true
-  when: ovn_controller_libvirt | bool and not (ansible_check_mode and __ovn_controller_driver_written | default({}) is changed)
+- name: Start ovn-controller and the other services
+  northbound.ovn.installation:
+    list: "{{ __ovn_controller_list }}"
+    # Check mode would predict the changes of the previous step again.
+    steps: "{{ ['daemons'] if __ovn_controller_installed is defined else ['daemons', 'services'] }}"
+    except_parts: [switch]

@@ -61,7 +61,7 @@
 - name: Show physical networks without a working uplink
   ansible.builtin.debug:
     msg: "{{ item.text }} {{ item.seen }} {{ item.remedy }}"
-  loop: "{{ __ovn_controller_info.findings | selectattr('network') }}"
+  loop: "{{ __ovn_controller_info.findings | default([]) | selectattr('network') }}"
   loop_control:
     label: "{{ item.network }}"
 
@@ -72,4 +72,4 @@
       Workloads can have an MTU of up to {{ __ovn_controller_info.chassis.mtu.workloads }}: the underlay has
       {{ __ovn_controller_info.chassis.mtu.underlay }}, and the encapsulation adds {{ __ovn_controller_info.chassis.mtu.encapsulation }} bytes.
   run_once: true
-  when: __ovn_controller_info.chassis.mtu is not none
+  when: __ovn_controller_info.chassis.mtu | default(none) is not none

@@ -5,16 +5,21 @@
     servers: "{{ (ovn_databases_mode == 'raft') | ternary(__ovn_databases_members | length, 0) }}"
     timeout: 60
   register: __ovn_databases_verified
-  until: not __ovn_databases_pair or __ovn_databases_idle | length == 0
+  until: not __ovn_databases_pair or __ovn_databases_settled
   retries: 30
   delay: 2
   failed_when: __ovn_databases_verified.members is undefined # the next task reports the rest
 
 - name: Verify the members, leader and election timer of the databases
-  ansible.builtin.assert:
-    that: __ovn_databases_problems | length == 0
-    fail_msg: "{{ __ovn_databases_problems | join('\n') }}"
-    quiet: true
+  northbound.ovn.plan:
+    name: server_check
+    reported: {found: __ovn_databases_verified.members}
+    given:
+      host: "{{ inventory_hostname }}"
+      members: "{{ __ovn_databases_addresses }}"
+      mode: "{{ ovn_databases_mode }}"
+      election_timer: "{{ ovn_databases_election_timer }}"
+    refusal: The database servers do not work as they should.
 
 - name: Read the certificates that the database servers present
   northbound.ovn.tls_info:

@@ -1,4 +1,67 @@
 ---
+# All that the role puts on a host. docs/roles.md describes the keys.
+__ovn_databases_list:
+  role: ovn_databases
+  name: "{{ 'ovn_databases' if __ovn_databases_group == 'ovn_central' else 'ovn_databases_' ~ __ovn_databases_group }}"
+  parts:
+    - name: pacemaker
+      wanted: "{{ __ovn_databases_pair }}"
+      removal: with_role # Pacemaker needs the agent until it has released the databases
+      packages: [resource-agents]
+      files:
+        - {path: "{{ __ovn_databases_agent }}", src: ovn-active-backup.sh, mode: "0755"}
+        # Some packages have no link to their agent in ocf/resource.d/ovn, or one to a missing file.
+        - {path: /usr/lib/ocf/resource.d/northbound/ovndb-servers, link: /usr/share/ovn/scripts/ovndb-servers.ocf}
+
+    - name: northbound
+      packages: "{{ __ovn_databases_packages }}"
+      files:
+        - path: "{{ __ovn_names_own.database_unit_file | format(__ovn_databases_databases[0].unit) }}"
+          template: ovsdb-server.j2
+          vars: {ovn_daemon: "{{ __ovn_databases_servers[0] }}"}
+      daemons:
+        - name: "{{ __ovn_databases_databases[0].unit }}"
+          command: "{{ __ovn_databases_servers[0].command }}"
+          running: "{{ true if __ovn_databases_in_systemd else none }}"
+          enabled: null
+
+    - name: southbound
+      files:
+        - path: "{{ __ovn_names_own.database_unit_file | format(__ovn_databases_databases[1].unit) }}"
+          template: ovsdb-server.j2
+          vars: {ovn_daemon: "{{ __ovn_databases_servers[1] }}"}
+      daemons:
+        - name: "{{ __ovn_databases_databases[1].unit }}"
+          command: "{{ __ovn_databases_servers[1].command }}"
+          running: "{{ true if __ovn_databases_in_systemd else none }}"
+          enabled: null
+
+    - name: boot
+      wanted: "{{ ovn_databases_state == 'present' }}"
+      removal: with_role
+      daemons:
+        - name: "{{ __ovn_databases_boot_units }}"
+          running: null
+          enabled: "{{ __ovn_databases_in_systemd }}"
+
+    - name: backup
+      files:
+        # With SELinux, systemd may run programs of this directory without restrictions, and those of /usr/local/lib may not write backups.
+        - {path: /usr/local/sbin/ovn-backup.sh, src: ovn-backup.sh, mode: "0755", restart: false}
+        - {path: /etc/systemd/system/ovn-backup@.service, template: ovn-backup.service.j2}
+        - {path: /etc/systemd/system/ovn-backup@.timer, template: ovn-backup.timer.j2}
+      services:
+        - name:
+            - ovn-backup@{{ __ovn_databases_databases[0].name }}.timer
+            - ovn-backup@{{ __ovn_databases_databases[1].name }}.timer
+          running: "{{ __ovn_databases_backs_up }}"
+          enabled: "{{ __ovn_databases_backs_up }}"
+
+    # What a host can have from releases that kept no record.
+    - name: unrecorded_backup
+      wanted: false
+      leftovers: [/usr/local/lib/ovn-backup.sh]
+
 # The group whose hosts have the databases. The role ovn_interconnect replaces it.
 __ovn_databases_group: ovn_central
 __ovn_databases_databases: "{{ __ovn_names_databases[__ovn_databases_group] }}"
@@ -6,21 +69,15 @@ __ovn_databases_listeners: >-
   {{ __ovn_databases_databases | northbound.ovn.listeners(ovn_databases_listen_addresses, tls=ovn_databases_tls | bool, rbac=ovn_databases_rbac | bool,
        inactivity_probe=ovn_databases_inactivity_probe) }}
 
-# The server of the database `item`.
-__ovn_databases_daemon:
-  name: "{{ item.unit }}"
-  template: ovsdb-server.j2
-  file: "{{ __ovn_names_own.database_unit_file | format(item.unit) }}"
-  command: "{{ __ovn_databases_command }}"
-__ovn_databases_command: >-
-  {{ ['/usr/sbin/ovsdb-server', '-vconsole:off', '-vsyslog:err', '-vfile:info', '--log-file=/var/log/ovn/' ~ item.log,
-      '--pidfile=/run/ovn/' ~ item.stem ~ '_db.pid', '--unixctl=/run/ovn/' ~ item.stem ~ '_db.ctl',
-      '--remote=punix:/run/ovn/' ~ item.stem ~ '_db.sock', '--remote=db:Local_Config,Config,connections']
-     + (['--private-key=' ~ ovn_databases_private_key, '--certificate=' ~ ovn_databases_certificate,
-         '--ca-cert=' ~ (ovn_databases_ca_cert if item.name == 'OVN_Southbound' else __ovn_databases_closed_ca_cert)] if ovn_databases_tls | bool else [])
-     + (['--sync-from=' ~ [ovn_databases_virtual_address] | northbound.ovn.remotes(item.ports | last, tls=ovn_databases_tls | bool) | first]
-        if __ovn_databases_pair else [])
-     + ['/var/lib/ovn/' ~ item.stem ~ '_db.db', '/var/lib/ovn/' ~ item.stem ~ '_listeners.db'] }}
+# The databases, each with the command line of its server.
+__ovn_databases_servers: "{{ __ovn_databases_databases | northbound.ovn.database_servers(**__ovn_databases_server_settings) }}"
+__ovn_databases_server_settings:
+  tls: "{{ ovn_databases_tls | bool }}"
+  private_key: "{{ ovn_databases_private_key }}"
+  certificate: "{{ ovn_databases_certificate }}"
+  ca_cert: "{{ ovn_databases_ca_cert }}"
+  closed_ca_cert: "{{ __ovn_databases_closed_ca_cert }}"
+  active_address: "{{ ovn_databases_virtual_address if __ovn_databases_pair else '' }}"
 
 # What the servers of the other databases trust, to which no chassis connects.
 __ovn_databases_closed_ca_cert: "{{ __ovn_names_closed_ca_cert }}"
@@ -30,6 +87,7 @@ __ovn_databases_boot_units: "{{ [__ovn_names_own.database_boot_unit] | select | 
 
 # Whether Pacemaker runs the servers, as an active one and its backup.
 __ovn_databases_pair: "{{ ovn_databases_mode == 'active-backup' }}"
+__ovn_databases_in_systemd: "{{ ovn_databases_state == 'present' and not __ovn_databases_pair }}"
 __ovn_databases_agent: /usr/local/lib/ovn-active-backup.sh
 # The agent also writes the protocols to rows of Connection, which the servers do not use.
 __ovn_databases_agent_options:
@@ -95,17 +153,5 @@ __ovn_databases_moving: >-
   {{ __ovn_databases_databases | selectattr('name', 'in',
        __ovn_databases_moves | dict2items | selectattr('value', 'contains', inventory_hostname) | map(attribute='key') | list) }}
 
-# For verify.yml: the problems of the running servers, of a cluster or of a standalone host.
-__ovn_databases_problems: >-
-  {{ (ovn_databases_mode == 'raft') | ternary(
-       __ovn_databases_addresses | northbound.ovn.cluster_problems(
-         found=dict(__ovn_databases_checked | zip(__ovn_databases_checked | map('extract', hostvars, ['__ovn_databases_verified', 'members']))),
-         election_timer=ovn_databases_election_timer),
-       __ovn_databases_stopped + (__ovn_databases_idle if __ovn_databases_pair else [])) }}
-__ovn_databases_checked: "{{ __ovn_databases_reached | select('in', __ovn_databases_members) | list }}"
-__ovn_databases_stopped: >-
-  {{ __ovn_databases_verified.members.values() | rejectattr('running') | map(attribute='database')
-     | map('regex_replace', '$', ': the server does not respond. Check its log in /var/log/ovn and its unit in the journal.') | list }}
-__ovn_databases_idle: >-
-  {{ __ovn_databases_verified.members.values() | rejectattr('replication', 'in', ['active', 'replicating']) | map(attribute='database')
-     | map('regex_replace', '$', ': the server is neither active nor a backup that replicates the active one. crm_mon --one-shot shows the reason.') | list }}
+# For verify.yml: whether each server of a pair is active, or a backup that replicates the active one.
+__ovn_databases_settled: "{{ __ovn_databases_verified.members.values() | map(attribute='replication') is subset(['active', 'replicating']) }}"

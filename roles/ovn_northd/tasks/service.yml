@@ -3,4 +3,4 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_daemon
     tasks_from: service
-  vars: {ovn_daemon: "{{ __ovn_northd_daemon }}"}
+  vars: {ovn_daemon: {name: ovn-northd, list: "{{ __ovn_northd_list }}"}}

@@ -1,17 +1,42 @@
 ---
-__ovn_northd_daemon:
-  name: ovn-northd
-  template: ovn-northd.j2
-  file: /etc/systemd/system/ovn-northd.service.d/northbound.conf
-  command: "{{ __ovn_northd_command }}"
-  state: "{{ ovn_northd_state }}"
-__ovn_northd_command: >-
-  {{ ['/usr/bin/ovn-northd', '-vconsole:off', '-vsyslog:err', '-vfile:info', '--log-file=/var/log/ovn/ovn-northd.log',
-      '--pidfile=/run/ovn/ovn-northd.pid']
-     + (['--n-threads=' ~ ovn_northd_threads] if ovn_northd_threads | int > 1 else [])
-     + (['--private-key=' ~ ovn_northd_private_key, '--certificate=' ~ ovn_northd_certificate,
-         '--ca-cert=' ~ ovn_northd_ca_cert] if ovn_northd_tls | bool else [])
-     + ['--ovnnb-db=' ~ ovn_northd_nb_remotes | join(','), '--ovnsb-db=' ~ ovn_northd_sb_remotes | join(',')] }}
+# All that the role puts on a host. docs/roles.md describes the keys.
+__ovn_northd_list:
+  role: ovn_northd
+  parts:
+    - name: northd
+      packages: "{{ __ovn_names_own.central_packages }}"
+      files:
+        - path: /etc/systemd/system/ovn-northd.service.d/northbound.conf
+          template: ovn-northd.j2
+          vars: {ovn_daemon: {command: "{{ __ovn_northd_command | flatten }}"}}
+      daemons:
+        - name: ovn-northd
+          command: "{{ __ovn_northd_command | flatten }}"
+          running: "{{ ovn_northd_state == 'present' }}"
+          enabled: "{{ ovn_northd_state == 'present' }}"
+          masked: "{{ ovn_northd_state != 'present' }}"
+
+    - name: test_programs
+      wanted: "{{ __ovn_northd_needs_test_programs }}"
+      packages: "{{ __ovn_names_own.chassis_packages }}"
+
+__ovn_northd_command:
+  - /usr/bin/ovn-northd
+  - -vconsole:off
+  - -vsyslog:err
+  - -vfile:info
+  - --log-file=/var/log/ovn/ovn-northd.log
+  - --pidfile=/run/ovn/ovn-northd.pid
+  - "{{ ['--n-threads=' ~ ovn_northd_threads] if ovn_northd_threads | int > 1 else [] }}"
+  - "{{ __ovn_northd_tls_options if ovn_northd_tls | bool else [] }}"
+  - --ovnnb-db={{ ovn_northd_nb_remotes | join(',') }}
+  - --ovnsb-db={{ ovn_northd_sb_remotes | join(',') }}
+__ovn_northd_tls_options:
+  - --private-key={{ ovn_northd_private_key }}
+  - --certificate={{ ovn_northd_certificate }}
+  - --ca-cert={{ ovn_northd_ca_cert }}
+
+__ovn_northd_needs_test_programs: "{{ ovn_northd_test_programs | bool and ovn_northd_state == 'present' and 'ovn_chassis' not in group_names }}"
 
 __ovn_northd_reached: "{{ groups['ovn_central'] | default([]) | select('in', ansible_play_hosts) | list }}"
 # The states of ovn-northd on the hosts that this run reaches: the second reading, or the first if there was only one.

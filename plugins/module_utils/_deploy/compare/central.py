@@ -20,7 +20,7 @@ from ..._base.untrusted_files import read_file
 from ..cluster.listeners import listener_operations, listener_rows, read_listeners, served
 from ..cluster.member import database
 from ..difference import Difference, DifferenceKind
-from ..ovs.daemons import other_options, waiting
+from ..ovs.daemons import option_differences, waiting
 from . import host
 
 _RUN_DIRECTORY = "/var/run/ovn"
@@ -47,20 +47,17 @@ def files(texts: Mapping[str, str], checksums: Mapping[str, str], links: Mapping
     return differences
 
 
-def daemons(run: Run, units: Mapping[str, str]) -> Iterator[Difference]:
+def daemons(run: Run, units: Mapping[str, str], listed: Iterable[str]) -> Iterator[Difference]:
     """Yield the options in which running daemons differ from their units.
 
-    An interrupted run may have written a unit without restarting its daemon.
-
     :param units: the text of each unit, by the name of its daemon.
+    :param listed: the daemons of lists. Only drop-ins of the administrator are left to compare for them.
     """
     awaiting_restart = waiting(run, [_RUN_DIRECTORY])
-    for name, unit in units.items():
-        command = _exec_start(unit)
-        pidfile = next((word.partition("=")[2] for word in command if word.startswith("--pidfile=")), "")
-        differing = other_options(pidfile, command)
-        if differing:
-            yield from host.daemon_options(name, differing, command)
+    for name in (*units, *listed):
+        differences = option_differences(name, _exec_start(units.get(name, "")))
+        if differences:
+            yield from differences
         elif name in awaiting_restart:
             yield Difference(DifferenceKind.RESTART_PENDING, name)
 

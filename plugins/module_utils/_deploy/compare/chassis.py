@@ -22,7 +22,6 @@ from ..ovs.host import open_vswitch, running_version
 Settings = Mapping[str, Any]
 
 _UPLINK_SERVICE = "ovn-uplinks"
-_UPLINK_UNIT_FILE = f"/etc/systemd/system/{_UPLINK_SERVICE}.service"
 _PHYSICAL_TYPES = ("", "system", "dpdk")  # of interfaces
 
 
@@ -99,24 +98,18 @@ def uplink_service(run: Run, wanted: list[dict[str, Any]]) -> list[Difference]:
     ]
 
 
-def differing_files(differences: Iterable[Difference]) -> list[str]:
-    """Return the paths of the files that the role has to write or remove."""
-    return [difference.subject for difference in differences if difference.kind is DifferenceKind.FILE_CONTENT]
-
-
-def differing_features(differences: Iterable[Difference]) -> list[str]:
-    """Return the features whose tasks the role has to run: `offload` and `uplinks`."""
-    features = set()
-    for difference in differences:
-        if difference.kind in (DifferenceKind.OFFLOAD_KEY, DifferenceKind.OFFLOAD_RESTART):
-            features.add("offload")
-        elif _belongs_to_uplink_service(difference.subject):
-            features.add("uplinks")
-    return sorted(features)
-
-
-def _belongs_to_uplink_service(subject: str) -> bool:
-    return subject in (_UPLINK_SERVICE, _UPLINK_UNIT_FILE) or os.path.dirname(subject) == uplinks.DIRECTORY
+def features(settings: Settings, plan: Mapping[str, Any], differences: Iterable[Difference]) -> list[str]:
+    """Return the optional task files that the role has to run."""
+    names = []
+    if plan["dpdk"]:
+        names.append("dpdk")
+    has_offload_settings = settings.get("hardware_offload") is not None or settings.get("tc_policy")
+    kinds = {difference.kind for difference in differences}
+    if has_offload_settings or kinds & {DifferenceKind.OFFLOAD_KEY, DifferenceKind.OFFLOAD_RESTART}:
+        names.append("offload")
+    if plan["uplinks"]:
+        names.append("uplinks")
+    return names
 
 
 def _other_config(client: Client) -> dict[str, str]:

@@ -8,18 +8,19 @@ from __future__ import annotations
 import hashlib
 import os
 import shutil
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_file
 from ..difference import Difference, DifferenceKind
 from ..firewall import firewalld, ufw
+from ..installation import systemd
+from ..installation.model import ListedUnit
 from ..packages.managers import host_manager
 from ..tls.files import Files, examine
 from ..tls.handshake import check_own
 
-_ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
 _UNIT_DIRECTORIES = ("/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system")
 _PATIENCE = 10  # seconds for a server to present its certificate
 
@@ -35,38 +36,11 @@ def packages(run: Run, names: Iterable[str]) -> list[Difference]:
 def units(run: Run, running: Mapping[str, bool], enabled: Mapping[str, bool]) -> list[Difference]:
     """Return the units that differ in whether they run, or else in whether they would start with the host."""
     names = list({**running, **enabled})
-    states = _unit_states(run, names)
+    states = systemd.states(run, names)
     differences = []
     for name in names:
-        state = states.get(name, {})
-        is_running = state.get("ActiveState") == "active"
-        is_enabled = state.get("UnitFileState") in _ENABLED
-        if name in running and is_running != running[name]:
-            kind = DifferenceKind.UNIT_RUNNING if is_running else DifferenceKind.UNIT_NOT_RUNNING
-            differences.append(Difference(kind, name))
-        elif name in enabled and is_enabled != enabled[name]:
-            kind = DifferenceKind.UNIT_ENABLED if is_enabled else DifferenceKind.UNIT_NOT_ENABLED
-            differences.append(Difference(kind, name))
-    return differences
-
-
-def _unit_states(run: Run, names: list[str]) -> dict[str, dict[str, str]]:
-    """Return the properties `ActiveState` and `UnitFileState` of each unit."""
-    if not names:
-        return {}
-    text = run(["systemctl", "show", "--property=ActiveState,UnitFileState", *names])[1]
-    states = {}
-    for name, block in zip(names, text.strip().split("\n\n")):
-        states[name] = dict(line.split("=", 1) for line in block.splitlines())
-    return states
-
-
-def daemon_options(daemon: str, differing: Iterable[str], wanted: Collection[str]) -> list[Difference]:
-    """Return a difference for each option that only the running daemon has, or only its wanted command line."""
-    differences = []
-    for option in differing:
-        kind = DifferenceKind.OPTION_MISSING if option in wanted else DifferenceKind.OPTION_UNWANTED
-        differences.append(Difference(kind, daemon, option))
+        changes = systemd.changes(ListedUnit(name, running.get(name), enabled.get(name)), states[name])
+        differences += [change.reason for change in changes[:1]]
     return differences
 
 
@@ -96,11 +70,21 @@ def firewalls(run: Run) -> list[Difference]:
 
 
 def files(wanted: Mapping[str, str]) -> list[Difference]:
-    """Return the files that differ.
+    """Return the files that differ, or that another user can write.
 
     :param wanted: the SHA-256 checksum of each file; an empty one if the file must not exist.
     """
-    return [Difference(DifferenceKind.FILE_CONTENT, path) for path in wanted if _checksum(path) != wanted[path]]
+    differences = []
+    for path, checksum in wanted.items():
+        if _checksum(path) != checksum:
+            differences.append(Difference(DifferenceKind.FILE_CONTENT, path))
+        elif checksum:
+            status = os.stat(path)
+            if status.st_mode & 0o022:
+                differences.append(Difference(DifferenceKind.FILE_MODE, path, f"{status.st_mode & 0o7777:04o}"))
+            if status.st_uid != os.geteuid():
+                differences.append(Difference(DifferenceKind.FILE_OWNER, path, f"{status.st_uid}:{status.st_gid}"))
+    return differences
 
 
 def _checksum(path: str) -> str:

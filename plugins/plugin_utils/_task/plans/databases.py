@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from itertools import chain
 from typing import Any, Optional
 
@@ -68,13 +68,15 @@ def cluster_plan(
     mode: str,
     found: Found,
     again: bool = False,
-    outdated: Mapping[str, Sequence[Any]] | None = None,
+    outdated: Mapping[str, Collection[str]] | None = None,
     foreign_addresses: Mapping[str, Sequence[str]] | None = None,
+    *,
+    units: Mapping[str, str] | None = None,
 ) -> dict[str, Any]:
     """Join the plans of all databases.
 
-    :param outdated: by host, the databases whose server has other options than its settings, or the results of
-        daemon_info for each database.
+    :param outdated: by host, the units whose server is older than its settings.
+    :param units: the unit of each database; by default, its name.
     """
     found = _reached(found)
     parts = {}
@@ -82,25 +84,20 @@ def cluster_plan(
     for database, addresses in members.items():
         seen = _members_of(database, addresses, found)
         leaving = _members_of(database, [host for host in found if host not in addresses], found)
-        restarting = [host for host, results in (outdated or {}).items() if database in map(_outdated, results)]
+        unit = (units or {}).get(database, database)
+        restarting = [host for host, names in (outdated or {}).items() if unit in names]
         parts[database] = plan(database, mode, addresses, seen, leaving, again, restarting)
         unreached += [host for host in addresses if host not in found]
     whole = together(parts)
     whole["refusals"] += _foreign(
         foreign_addresses or {}, "ovn_address, ovn_databases_address or ovn_databases_listen_addresses"
     )
+    whole["restarting"] = sorted(set(chain(*whole["restart_first"].values(), *whole["restart_last"].values())))
     whole["unreached"] = list(dict.fromkeys(unreached))
     whole["notes"] = []
     if unreached:
         whole["notes"].append(f"Neither checked nor changed: {', '.join(whole['unreached'])}")
     return whole
-
-
-def _outdated(result: Any) -> str:
-    """Return the name of the database, or an empty string if its server has the options of its settings."""
-    if isinstance(result, Mapping):
-        return str(result["item"]["name"]) if result["others"] else ""
-    return str(result)
 
 
 def _foreign(addresses: Mapping[str, Sequence[str]], variables: str) -> list[str]:

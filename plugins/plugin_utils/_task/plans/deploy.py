@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from itertools import chain
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.databases import cluster_plan, cluster_problems
@@ -21,7 +22,10 @@ _RESTORED = {"raft": ("OVN_Northbound", "OVN_Southbound"), "standalone": ("OVN_N
 def chassis_differences(found: Found) -> dict[str, Any]:
     """Return the chassis that need a certificate, the role ovn_firewall and the role ovn_controller."""
     return {
-        **{part: _needing(found, part) for part in ("certificate", "firewall", "chassis")},
+        "certificate": _needing(found, "certificate"),
+        "firewall": _needing(found, "firewall"),
+        # The role verifies that the Southbound accepts a new certificate.
+        "chassis": list(dict.fromkeys(_needing(found, "chassis") + _needing(found, "certificate"))),
         "notes": list(_notes(found, "chassis", "chassis")),
     }
 
@@ -90,7 +94,7 @@ def _has_work(plan: Mapping[str, Any]) -> bool:
     for actions in plan["actions"].values():
         if any(action["action"] != "keep" for action in actions.values()):
             return True
-    return any(plan["restart_first"].values()) or any(plan["restart_last"].values())
+    return bool(plan["restarting"])
 
 
 def _stopped(seen: Found) -> list[str]:
@@ -121,8 +125,7 @@ def _notes(found: Found, singular: str, plural: str) -> Iterator[str]:
             names += f" and {len(new) - _SHOWN} more"
         yield f"{names}: new {plural if len(new) > 1 else singular}"
     for host in differing[:_SHOWN]:
-        for reasons in found[host]["differences"].values():
-            for reason in reasons:
-                yield f"{host}: {reason}"
+        for reason in dict.fromkeys(chain(*found[host]["differences"].values())):
+            yield f"{host}: {reason}"
     if len(differing) > _SHOWN:
         yield f"{len(differing) - _SHOWN} more {plural} differ"

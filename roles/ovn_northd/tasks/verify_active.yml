@@ -1,0 +1,31 @@
+---
+# After a restart, the lock of the active daemon may not have a new owner yet. A daemon that completes a sync has it. If the host of the active daemon
+# has lost its address, the Southbound frees the lock only after two inactivity probes, which take two minutes by default.
+- name: Wait for an active ovn-northd
+  northbound.ovn.sync:
+    remotes: "{{ ovn_northd_nb_remotes }}"
+    private_key: "{{ ovn_northd_private_key if ovn_northd_tls | bool else omit }}"
+    certificate: "{{ ovn_northd_certificate if ovn_northd_tls | bool else omit }}"
+    ca_cert: "{{ ovn_northd_ca_cert if ovn_northd_tls | bool else omit }}"
+    wait: sb
+    timeout: 150
+  run_once: true
+  failed_when: false # the next tasks report the reason
+  when: "'active' not in __ovn_northd_states"
+
+- name: Read the status of ovn-northd again
+  ansible.builtin.command: ovn-appctl --timeout=10 -t ovn-northd status
+  register: __ovn_northd_later
+  changed_when: false
+  failed_when: false
+  when: "'active' not in __ovn_northd_states"
+
+- name: Verify that exactly one ovn-northd is active
+  ansible.builtin.assert:
+    that: __ovn_northd_states_now | select('eq', 'active') | length == 1
+    fail_msg: >-
+      Exactly one ovn-northd must be active on {{ __ovn_northd_reached | join(', ') }}, but their states are
+      {{ __ovn_northd_states_now | join(', ') }}. Check that all of them use the same Southbound.
+    quiet: true
+  run_once: true
+  when: groups['ovn_central'] | reject('in', __ovn_northd_reached) | list | length == 0
