@@ -56,11 +56,20 @@
       changed_when: false # it only reads
       check_mode: false
 
+    - name: Read what the roles have recorded
+      northbound.ovn.installation:
+        state: absent
+      register: __ovn_recorded
+      check_mode: true
+      diff: false
+      changed_when: false # it only reads
+
     - name: Plan the removal
       northbound.ovn.plan:
         name: removal_plan
         reported:
           found: __ovn_existing.stdout
+          recorded: __ovn_recorded
           mappings: ovn_controller_bridge_mappings
           announced: ovn_bgp_addresses
         given: {settings: "{{ __ovn_removal_settings }}"}
@@ -185,11 +194,15 @@
         removes: "{{ __ovn_here.moved | first }}" # lets check mode predict the change
       when: __ovn_here.moved | length > 0
 
-    - name: Remove the files
+    - name: Remove the files that the roles have recorded
+      northbound.ovn.installation:
+        state: absent
+
+    - name: Remove the other files
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
-      loop: "{{ __ovn_here.files }}"
+      loop: "{{ __ovn_here.files | reject('in', __ovn_recorded.paths) }}"
       register: __ovn_deleted
 
     # Only then does it forget the policy of the role ovn_firewall.

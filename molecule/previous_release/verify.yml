@@ -86,3 +86,26 @@
       ansible.builtin.assert:
         that: lab_before.content == lab_restored.content
         fail_msg: "{{ [lab_before.content, lab_restored.content] | to_nice_json }}"
+
+- name: Verify that remove leaves nothing of either release, also on hosts without records
+  hosts: lab
+  gather_facts: false
+  tasks:
+    - name: Delete the records of a central host and a chassis
+      ansible.builtin.file:
+        path: /var/lib/northbound-ovn
+        state: absent
+      when: inventory_hostname in ['c3', 'h2']
+
+    - name: Remove OVN
+      ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
+      vars: {run: {playbook: remove, options: ["--extra-vars=ovn_remove_confirm=5@{{ ovn_address }} ovn_remove_ports=true"], changes: true}}
+      when: inventory_hostname == groups['ovn_central'] | first
+
+    - name: Check that no daemon or file is left
+      ansible.builtin.shell: |
+        pgrep --list-full '^ovn-'
+        find /etc/systemd /etc/default /etc/apt /usr/local /var/lib/northbound* -name '*ovn*' ! -path '/etc/default/ovn-central' ! -path '*.requires*'
+      register: lab_left
+      changed_when: false # it only reads
+      failed_when: lab_left.stdout | length > 0

@@ -1,8 +1,7 @@
 ---
-# What northbound.ovn.deploy and the optional roles leave on a host. docs/remove.md describes it, and tests/unit/deploy/test_remove.py compares it with the
-# roles.
+# What the playbook removes beside the items that a host has recorded from the lists of its roles. An item of a list needs no entry here.
 
-# The units in the order in which they stop. Open vSwitch keeps running.
+# Units that stop in this order, also on a host without records. Open vSwitch keeps running.
 __ovn_units:
   - ovn-kubernetes.service
   - ovn-kubernetes-node.service
@@ -38,11 +37,29 @@ __ovn_units:
   - northbound-ovn-guard.service
 
 __ovn_issued: "{{ ovn_tls | default(true) | bool and ovn_pki_mode | default('authority') == 'authority' }}" # whether the role ovn_pki issues the certificates
-__ovn_files: "{{ __ovn_fixed_files + (__ovn_certificates if __ovn_issued else []) }}"
-__ovn_fixed_files:
+__ovn_files: "{{ __ovn_unrecorded_files + __ovn_state_files + (__ovn_certificates if __ovn_issued else []) }}"
+
+# What programs, modules and playbooks create.
+__ovn_state_files:
+  - /etc/firewalld/policies/northbound-ovn.xml*
+  - /etc/ovn/openstack.conf
+  - /etc/ovn/taken-over.json
+  - /run/ovn-bgp
+  - /run/ovn-bgp.conf
+  - /run/ovn-frr.conf*
+  - /run/ovn-jump
+  - /run/ovn-uplinks
+  - /var/lib/ovn/*_listeners.db
+  - /var/lib/ovn/.*.~lock~
+  - "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') | dirname }}/ca-without-chassis.pem"
+  - /etc/ovn/tls/interconnect-ca.pem
+  - /run/northbound-ovn-reloads
+  - /var/lib/northbound-ovn
+
+# What a host can have from releases that kept no record. This list is complete.
+__ovn_unrecorded_files:
   - /etc/apt/apt.conf.d/52northbound-ovn
   - /etc/needrestart/conf.d/northbound-ovn.conf
-  - /etc/firewalld/policies/northbound-ovn.xml*
   - /etc/cni/net.d/05-northbound-ovn-cluster.conflist
   - /etc/cni/net.d/80-northbound-ovn.conflist
   - /etc/default/ovn-host
@@ -76,17 +93,10 @@ __ovn_fixed_files:
   - /etc/ovn-frr.conf
   - /etc/ovn/kubernetes.json
   - /etc/ovn/kubernetes.kubeconfig
-  - /etc/ovn/openstack.conf
-  - /etc/ovn/taken-over.json
   - /opt/cni/bin/northbound-ovn
-  - /run/ovn-bgp
-  - /run/ovn-bgp.conf
-  - /run/ovn-frr.conf*
-  - /run/ovn-jump
-  - /run/ovn-uplinks
   - /usr/lib/ocf/resource.d/northbound/ovndb-servers
   - /usr/local/lib/ovn-active-backup.sh
-  - /usr/local/lib/ovn-backup.sh # of earlier releases
+  - /usr/local/lib/ovn-backup.sh
   - /usr/local/lib/ovn-kubernetes.pyz
   - /usr/local/lib/ovn-underlay.py
   - /usr/local/lib/ovn-uplinks
@@ -94,12 +104,8 @@ __ovn_fixed_files:
   - /usr/local/libexec/netavark/ovn
   - /usr/local/libexec/ovn
   - /usr/local/sbin/ovn-backup.sh
-  - /var/lib/ovn/*_listeners.db
-  - /var/lib/ovn/.*.~lock~
   - /var/lib/ovn-underlay
   - "{{ ovn_metrics_directory | default('/var/lib/prometheus/node-exporter') }}/ovn.prom"
-  - "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') | dirname }}/ca-without-chassis.pem"
-  - /etc/ovn/tls/interconnect-ca.pem
 
 # The keys and certificates that the role ovn_pki has issued, also those from before and during a rotation.
 __ovn_certificates: >-

@@ -133,6 +133,16 @@ def test_nothing_to_remove() -> None:
     assert found["hosts"]["h1"]["stay"] == ["br-int: has the address 192.0.2.9/24"]
 
 
+def test_recorded_items() -> None:
+    """They need a confirmation too, and are shown once."""
+    text = host(units=["ovn-uplinks.service"], files=["/usr/local/libexec/ovn"])
+    recorded = {"services": {"ovn-uplinks": ["stop"], "new": ["stop"]}, "paths": ["/usr/local/libexec/ovn/a", "/etc/new"]}
+    parts = removal_plan({"h1": text}, SETTINGS, {"h1": []}, {"h1": []}, {"h1": recorded})["hosts"]["h1"]
+    assert parts["units"] == ["new", "ovn-uplinks.service"]
+    assert parts["files"] == ["/usr/local/libexec/ovn", "/etc/new"]
+    assert removal_plan({"h1": host()}, SETTINGS, {"h1": []}, {"h1": []}, {"h1": recorded})["refusals"]
+
+
 def test_connected_site() -> None:
     assert "connected to other sites" in plan(host(units=["ovn-ic.service"]), CONFIRMED)["refusals"][0]
 
@@ -189,8 +199,10 @@ def test_data() -> None:
 
 
 def test_files_of_the_roles() -> None:
-    """The playbook knows every file that a role names."""
+    """Every file that a role names is in its list, or known to the playbook."""
     variables = (ROOT / "playbooks/vars/remove.yml").read_text() + removal_script([], [], [], [], "")
+    for file in ROOT.glob("roles/*/vars/**/*.yml"):
+        variables += str([value for name, value in yaml.safe_load(file.read_text()).items() if name.endswith("_list")])
     known = [*OTHERS, *re.findall(r"/(?:etc|usr|var)/[\w./@*~-]+", variables)]
     found = {
         path.rstrip("/."): file
@@ -325,7 +337,7 @@ def test_directories() -> None:
     """After its files, the playbook removes the directory of each drop-in that a role writes."""
     parents = {
         path.rpartition("/")[0]
-        for path in VARIABLES["__ovn_fixed_files"]
+        for path in VARIABLES["__ovn_unrecorded_files"]
         if ".d/" in path and path.startswith("/etc/systemd/")
     }
     assert parents

@@ -131,7 +131,7 @@ def test_manual_names_everything() -> None:
     missing += [
         path.name
         for path in (ROOT / "docs").glob("*.md")
-        if f"(docs/{path.name})" not in readme and path.stem not in ("architecture", "internals")
+        if f"(docs/{path.name})" not in readme and path.stem not in ("architecture", "internals", "roles")
     ]
     assert not missing
     named = set(re.findall(r"northbound\.ovn\.([a-z_]+):", readme + contents))

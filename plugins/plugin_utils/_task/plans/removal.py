@@ -28,6 +28,7 @@ def removal_plan(
     settings: Settings,
     mappings: Mapping[str, Sequence[Mapping[str, Any]]],
     announced: Mapping[str, Sequence[str]],
+    recorded: Mapping[str, Mapping[str, Any]] | None = None,
 ) -> dict[str, Any]:
     """Return what is removed from each host, and what has yet to be confirmed.
 
@@ -35,17 +36,30 @@ def removal_plan(
     :param settings: `__ovn_removal_settings` in playbooks/vars/remove.yml.
     :param mappings: `ovn_controller_bridge_mappings` of each host.
     :param announced: `ovn_bgp_addresses` of each host, which the role ovn_bgp adds to a bridge.
+    :param recorded: what the module installation would remove from each host.
     """
     hosts = {
         host: _host(_sections(text), settings, mappings[host] or [], announced[host] or [])
         for host, text in found.items()
     }
+    for host, result in (recorded or {}).items():
+        _add_recorded(hosts[host], result)
     refusals = list(_refusals(hosts, settings))
     has_work = settings["unreachable"] or any(_has_ovn(parts) for parts in hosts.values())
     is_confirmed = not refusals and settings["confirmed"] == settings["expected"]
     if has_work and not is_confirmed:
         refusals.append(_how_to_confirm(hosts, settings))
     return {"hosts": hosts, "refusals": refusals, "time": time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())}
+
+
+def _add_recorded(parts: dict[str, Any], recorded: Mapping[str, Any]) -> None:
+    """Add the units and files of the lists. Units without a known place in the order stop first."""
+    known = parts["units"]
+    others = [unit for unit in recorded["services"] if unit not in known and f"{unit}.service" not in known]
+    parts["units"] = others + known
+    for path in sorted(recorded["paths"]):
+        if not any(f"{path}/".startswith(f"{listed}/") for listed in parts["files"]):
+            parts["files"].append(path)
 
 
 def _has_ovn(parts: Mapping[str, Any]) -> bool:

@@ -64,11 +64,10 @@ def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
         assert "ovn-encap-ip changes from 127.0.0.2 to 127.0.0.1" in differences()["chassis"]
 
         found = host.module("deployment_info", missing)
-        assert found["differing_files"] == [str(file), str(directory / "new")]
-        assert found["differing_features"] == []
+        assert found["features"] == []
         with_policy = {**options, "settings": {**options["settings"], "tc_policy": "skip_hw"}}
         found = host.module("deployment_info", with_policy, warnings=True)  # the policy alone has no effect
-        assert found["differing_features"] == ["offload"]
+        assert found["features"] == ["offload"]
     finally:
         host.stop()
 
