@@ -136,7 +136,10 @@ def test_nothing_to_remove() -> None:
 def test_recorded_items() -> None:
     """They need a confirmation too, and are shown once."""
     text = host(units=["ovn-uplinks.service"], files=["/usr/local/libexec/ovn"])
-    recorded = {"services": {"ovn-uplinks": ["stop"], "new": ["stop"]}, "paths": ["/usr/local/libexec/ovn/a", "/etc/new"]}
+    recorded = {
+        "services": {"ovn-uplinks": ["stop"], "new": ["stop"]},
+        "paths": ["/usr/local/libexec/ovn/a", "/etc/new"],
+    }
     parts = removal_plan({"h1": text}, SETTINGS, {"h1": []}, {"h1": []}, {"h1": recorded})["hosts"]["h1"]
     assert parts["units"] == ["new", "ovn-uplinks.service"]
     assert parts["files"] == ["/usr/local/libexec/ovn", "/etc/new"]

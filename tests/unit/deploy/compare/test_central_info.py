@@ -29,6 +29,9 @@ def compare(tmp_path):
     params = {
         **{name: [] for name in ("daemons", "selinux", "endpoints")},
         "listeners": {},
+        "lists": [],
+        "fingerprints": {},
+        "manage_packages": True,
         "guard": {},
         "addresses": ["127.0.0.1"],
         "packages": ["ovn-central"],

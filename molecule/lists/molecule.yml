@@ -1,0 +1,5 @@
+---
+# The rest is in .config/molecule/config.yml and inventory.yml.
+ansible:
+  playbooks:
+    verify: verify.yml
