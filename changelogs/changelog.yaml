@@ -146,6 +146,9 @@ releases:
       - description: Manage interconnection settings
         name: ic_nb_global
         namespace: ''
+      - description: 'Internal: Install the list of a role'
+        name: installation
+        namespace: ''
       - description: Manage load balancers
         name: load_balancer
         namespace: ''

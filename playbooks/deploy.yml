@@ -63,7 +63,7 @@
       northbound.ovn.central_info:
         roles: [ovn_firewall, ovn_pki, ovn_databases, ovn_northd]
         lists: ["{{ __ovn_firewall_list }}", "{{ __ovn_databases_list }}", "{{ __ovn_northd_list }}", "{{ __ovn_names_hold_list }}"]
-        manage_packages: "{{ ovn_manage_packages | default(true) }}"
+        manage_packages: "{{ __ovn_names_manage_packages }}"
         listeners: "{{ __ovn_databases_listeners }}"
         addresses: "{{ [ovn_databases_address] + ovn_databases_listen_addresses }}"
         files: "{{ {__ovn_names_closed_ca_cert: __ovn_central_restricted} if __ovn_central_restricted else {} }}"

@@ -47,7 +47,13 @@ navigation["reference"] += [
 # These pages appear in the navigation only below the open page.
 children = {
     "docs/contents": [],
-    "CONTRIBUTING": ["/docs/architecture", "/docs/internals", "/molecule/README", "/tests/unit/*/*/*/README"],
+    "CONTRIBUTING": [
+        "/docs/architecture",
+        "/docs/internals",
+        "/docs/roles",
+        "/molecule/README",
+        "/tests/unit/*/*/*/README",
+    ],
 }
 for role in sorted(path.name for path in source.glob("roles/*")):
     documented = (source / f"collection/{role}_role.rst").exists()  # others are parts of roles

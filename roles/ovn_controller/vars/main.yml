@@ -204,7 +204,7 @@ __ovn_controller_keep_encap_types: "{{ not ovn_controller_encap_unchecked }}"
 __ovn_controller_external_ids: >-
   {{ ({'ovn-remote-probe-interval': 60000} if groups['ovn_chassis'] | default([]) | length >= 250 else {}) | combine(ovn_controller_external_ids) }}
 
-__ovn_controller_manages_packages: "{{ ovn_controller_manage_packages | bool and ovn_manage_packages | default(true) | bool }}"
+__ovn_controller_manages_packages: "{{ ovn_controller_manage_packages | bool and __ovn_names_manage_packages }}"
 __ovn_controller_uplinks: "{{ ovn_controller_bridge_mappings | northbound.ovn.uplink_needs }}"
 
 # With the userspace datapath, a bridge carries the tunnel addresses.

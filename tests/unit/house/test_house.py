@@ -198,7 +198,7 @@ def test_calls_of_internal_roles() -> None:
         elif role.get("name") == "northbound.ovn.ovn_daemon":
             (given,) = entry["vars"].values()
             daemon = given if isinstance(given, dict) else variables[given.strip("{} ")]
-            needed = {"name"} if role["tasks_from"] in ("restart", "verify") else {"name", "command", "template"}
+            needed = {"name"} if role["tasks_from"] in ("restart", "verify") else {"name", "list"}
             assert needed <= set(daemon) <= set(keys), task
             calls += 1
     assert calls > 20

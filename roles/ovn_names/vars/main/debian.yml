@@ -35,6 +35,5 @@ __ovn_names_debian:
   selinux: [] # lines for `semanage import`
   switch_unit: openvswitch-switch
   chassis_units: [ovn-host, ovn-controller] # must run on a chassis
-  chassis_boot_units: [ovn-host.service, ovn-underlay.service] # are disabled when a chassis is removed
   chassis_options_file: /etc/default/ovn-host # where the unit of ovn-controller reads the options of ovn-ctl
   chassis_options_variable: OVN_CTL_OPTS

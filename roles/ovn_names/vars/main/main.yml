@@ -16,4 +16,3 @@ __ovn_names_hold_list:
       wanted: "{{ __ovn_names_manage_packages and ovn_hold_packages | default(true) | bool }}"
       removal: "{{ 'unwanted' if __ovn_names_manage_packages else 'with_role' }}"
       files: "{{ __ovn_names_own.hold_files }}"
-__ovn_names_hold_checksums: {}

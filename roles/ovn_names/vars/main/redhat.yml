@@ -29,7 +29,6 @@ __ovn_names_redhat:
     - fcontext -a -f a -t openvswitch_log_t -r 's0' '/var/log/ovn(/.*)?'
   switch_unit: openvswitch
   chassis_units: [ovn-controller]
-  chassis_boot_units: [ovn-controller.service, ovn-underlay.service]
   chassis_options_file: /etc/sysconfig/ovn-controller
   chassis_options_variable: OVN_CONTROLLER_OPTS
 
