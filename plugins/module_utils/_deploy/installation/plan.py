@@ -64,9 +64,13 @@ class InstallationPlan:
         return [file.path for file in self.writes] + self.removals
 
     def differences(self) -> list[Difference]:
-        """Return the reasons of all changes."""
+        """Return the reasons of all changes. A missing directory stands for the files in it."""
+        missing = {file.path for file in self.writes if file.directory and not files.has_content(file)}
         result = []
-        for reasons in (*self.writes.values(), *self.outdated.values()):
+        for file, reasons in self.writes.items():
+            if os.path.dirname(file.path) not in missing:
+                result += reasons
+        for reasons in self.outdated.values():
             result += reasons
         result += [Difference(DifferenceKind.FILE_UNWANTED, path) for path in self.removals]
         result += [Difference(DifferenceKind.UNIT_UNLOADED, unit) for unit in self.unloaded]
