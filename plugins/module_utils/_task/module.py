@@ -16,7 +16,6 @@ from typing import Any
 
 from ansible.module_utils import basic
 from ansible.module_utils.basic import AnsibleModule, env_fallback, missing_required_lib
-from ansible.module_utils.common.respawn import has_respawned, probe_interpreters_for_module, respawn_module
 
 from .._base.errors import InvalidValue, printable
 from .._base.ovsdb.client import Client
@@ -236,6 +235,8 @@ def _continue_elsewhere(module: AnsibleModule, library: str) -> None:
 
     If that is not possible, fail without `ovs`. Few values need `netaddr`, and the module fails when it reads one.
     """
+    from ansible.module_utils.common.respawn import has_respawned, probe_interpreters_for_module, respawn_module
+
     system = None if has_respawned() else probe_interpreters_for_module([_SYSTEM_PYTHON], library)
     # ansible-core writes the options to a pipe of 64 KiB before it starts the reader. More would block it forever.
     if system and len(ascii(module.params)) < 15000:

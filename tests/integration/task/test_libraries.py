@@ -21,8 +21,8 @@ sys.modules["netaddr"] = None
 import importlib.util
 find = importlib.util.find_spec
 importlib.util.find_spec = lambda name, *rest: None if name == "netaddr" else find(name, *rest)
-from ansible_collections.northbound.ovn.plugins.module_utils._task import module as _module
-_module.probe_interpreters_for_module = lambda *arguments: None
+from ansible.module_utils.common import respawn
+respawn.probe_interpreters_for_module = lambda *arguments: None
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 print(json.dumps(run_module(**json.load(sys.stdin))))
 """

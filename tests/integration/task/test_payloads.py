@@ -35,7 +35,7 @@ NETWORK = {"owner": "shop", "prune": True, "document": {"logical_switches": [{"n
     [
         pytest.param("logical_switch_port", {"switch": "web", **PORT}, 390, id="port"),
         pytest.param("topology_info", {}, 400, id="export"),
-        pytest.param("topology", NETWORK, 980, id="topology"),
+        pytest.param("topology", NETWORK, 850, id="topology"),
     ],
 )
 def test_source_of_an_unchanged_task(nb: Ovsdb, module: str, options: dict[str, Any], kilobytes: int) -> None:

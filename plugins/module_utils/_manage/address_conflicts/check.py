@@ -11,9 +11,18 @@ from typing import NamedTuple, Optional
 from ..._base.errors import FEW, few
 from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client
-from .model import AddressConflict, AddressModel, RouterAddresses, RouterPort, RouterUse, balancers_of, targets, vips
+from .model import (
+    AddressConflict,
+    AddressModel,
+    RouterAddresses,
+    RouterPort,
+    RouterUse,
+    balancers_of,
+    targets,
+    vips,
+)
 from .port_rules import judge_dhcp, judge_ports
-from .router_rules import judge_claims, judge_physical_network, judge_router, judge_targets
+from .router_rules import judge_router
 from .rows import BALANCER, DHCP, ROUTER, SWITCH, AddressRows, Table
 from .scope import ConflictScope, Uuids, scope_of, whole_site
 
@@ -114,12 +123,17 @@ def _judge(site: AddressModel, scope: ConflictScope) -> Iterator[AddressConflict
         if switch.uuid in scope.switches:
             yield from judge_ports(site, switch)
         if not claimed.isdisjoint(link_names):
+            from .service_rules import judge_claims, judge_physical_network
+
             yield from judge_claims(site, switch)
             yield from judge_physical_network(site, switch)
         expected: list[RouterUse] = []
         for name in link_names:
             expected += targets_at.get(name, ())
-        yield from judge_targets(site, switch, expected, switch.uuid in scope.emptied)
+        if expected:
+            from .service_rules import judge_targets
+
+            yield from judge_targets(site, switch, expected, switch.uuid in scope.emptied)
 
 
 def _claiming(site: AddressModel, router: RouterAddresses, scope: ConflictScope) -> list[RouterPort]:

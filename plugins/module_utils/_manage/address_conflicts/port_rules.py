@@ -8,7 +8,7 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import chain
-from typing import Optional, Union
+from typing import Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, parse_numbers, subnet_of, text_of
 from ..._base.errors import few
@@ -26,9 +26,7 @@ from .model import (
 )
 from .rows import DHCP, DHCP_COLUMNS, Row, Table
 
-_VRRP = ("00:00:5e:00:01:", "00:00:5e:00:02:")  # the MAC addresses that the members of a VRRP group share
 _WORKLOADS = ("", "external", "virtual")  # the types of ports whose addresses belong to a subnet of the switch
-_Address = Union[str, int]  # a MAC or an IP address
 
 
 def judge_ports(site: AddressModel, switch: Switch) -> Iterator[AddressConflict]:
@@ -42,7 +40,9 @@ def judge_ports(site: AddressModel, switch: Switch) -> Iterator[AddressConflict]
     macs = [mac for mac, _ips in parsed if mac]
     ips = sorted(chain.from_iterable([addresses for _mac, addresses in parsed]))
     if len({*macs, *ips}) < len(macs) + len(ips):
-        yield from _duplicates(switch, entries)
+        from .duplicate_rules import judge_duplicates
+
+        yield from judge_duplicates(switch, entries)
     for address in _strays(switch, ips):
         for uuid in ports.keys() & switch.holders[address]:
             yield from _outside(site, switch, uuid, address)
@@ -89,79 +89,6 @@ def _of_family(ranges: Sequence[SubnetRange], address: int) -> list[SubnetRange]
 
 def _texts(ranges: Sequence[SubnetRange]) -> str:
     return few(subnet.text for subnet in ranges)
-
-
-# -- duplicates ------------------------------------------------------------------------
-
-
-def _duplicates(switch: Switch, entries: dict[str, list[str]]) -> Iterator[AddressConflict]:
-    holders: dict[_Address, dict[str, None]] = {}
-    for uuid, port_entries in entries.items():
-        for mac, ips in map(parse_numbers, port_entries):
-            for ip in ips:
-                holders.setdefault(ip, {})[uuid] = None
-            if mac:
-                holders.setdefault(mac, {})[uuid] = None
-    for address, uuids in holders.items():
-        if len(uuids) > 1:
-            yield from _duplicate(switch, address, list(uuids))
-
-
-def _duplicate(switch: Switch, address: _Address, holders: list[str]) -> Iterator[AddressConflict]:
-    if isinstance(address, int) and is_link_local(address):
-        return
-    holders = [uuid for uuid in holders if switch.is_enabled(uuid) and not _is_shared_mac(switch, uuid, address)]
-    holders.sort(key=switch.label)
-    if _may_share([switch.ports[uuid] for uuid in holders], address):
-        return
-    if isinstance(address, str):
-        kind = "duplicate MAC addresses"
-        value = address
-    else:
-        kind = "duplicate IP addresses"
-        value = text_of(address)
-    first, *others = map(switch.label, holders)
-    text = (
-        f'switch "{switch.name}": {first} has the address {value}, which {few(others)} in the same switch '
-        f"{'have' if len(others) > 1 else 'has'} as well; use different addresses, or packets can reach either"
-    )
-    yield AddressConflict(kind, f"{value} of {first}", text, switch.rows_of(holders))
-
-
-def _may_share(ports: list[Row], address: _Address) -> bool:
-    """Whether ports may have the same address. The parents of a virtual port may have its address."""
-    parents: set[str] = set()
-    for port in ports:
-        if port.get("type") == "virtual":
-            parents.update(name.strip() for name in option(port, "virtual-parents").split(","))
-    groups = {_group(port, address) for port in ports if port.get("name") not in parents}
-    return len(groups) <= 1
-
-
-def _is_shared_mac(switch: Switch, uuid: str, address: _Address) -> bool:
-    """Whether a port has an address only for failover.
-
-    It then has it with a MAC address of VRRP, or as a further MAC address without an IP address, as Neutron writes it.
-    """
-    entries = [parse_numbers(entry) for entry in switch.entries(uuid)]
-    is_further_mac = any(ips and mac != address for mac, ips in entries) and not is_dynamic(switch.ports[uuid])
-    for mac, ips in entries:
-        if address == mac or address in ips:
-            is_vrrp = mac and mac.startswith(_VRRP)
-            if not is_vrrp and (ips or not is_further_mac):
-                return False
-    return True
-
-
-def _group(port: Row, address: _Address) -> tuple[str, str]:
-    """Return the same value for ports that may have the same address."""
-    if port.get("type") == "localport":  # each can be on other chassis
-        return "type", "localport"
-    if isinstance(address, str):  # nested containers can have the MAC address of their parent
-        return "name", port.get("parent_name") or port.get("name", "")
-    if "unknown" in (port.get("addresses") or ()):  # OVN leaves ARP to such workloads
-        return "addresses", "unknown"
-    return "name", port.get("name", "")
 
 
 # -- subnets ---------------------------------------------------------------------------

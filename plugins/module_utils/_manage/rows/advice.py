@@ -67,17 +67,20 @@ def spaces(desired: Desired, option: str = "name") -> Iterator[str]:
         yield f'{option}: "{name}" begins or ends with a space; remove it if "{name.strip()}" is meant'
 
 
-def _ignored_values(desired: Desired, schema: Schema) -> Iterator[str]:
+def _ignored_values(desired: Desired, schema: Schema) -> list[str]:
     """Return the warnings about the keys of maps, and about parts of values, that this server ignores."""
     entity = desired.entity
+    warnings = []
     for column in entity.known_maps:
-        for key, value in desired.columns.get(column.name, {}).items():
+        if column.name not in desired.columns:
+            continue
+        for key, value in desired.columns[column.name].items():
             if value is not None:
-                for text in _ignored_key(entity, column, key, value, schema):
-                    yield f"{column.option}: {text}"
+                warnings += [f"{column.option}: {text}" for text in _ignored_key(entity, column, key, value, schema)]
     for column in entity.with_additions:
         for text in _not_understood(column.additions, desired.columns.get(column.name), schema):
-            yield f"{column.option}: {text}"
+            warnings.append(f"{column.option}: {text}")
+    return warnings
 
 
 def _ignored_key(entity: Entity, column: Column, name: str, value: Any, schema: Schema) -> Iterator[str]:
@@ -112,12 +115,18 @@ def _remedy_for_unknown(column: Column, name: str) -> str:
     return f"did you mean {similar[0]}?" if similar else "see ovn-nb(5) for the known names"
 
 
-def _not_understood(additions: Iterable[Addition], value: Any, schema: Schema) -> Iterator[str]:
+def _not_understood(additions: Iterable[Addition], value: Any, schema: Schema) -> list[str]:
     """Return what this server does not understand in a text, in a list of texts, or in the values of a map."""
+    warnings = []
     for addition in additions:
         is_lacking = lacks(schema.name, addition.since, addition.until, schema.version)
-        if is_lacking and any(re.search(addition.pattern, text) for text in _texts_in(value)):
-            yield f"{addition.what} {_releases(addition.since, addition.until, schema)}"
+        if is_lacking and _contains(value, addition.pattern):
+            warnings.append(f"{addition.what} {_releases(addition.since, addition.until, schema)}")
+    return warnings
+
+
+def _contains(value: Any, pattern: str) -> bool:
+    return any(re.search(pattern, text) for text in _texts_in(value))
 
 
 def _texts_in(value: Any) -> list[str]:

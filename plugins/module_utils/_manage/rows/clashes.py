@@ -34,7 +34,7 @@ def new_names(desired: Desired, before: Optional[Mapping[str, Any]]) -> dict[Uni
     table = desired.entity.table
     if table not in TABLES or desired.entity.database != "OVN_Northbound":
         return {}
-    if before and not desired.children and desired.columns.items() <= before.items():
+    if before and desired.is_in(before):
         return {}
     known = names(table, before) if before else {}
     return {name: claim for name, claim in names(table, _after(desired, before or {})).items() if name not in known}

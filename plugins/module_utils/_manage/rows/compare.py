@@ -13,7 +13,7 @@ from ..._ovn.tables.declare import Column, Entity
 from .current import Current, StoredRow
 from .desired import Desired, clearable, declared
 from .other_owners import owner
-from .read import canonical_or_raw
+from .stored import canonical_or_raw
 
 Update = dict[str, Any]  # column to its new native value
 KeyChanges = dict[str, "dict[str, Any]"]  # map column to its changed keys, with their new values; None removes a key

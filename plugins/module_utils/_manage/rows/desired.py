@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable, Optional
@@ -58,6 +58,10 @@ class Desired:
     def is_unique(self) -> bool:
         """Whether the row can be identified without its parent."""
         return bool(self.uuid or self.unique or self.entity.unique)
+
+    def is_in(self, values: Mapping[str, Any]) -> bool:
+        """Whether it has no inline rows, and a stored row has exactly the values of its columns."""
+        return not self.children and self.columns.items() <= values.items()
 
     def __str__(self) -> str:
         """Return the row's name for messages."""

@@ -19,8 +19,8 @@ from .operations import Operation, changed_values, delete, mutate, unchanged, up
 from .other_owners import refuse_change, refuse_removal
 from .pairing import match
 from .parents import holding
-from .read import columns_of
 from .result import ResultFormatter
+from .stored import columns_of
 from .validate import completed, refuse_incomplete, too_new
 
 NEW = Named("row")  # the symbolic uuid of the row that a plan creates

@@ -15,21 +15,16 @@ from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.tables.declare import Attachment, Child, Column, Entity, Parent, Ref
+from ..._ovn.tables.declare import Attachment, Child, Entity, Parent, Ref
 from .current import Current, StoredRow
 from .desired import Desired, within
 from .expected import ExpectedRows
 from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references, uuids_of
 from .other_owners import owner
 from .parents import held_by, holding, places
+from .stored import canonical_or_raw, columns_of, conditions, referred, row_of
 from .text_names import TextNames, text_references
 from .validate import check_choices, check_release
-
-
-def columns_of(entity: Entity, schema: Schema) -> list[str]:
-    """Return the declared columns that this server has."""
-    names = [column.name for column in entity.columns] + [child.column for child in entity.children]
-    return [name for name in dict.fromkeys(names) if schema.has(entity.table, name)]
 
 
 def read(client: Client, desired: Desired, present: bool = True, expected: Optional[ExpectedRows] = None) -> Current:
@@ -190,19 +185,6 @@ def _is_ignored(desired: Desired, wire: WireRow, schema: Schema) -> bool:
     return bool(foreign and foreign.beside)
 
 
-def conditions(desired: Desired, schema: Schema) -> Iterable[tuple[str, str, Any]]:
-    """Return the conditions of the identity that the server can check."""
-    yield from desired.conditions
-    if desired.uuid:
-        yield ("_uuid", "==", ["uuid", desired.uuid])
-    for option, value in desired.identity.items():
-        column = desired.entity.column(option)
-        if column.key and column.empty is None:
-            yield (column.name, "includes", ["map", [[column.key, value]]])
-        elif column.empty is None and not column.ref and not column.spellings:
-            yield (column.name, "==", schema.column(desired.entity.table, column.name).to_wire(value))
-
-
 def matches(desired: Desired, wire: WireRow, current: Current, schema: Schema) -> bool:
     """Whether a row has the desired identity."""
     entity = desired.entity
@@ -226,14 +208,6 @@ def matches(desired: Desired, wire: WireRow, current: Current, schema: Schema) -
     return True
 
 
-def canonical_or_raw(column: Column, value: Any) -> Any:
-    """Return the canonical form of a value from the database, or an invalid value unchanged."""
-    try:
-        return column.canonical(value)
-    except ValueError:
-        return value
-
-
 def _members(client: Client, desired: Desired, current: Current, candidates: list[WireRow]) -> list[WireRow]:
     """Return the candidates that are in the desired parent."""
     if not desired.parent or not candidates:
@@ -244,12 +218,6 @@ def _members(client: Client, desired: Desired, current: Current, candidates: lis
     for row in candidates:
         selects.append(Select(parent.table, (is_parent, (parent.column, "includes", row["_uuid"])), ("_uuid",)))
     return [row for row, rows in zip(candidates, client.select(*selects)) if rows]
-
-
-def row_of(entity: Entity, wire: WireRow, schema: Schema) -> StoredRow:
-    """Return the native values of a row that was read with all declared columns."""
-    values = {name: schema.column(entity.table, name).to_native(wire[name]) for name in columns_of(entity, schema)}
-    return StoredRow(wire["_uuid"][1], values)
 
 
 def _read_shared(client: Client, desired: Desired, current: Current) -> None:
@@ -313,14 +281,6 @@ def _selects_of_children(entity: Entity, row: StoredRow, schema: Schema) -> list
         for uuid in uuids_in(row.values.get(child.column)):
             selects.append((child, _whole_rows(child.entity, by_uuid(uuid), schema)))
     return selects
-
-
-def referred(entity: Entity, values: dict[str, Any]) -> Iterable[tuple[Ref, str]]:
-    """Return the rows that a row refers to."""
-    for column in entity.columns:
-        if column.ref:
-            for uuid in uuids_in(values.get(column.name)):
-                yield column.ref, uuid
 
 
 def _find_parents(desired: Desired, current: Current, holders: list[tuple[Parent, WireRow]]) -> None:

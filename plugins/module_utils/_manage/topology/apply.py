@@ -18,7 +18,6 @@ from ..._base.ovsdb.commit import Done, commit
 from ..rows.expected import ExpectedRows
 from ..rows.operations import Operation
 from .addresses import address_warnings
-from .batches import batches
 from .diff import RowChange, Tree, diff
 from .document import Node
 from .journal import Journal
@@ -131,6 +130,8 @@ class _Writer:
 
     def write_in_batches(self, size: int) -> list[Done[TreePlan]]:
         """Write the document in batches, and then as a whole, which prunes."""
+        from .batches import batches
+
         # every check applies to the whole document and the rows before the task, as without batches
         whole = self._plan_whole(None)
         without_prune = replace(whole.ownership, prune=False)

@@ -16,8 +16,8 @@ from ..._base.ovsdb.client import Client
 from ..._ovn.tables.declare import Entity, Ref
 from ..rows.current import Current, StoredRow
 from ..rows.names import names_of
-from ..rows.read import referred
 from ..rows.result import identity_label, options
+from ..rows.stored import referred
 
 Counts = dict[str, dict[str, int]]
 Tree = dict[str, Any]

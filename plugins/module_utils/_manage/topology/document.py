@@ -118,7 +118,10 @@ class Node:
             name = " ".join(
                 [str(desired.identity.get(column, desired.columns.get(column, ""))) for column in ref.columns()]
             )
-        return [name for name in (name, desired.uuid) if name]
+        names = [name] if name else []
+        if desired.uuid:
+            names.append(desired.uuid)
+        return names
 
     @property
     def child(self) -> Optional[Child]:
@@ -518,10 +521,11 @@ def _identify(node: Node, given: dict[Any, Any], values: dict[str, Any], problem
     """Set the identity of a row from its converted options."""
     entity = node.kind.entity
     for option in entity.identity:
-        column = node.kind.options[option]
         if option in values:
             node.desired.identity[option] = values[option]
-        elif column.empty is not None:
+            continue
+        column = node.kind.options[option]
+        if column.empty is not None:
             node.desired.identity[option] = column.empty
         elif (column.required or option == entity.identity[0]) and given.get(option) is None:
             problems.add(node.path, f"{option} is required to identify the {entity.table}")

@@ -14,8 +14,6 @@ from typing import Any, NamedTuple
 
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.tables.southbound_names import TABLES
-from ..rows.clashes import clashes
 from ..rows.operations import Operation
 from .document import Kinds, Node, Problems
 from .owners import name_of_row
@@ -84,8 +82,12 @@ def refuse_clashes(client: Client, kinds: Kinds, removed: Container[str], proble
     """Report new rows whose name in the Southbound another row has; return the guards against concurrent changes."""
     unsettled: list[Node] = []
     for kind, rows in kinds.items():
-        if not kind.inline and kind.entity.table in TABLES:
+        if not kind.inline:
             unsettled += [node for node in rows if not node.settled]
+    if all(node.row and node.desired.is_in(node.row.values) for node in unsettled):
+        return []  # no row gets a new name
+    from ..rows.clashes import clashes
+
     found, guards = clashes(client, ((node.path, node.desired, node.row) for node in unsettled), removed)
     for path, message in found:
         problems.add(path, message)

@@ -17,7 +17,7 @@ from ..._ovn.tables.declare import Column, Ref
 from ..._ovn.tables.named import NAMED
 from ..rows.names import names_of
 from ..rows.other_owners import is_made_by_program, is_marked
-from ..rows.read import canonical_or_raw, columns_of
+from ..rows.stored import canonical_or_raw, columns_of
 from .kinds import BY_TABLE, DYNAMIC_ADDRESSES, ROOTS, UUID, Branch, Kind
 
 Document = dict[str, Any]

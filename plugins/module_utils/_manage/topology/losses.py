@@ -5,18 +5,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from itertools import chain
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, few
 from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ..._ovn.rule_marks import mark_of
-from ..rows.current import StoredRow
 from .diff import RowChange
-from .kinds import Kind
+from .pruned_row import PrunedRow
 
 Conditions = tuple[tuple[str, str, Any], ...]
 LISTED = 10  # maximum number of rows in a message
@@ -25,28 +22,6 @@ _PROTECTIONS = (
     ("ACL", ("drop", "reject"), "ACLs that drop or reject"),
     ("Logical_Router_Policy", ("drop",), "router policies that drop"),
 )
-
-
-@dataclass
-class PrunedRow:
-    """A row that the plan removes."""
-
-    kind: Kind
-    row: StoredRow  # with the columns that identify it
-    label: str
-
-
-def check_limit_text(limit: str | int | None) -> Optional[str]:
-    """Return `prune_limit` as text; raise InvalidValue if it is not valid."""
-    if limit is None:
-        return None
-    if not re.fullmatch(r"\d+%?", str(limit)):
-        raise InvalidValue(
-            f'"{limit}" is not valid',
-            option="prune_limit",
-            remedy="use a number of rows such as 20, or a percentage such as 5%",
-        )
-    return str(limit)
 
 
 def check_losses(

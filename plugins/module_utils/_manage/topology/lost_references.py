@@ -17,8 +17,8 @@ from ..._ovn.tables.declare import Ref
 from ..._ovn.tables.text_references import TEXT_REFERENCES, TextReference
 from .document import Kinds, Node, Problems, nodes_of
 from .kinds import BY_TABLE
-from .losses import PrunedRow
 from .owners import describe
+from .pruned_row import PrunedRow
 
 
 def lost_references(

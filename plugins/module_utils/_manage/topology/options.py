@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
@@ -16,7 +17,6 @@ from .document import BACKUP, Problems
 from .elsewhere import ColumnKey, places
 from .footprint import Footprint
 from .journal import SiteId
-from .losses import check_limit_text
 from .wording import Wording
 
 
@@ -115,7 +115,7 @@ def ownership_of(
     return Ownership(
         owner,
         prune=options["prune"] or exact,
-        limit=check_limit_text(options.get("prune_limit", "100%")),
+        limit=_limit_text(options.get("prune_limit", "100%")),
         adopt=options.get("adopt", False),
         only=options.get("only_own", False),
         sets=problems.matches.sets if problems.matches else {},
@@ -127,6 +127,19 @@ def ownership_of(
         checks_borders=True,
         wording=problems.wording,
     )
+
+
+def _limit_text(limit: str | int | None) -> Optional[str]:
+    """Return `prune_limit` as text; raise InvalidValue if it is not valid."""
+    if limit is None:
+        return None
+    if not re.fullmatch(r"\d+%?", str(limit)):
+        raise InvalidValue(
+            f'"{limit}" is not valid',
+            option="prune_limit",
+            remedy="use a number of rows such as 20, or a percentage such as 5%",
+        )
+    return str(limit)
 
 
 def _check_options(options: Mapping[str, Any]) -> None:

@@ -20,7 +20,7 @@ from ..rows.operations import Operation, Wire, changed_values, unchanged, update
 from ..rows.other_owners import owner as foreign_owner
 from ..rows.other_owners import refuse_change
 from ..rows.pairing import match
-from ..rows.read import conditions
+from ..rows.stored import conditions
 from ..rows.validate import check_choices, completed, refuse_incomplete, second_row, too_new
 from .claims import Claims
 from .diff import RowChange, label

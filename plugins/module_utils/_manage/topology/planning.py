@@ -15,7 +15,6 @@ from ..._ovn.tables.declare import Ref
 from ..rows.current import Current
 from ..rows.expected import ExpectedRows
 from ..rows.plan_problem import PlanProblem
-from ..rows.removal import Removed, dependents, warnings
 from ..rows.rules import problems_and_warnings, refuse_problems
 from ..rows.templates import missing_variables
 from ..rows.text_names import TextNames
@@ -28,17 +27,16 @@ from .document import Kinds, Node, Problems, by_kind, nodes_of
 from .duplicates import refuse_clashes, refuse_duplicates
 from .journal import Journal
 from .kinds import Kind
-from .losses import PrunedRow, check_losses, lost_protections, running_ports
 from .noncanonical import SuspectValue, ignored, unstored
 from .options import Ownership
 from .ownership import find_own, leave_to_others, unset_again, update_owner_list
 from .plan import TreePlan, TreePlanner
 from .pool_ports import keep_pool_ports
 from .prune import Pruner
+from .pruned_row import PrunedRow
 from .references import find, references, refuse_without_vital_rows, texts
 from .rivals import refuse_rivals
 from .snapshot import Snapshot
-from .taken_names import refuse_taken_names, reused_port_names
 
 
 def plan_topology(
@@ -133,7 +131,10 @@ class _Planning:
         """Decide which rows are the owner's, and with `exact`, complete them."""
         ownership = self._ownership
         find_own(owner, self._kinds, self._plan, ownership.adopt)
-        self._read_guards += refuse_taken_names(self._client, self._kinds, ownership)
+        if ownership.new_names or ownership.restored:
+            from .taken_names import refuse_taken_names
+
+            self._read_guards += refuse_taken_names(self._client, self._kinds, ownership)
         if ownership.restored:
             self._current.warnings += leave_to_others(self._kinds, ownership.restored.borrowed)
             unset_again(self._kinds, ownership.restored.unset)
@@ -197,9 +198,7 @@ class _Planning:
         plan = self._plan
         ownership = self._ownership
         plan.owned = self._pruner.owned if ownership.owned is None else ownership.owned
-        self._current.warnings += check_losses(
-            self._removed, plan.owned, ownership.limit, ownership.exact, ownership.valueless
-        )
+        self._check_losses()
         self._pruner.add_to(plan)
         self._check_effects_of_removals()
         if ownership.exact:
@@ -210,7 +209,22 @@ class _Planning:
             if ownership.restored is None:  # a backup has rows of others on purpose
                 self._current.warnings += rows_not_reset(self._kinds, plan.journal)
 
+    def _check_losses(self) -> None:
+        if not self._removed:
+            return
+        from .losses import check_losses
+
+        ownership = self._ownership
+        self._current.warnings += check_losses(
+            self._removed, self._plan.owned, ownership.limit, ownership.exact, ownership.valueless
+        )
+
     def _check_effects_of_removals(self) -> None:
+        if not self._removed:
+            return
+        from ..rows.removal import Removed, dependents, warnings
+        from .losses import lost_protections, running_ports
+
         client = self._client
         ownership = self._ownership
         gone = {uuid: Removed(row.kind.entity.table, row.label) for uuid, row in self._removed.items()}
@@ -239,6 +253,7 @@ class _Planning:
         """Find where the plan reaches into the rows of others, and record the owner's rows that have no mark."""
         if self._ownership.checks_borders and self._plan.changes:
             from .borders import check_borders
+            from .taken_names import reused_port_names
 
             crossings = check_borders(self._client, owner, self._kinds, self._plan, self._problems)
             self._plan.crosses_border = bool(crossings)

@@ -20,16 +20,15 @@ from ..._ovn.tables.columns import OWNER_KEY
 from ..rows.current import StoredRow
 from ..rows.operations import delete, update_references
 from ..rows.other_owners import is_marked
-from ..rows.read import columns_of, row_of
+from ..rows.stored import columns_of, row_of
 from .diff import SHOWN, RowChange, label
 from .document import Kinds, Node, Problems
 from .journal import Journal
 from .kinds import BY_TABLE, ROOTS, Branch, Kind, plural
-from .losses import PrunedRow
-from .lost_references import lost_names, lost_references
 from .owners import describe, name_of_row
 from .ownership import name_in_list, owned_names
 from .plan import TreePlan
+from .pruned_row import PrunedRow
 from .shared import shared_switches
 from .snapshot import Snapshot
 
@@ -84,7 +83,7 @@ class Pruner:
     """Finds the owner's rows to remove, and adds their removal to a plan.
 
     It first reads all rows of the owner in one consistent view. So rows that others create while the document is
-    compared are not removed. A table that must be read completely anyway is read only once.
+    compared are not removed. Where the document has many rows, the snapshot keeps them, so they are read only once.
     """
 
     client: Client
@@ -240,10 +239,14 @@ class Pruner:
         # ovsdb-server keeps weak references to a deleted row in rows that an earlier operation has changed
         plan.operations.sort(key=lambda operation: operation["op"] != "delete")
         self._refuse_required({uuid for _table, uuid in unreferenced})
-        plan.current.warnings += lost_references(
-            self.client, self.owner, removed, self._kept, self.exact, self.problems
-        )
-        plan.current.warnings += lost_names(self.client, self.owner, removed, self.kinds)
+        if removed:
+            plan.current.warnings += self._losses_of_others()
+
+    def _losses_of_others(self) -> Iterator[str]:
+        from .lost_references import lost_names, lost_references
+
+        yield from lost_references(self.client, self.owner, self.removed, self._kept, self.exact, self.problems)
+        yield from lost_names(self.client, self.owner, self.removed, self.kinds)
 
     def _where_in_diff(self, holder: _Holder) -> tuple[str, ...]:
         if holder.uuid in self._kept:
@@ -328,10 +331,13 @@ class Pruner:
         entity = kind.entity
         if self.snapshot.is_large(entity.table):
             return self.snapshot.whole(kind)
+        marked = (("external_ids", "includes", ["map", [[OWNER_KEY, self.owner]]]),)
+        if self.snapshot.fetches_many(kind):
+            return [Select(entity.table, marked, self.snapshot.columns(kind))]
         names = [entity.column(option).name for option in entity.identity]
         names += [foreign.column for foreign in entity.foreign]
         columns = ("_uuid", *(name for name in dict.fromkeys(names) if self.client.schema.has(entity.table, name)))
-        return [Select(entity.table, (("external_ids", "includes", ["map", [[OWNER_KEY, self.owner]]]),), columns)]
+        return [Select(entity.table, marked, columns)]
 
     def _rows(self, kind: Kind, results: list[list[dict[str, Any]]]) -> list[StoredRow]:
         """Return the owner's rows from the results of `_selects`."""
@@ -340,6 +346,9 @@ class Pruner:
             self.snapshot.take(kind, results)
             all_rows = self.snapshot.rows[table].values()
             return [row for row in all_rows if row.values["external_ids"].get(OWNER_KEY) == self.owner]
+        if self.snapshot.fetches_many(kind):
+            self.snapshot.keep(table, results[0])
+            return list(self.snapshot.rows[table].values())
         rows = []
         for wire in results[0]:
             values = {name: self.client.schema.column(table, name).to_native(value) for name, value in wire.items()}

@@ -18,7 +18,7 @@ from ..._ovn.tables.declare import Column, Entity, Ref
 from ..rows.current import Current, StoredRow
 from ..rows.desired import Desired
 from ..rows.other_owners import owner
-from ..rows.read import columns_of, conditions
+from ..rows.stored import columns_of, conditions
 from .document import Kinds, Node, Problems
 from .fast_path import is_settled
 from .kinds import DYNAMIC_ADDRESSES, Branch, Kind
@@ -114,6 +114,7 @@ class Snapshot:
     ) -> None:
         self._complete = complete
         self._client = client
+        self._schema = client.schema
         self._current = current
         self.rows: dict[str, dict[str, StoredRow]] = {}
         self._whole: set[str] = set()
@@ -222,7 +223,7 @@ class Snapshot:
             problems.add(node.path, problem, "give them different names first, or set uuid")
         elif candidates:
             node.row = row = candidates[0]
-            node.settled = not inline and not shared and is_settled(node, row, self._client.schema)
+            node.settled = not inline and not shared and is_settled(node, row, self._schema)
             table = node.kind.entity.table
             if table in self._referred:
                 for name in node.names:
@@ -258,15 +259,15 @@ class Snapshot:
         if len(nodes) > MANY_NAMES:
             self.scan(kind)
             return
-        schema = self._client.schema
-        columns = self._columns(kind)
+        schema = self._schema
+        columns = self.columns(kind)
         selects = []
         for node in nodes:
             try:
                 selects.append(Select(table, tuple(conditions(node.desired, schema)), columns))
             except InvalidValue as e:
                 problems.add_error(node.path, e)
-        self._keep(table, [*chain.from_iterable(self._client.select(*selects))])
+        self.keep(table, [*chain.from_iterable(self._client.select(*selects))])
 
     def scan(self, kind: Kind) -> None:
         """Read a whole table."""
@@ -277,6 +278,10 @@ class Snapshot:
         """Whether the document has so many rows of a table that the whole table must be read."""
         return self._counts[table] > MANY_UUIDS
 
+    def fetches_many(self, kind: Kind) -> bool:
+        """Whether the document has many rows below parents, each of which needs a select unless it is known."""
+        return bool(kind.entity.parents) and self._counts[kind.entity.table] > MANY_NAMES
+
     def whole(self, kind: Kind) -> list[Select]:
         """Return the selects that read a whole table.
 
@@ -284,9 +289,9 @@ class Snapshot:
         """
         table = kind.entity.table
         usual = self._usual(kind)
-        selects = [Select(table, (), tuple(name for name in self._columns(kind) if name not in usual))]
+        selects = [Select(table, (), tuple(name for name in self.columns(kind) if name not in usual))]
         for name, value in usual.items():
-            wire = self._client.schema.column(table, name).to_wire(value)
+            wire = self._schema.column(table, name).to_wire(value)
             selects.append(Select(table, ((name, "!=", wire),), ("_uuid", name)))
         return selects
 
@@ -296,10 +301,10 @@ class Snapshot:
         managed = self._managed.get(table, Counter())
         few_rows = self._counts[table] / MANY
         usual = {}
-        for name in self._columns(kind):
+        for name in self.columns(kind):
             if name == "_uuid" or managed[name] >= few_rows:
                 continue
-            column = self._client.schema.column(table, name)
+            column = self._schema.column(table, name)
             if column.has_default:
                 usual[name] = self._marks if name == "external_ids" else column.empty
         return usual
@@ -310,9 +315,9 @@ class Snapshot:
         usual = self._usual(kind)
         all_rows, *unusual_rows = results
         self._whole.add(table)
-        self._keep(table, all_rows, usual)
+        self.keep(table, all_rows, usual)
         for name, wires in zip(usual, unusual_rows):
-            column = self._client.schema.column(table, name)
+            column = self._schema.column(table, name)
             for wire in wires:
                 self.rows[table][wire["_uuid"][1]].values[name] = column.to_native(wire[name])
 
@@ -324,14 +329,14 @@ class Snapshot:
         if len(missing) > MANY_UUIDS and table not in self._whole:
             self.scan(kind)
             return
-        columns = self._columns(kind)
+        columns = self.columns(kind)
         results = self._client.select(*(Select(table, (("_uuid", "==", ["uuid", uuid]),), columns) for uuid in missing))
-        self._keep(table, [*chain.from_iterable(results)])
+        self.keep(table, [*chain.from_iterable(results)])
 
-    def _columns(self, kind: Kind) -> tuple[str, ...]:
+    def columns(self, kind: Kind) -> tuple[str, ...]:
         """Return the columns to read: those in the document, and those that are needed to interpret them."""
         entity = kind.entity
-        schema = self._client.schema
+        schema = self._schema
         needed = {"external_ids"}
         needed.update(entity.column(option).name for option in entity.identity)
         needed.update(foreign.column for foreign in entity.foreign)
@@ -344,11 +349,11 @@ class Snapshot:
             needed.update(branch.column for branch in kind.branches.values())
         return ("_uuid", *sorted(name for name in needed if schema.has(entity.table, name)))
 
-    def _keep(self, table: str, wires: list[dict[str, Any]], usual: Optional[dict[str, Any]] = None) -> None:
+    def keep(self, table: str, wires: list[dict[str, Any]], usual: Optional[dict[str, Any]] = None) -> None:
         """Store rows that were read.
 
         :param usual: the values of other columns.
         """
         known = self.rows.setdefault(table, {})
-        for uuid, values in self._client.schema.rows(table, wires):
+        for uuid, values in self._schema.rows(table, wires):
             known[uuid] = StoredRow(uuid, {**usual, **values} if usual else values)

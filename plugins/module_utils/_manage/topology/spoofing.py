@@ -90,7 +90,10 @@ def _missing_policies(port: Any, inside_networks: list[str], trusted: list[str],
 
 def _sources(acl: Node) -> Iterator[str]:
     """Return the addresses and the names of address sets that an ACL compares with the source of a packet."""
-    for operand in _TRUSTED.findall(str(_values(acl).get("match", ""))):
+    match = str(_values(acl).get("match", ""))
+    if ".src" not in match:  # much faster than the pattern
+        return
+    for operand in _TRUSTED.findall(match):
         yield from re.split(r"[\s,]+", operand.strip("{} "))
 
 

@@ -34,8 +34,6 @@ def refuse_taken_names(client: Client, kinds: Kinds, ownership: Ownership) -> li
 
     Return the guards against a run that takes one in the meantime.
     """
-    if not ownership.new_names and not ownership.restored:
-        return []
     new_ports: dict[tuple[Ref, str], Node] = {}
     guards = []
     for kind, nodes in kinds.items():

@@ -20,7 +20,6 @@ from .lexer import GROUP, SET
 from .locality import sender_groups
 from .parser import excerpt
 from .ports import NamedPorts
-from .sender_groups import SenderGroups
 from .set_types import SetTypes
 from .tree import Expression
 from .warnings import mentioned, needing_ports, warnings
@@ -34,7 +33,6 @@ _MONITOR = (_SETS, "svc_monitor_mac")  # ovn-northd creates this set in the Sout
 _SINGLY = 16  # up to this number of names, each gets its own select
 _SHOWN = 20  # warnings
 _SET_OR_GROUP = re.compile(r"([$@])([A-Za-z_.][A-Za-z_.0-9]*)")
-_STRING = re.compile('"[^"]*"')
 
 Name = tuple[str, str]  # a table and the name of a row
 
@@ -187,6 +185,8 @@ class Matches:
     ) -> Iterator[str]:
         if not self.with_sender_groups:
             return
+        from .sender_groups import SenderGroups
+
         groups = {name: ports for (table, name), ports in members.items() if table == _GROUPS}
         senders = SenderGroups(client, groups, port_types)
         for label, expression in self.with_sender_groups.items():
@@ -201,8 +201,10 @@ def _form(text: str) -> str:
     """
     if "\\" in text or "//" in text or "/*" in text:  # here a quote does not always delimit a string
         return text
+    parts = text.split('"')
     numbers: dict[str, int] = {}
-    return _STRING.sub(lambda name: f'"{numbers.setdefault(name[0], len(numbers))}"', text)
+    parts[1:-1:2] = [str(numbers.setdefault(name, len(numbers))) for name in parts[1:-1:2]]  # those between quotes
+    return '"'.join(parts)
 
 
 def sets_in(text: str) -> Iterator[Name]:

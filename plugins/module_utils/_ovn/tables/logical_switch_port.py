@@ -35,8 +35,9 @@ PORT_TYPES = ("", "router", "switch", "localnet", "localport", "l2gateway", "vte
 
 
 def _check_port(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
-    type_ = desired.get("type", (current or {}).get("type", ""))
-    if type_ == "router" and current and current.get("type") == "external" and current.get("ha_chassis_group"):
+    current = current or {}
+    type_ = desired.get("type", current.get("type", ""))
+    if type_ == "router" and current.get("type") == "external" and current.get("ha_chassis_group"):
         raise InvalidRow(
             "ovn-northd can no longer apply changes if an external port with a chassis group becomes a router port",
             option="type",
@@ -47,14 +48,14 @@ def _check_port(desired: dict[str, Any], current: dict[str, Any] | None, childre
         raise InvalidRow('"router" is only for ports of the type router', option="addresses")
     if len(addresses) > 1 and sum("dynamic" in address.split() for address in addresses) > 1:
         raise InvalidRow('only one element can be "dynamic"', option="addresses")
-    _set_vlan(desired, current or {})
-    _check_health_checks(desired, current or {}, children.get("health_checks"))
+    if "tag" in desired or "tag_request" in desired:
+        _set_vlan(desired, current)
+    if children or current.get("health_checks"):
+        _check_health_checks(desired, current, children.get("health_checks"))
 
 
 def _set_vlan(desired: dict[str, Any], current: dict[str, Any]) -> None:
     """Set the VLAN with `tag_request`. From it, ovn-northd derives `tag`, which other programs write directly."""
-    if "tag" not in desired and "tag_request" not in desired:
-        return
     is_nested = desired.get("parent_name", current.get("parent_name"))
     if desired.get("tag_request") == 0 and is_nested:
         return  # ovn-northd chooses a tag, unless the port has one

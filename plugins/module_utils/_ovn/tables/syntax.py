@@ -11,6 +11,8 @@ raise ValueError if the value is not valid. Those of the class `Form` also accep
 from __future__ import annotations
 
 import re
+from functools import lru_cache
+from ipaddress import IPv4Network
 from typing import TYPE_CHECKING
 
 from .forms import Form, unless
@@ -26,8 +28,11 @@ _OCTET = "(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"
 _CANONICAL_MAC = re.compile(":".join(["[0-9a-f][0-9a-f]"] * 6))
 _CANONICAL_IPV4 = re.compile(r"\.".join([_OCTET] * 4))
 _CANONICAL_PORT = re.compile(rf"{_CANONICAL_MAC.pattern}(?: {_CANONICAL_IPV4.pattern})*")
+_IPV4_LENGTHS = frozenset(map(str, range(33)))
 _SET_NAME = re.compile(r"[A-Za-z_.][A-Za-z_.0-9]*")
 _HOST_LENGTH = {4: 32, 6: 128}
+# a port usually has the same text in addresses and port_security
+_is_canonical_port = lru_cache(maxsize=1)(_CANONICAL_PORT.fullmatch)
 
 
 def is_mac(text: str) -> bool:
@@ -77,9 +82,17 @@ def ipv6(text: str) -> str:
     return str(address)
 
 
+def _is_ipv4_with_length(text: str) -> bool:
+    """Whether a text is an IPv4 address and a prefix length, both in canonical form."""
+    address, _slash, length = text.partition("/")
+    return length in _IPV4_LENGTHS and _CANONICAL_IPV4.fullmatch(address) is not None
+
+
 def _prefix(text: str) -> str:
     if _CANONICAL_IPV4.fullmatch(text):
         return text
+    if _is_ipv4_with_length(text):
+        return cidr(text).removesuffix("/32")
     network = _network(text)
     if network.prefixlen == _HOST_LENGTH[network.version]:
         return str(network.ip)
@@ -95,6 +108,8 @@ def cidr(text: str) -> str:
     """A CIDR with its prefix length, without host bits."""
     if "/" not in text:
         raise ValueError(f'"{text}" has no prefix length; write for example 192.0.2.0/24')
+    if _is_ipv4_with_length(text):
+        return str(IPv4Network(text, strict=False))
     return str(_network(text).cidr)
 
 
@@ -102,6 +117,8 @@ def interface(text: str) -> str:
     """An address with its prefix length, such as `192.0.2.1/24`, with host bits."""
     if "/" not in text:
         raise ValueError(f'"{text}" has no prefix length; write for example {text}/{64 if ":" in text else 24}')
+    if _is_ipv4_with_length(text):
+        return text
     network = _network(text)
     return f"{network.ip}/{network.prefixlen}"
 
@@ -170,7 +187,7 @@ def boolean(text: str) -> str:
 
 
 def _port_addresses(text: str) -> str:
-    if _CANONICAL_PORT.fullmatch(text):
+    if _is_canonical_port(text):
         return text
     words = text.split()
     if words in (["unknown"], ["router"]):
@@ -187,7 +204,7 @@ def _port_addresses(text: str) -> str:
 
 
 def _port_security(text: str) -> str:
-    if _CANONICAL_PORT.fullmatch(text):
+    if _is_canonical_port(text):
         return text
     if text.startswith("VRRPv3 "):
         return " ".join(text.split())

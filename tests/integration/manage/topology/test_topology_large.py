@@ -35,11 +35,23 @@ def test_same_result_as_small_documents(bench: Bench, test: Callable[[Bench], No
     test(bench)
 
 
-def test_rows_created_after_their_table_was_read(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("test", AS_SMALL, ids=lambda test: test.__name__.removeprefix("test_"))
+def test_same_result_without_whole_tables(
+    bench: Bench, monkeypatch: pytest.MonkeyPatch, test: Callable[[Bench], None]
+) -> None:
+    """In a document of medium size, the rows below parents come from the search for the owner's rows."""
+    monkeypatch.setattr(snapshot, "MANY_UUIDS", 1000)
+    test(bench)
+
+
+@pytest.mark.parametrize("many_uuids", [1, 1000], ids=["whole_table", "rows_of_owner"])
+def test_rows_created_after_their_table_was_read(
+    bench: Bench, monkeypatch: pytest.MonkeyPatch, many_uuids: int
+) -> None:
     """Another client creates a port of the document, and one of the owner, between the reading of the ports and of
     their switch.
     """
-    monkeypatch.setattr(snapshot, "MANY_UUIDS", 1)
+    monkeypatch.setattr(snapshot, "MANY_UUIDS", many_uuids)
     document: dict[str, Any] = {"logical_switches": [{"name": "web", "ports": [{"name": "web-1"}]}]}
     args = {"document": document, "owner": "shop", "prune": True}
     bench.module("topology", args)

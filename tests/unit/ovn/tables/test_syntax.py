@@ -8,6 +8,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Callable
 
+import netaddr
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables import (
     backends,
@@ -236,3 +237,13 @@ def test_stored_texts_that_ovn_does_not_read(check: Check, text: str) -> None:
     except ValueError:
         return
     assert stored != check(text)
+
+
+@given(st.ip_addresses(v=4))
+def test_ipv4_prefixes_are_those_of_netaddr(address: ipaddress.IPv4Address) -> None:
+    for length in range(33):
+        text = f"{address}/{length}"
+        network = netaddr.IPNetwork(text)
+        assert syntax.interface(text) == str(network)
+        assert syntax.cidr(text) == str(network.cidr)
+        assert syntax.prefix(text) == str(network.ip if length == 32 else network.cidr)
