@@ -57,7 +57,9 @@ def explained(
 def _predicted_cause(path: PathInfo, findings: PathFindings) -> Optional[Fault]:
     """Return the cause that the databases show, or the fault of a chassis that is its reason."""
     if path.cause and path.cause.code.has(Trait.EFFECT_OF_A_CHASSIS):
-        return first(findings.stopping(*Stops, on=path.cause.chassis)) or path.cause
+        for finding in findings.stopping(*Stops, on=path.cause.chassis):
+            if not finding.code.has(Trait.HARMLESS):
+                return finding
     return path.cause
 
 

@@ -280,6 +280,13 @@ def test_drop_in_the_underlay_does_not_depend_on_the_remark(underlay_drops, code
     assert explained(PATH, {}, tests, "")["cause"]["code"] == code
 
 
+def test_harmless_finding_is_not_the_reason_for_a_port_that_is_down():
+    cause = Fault(Code.PORT_DOWN, "b is down.", "", "", "h2").to_result()
+    finding = Fault(Code.NO_INGRESS_FILTER, "A filter is missing.", "", "", stops=Stops.SOME)
+    answer = explained({**PATH, "cause": cause}, {"h2": controller_info(finding)}, {}, "")
+    assert answer["cause"]["code"] == "port_down"
+
+
 def test_finding_about_a_port_counts_whichever_chassis_it_names():
     finding = Fault(Code.PORT_MOVES, "b moves.", "", "", stops=Stops.SOME, port="b", peer="h9")
     answer = explained(PATH, {"h2": controller_info(finding)}, packet_tests(ANSWERED), "")
