@@ -98,7 +98,7 @@
     - name: Check the database settings
       ansible.builtin.import_role:
         name: northbound.ovn.ovn_databases
-        tasks_from: preflight
+        tasks_from: plan
 
 - name: Check the relay settings
   hosts: "{{ groups['ovn_sb_relay'] | default([]) }}"
@@ -229,10 +229,9 @@
   gather_facts: false
   tasks:
     - name: Issue certificates
-      ansible.builtin.include_role:
+      ansible.builtin.import_role:
         name: northbound.ovn.ovn_pki
       when: ovn_tls | default(true) | bool
-      tags: [always] # the role's own tags select its steps
 
 - name: Deploy databases and ovn-northd
   hosts: "{{ __ovn_central_differing }}"
@@ -240,6 +239,9 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  vars:
+    # Running members are read again, since they can have elected another leader.
+    __ovn_databases_planned: "{{ __ovn_central_result.first | default(false) and ansible_limit is not defined }}"
   roles:
     - role: northbound.ovn.ovn_databases
     - role: northbound.ovn.ovn_northd
@@ -320,10 +322,10 @@
       failed_when: __ovn_clients_written is failed and not ansible_check_mode # check mode has created no directory
 
 - name: Encrypt the tunnels
-  hosts: "{{ ovn_deploy_central | default('ovn_central') }}"
+  hosts: "{{ ovn_deploy_central | default('ovn_central') if __ovn_sets_ipsec else [] }}"
   become: true
   gather_facts: false
-  vars_files: [vars/databases.yml]
+  vars_files: [vars/hosts.yml, vars/databases.yml]
   vars:
     __ovn_unprepared: >-
       {{ groups['ovn_chassis'] | default([]) | map('extract', hostvars) | rejectattr('__ovn_ipsec_tunnels', 'defined') | map(attribute='inventory_hostname')

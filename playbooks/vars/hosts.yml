@@ -18,3 +18,8 @@ __ovn_kubernetes_hosts: "{{ groups['ovn_central'] + groups['ovn_kubernetes'] if 
 
 # The gateway chassis that announce addresses by BGP.
 __ovn_speakers: "{{ groups['ovn_chassis'] | default([]) | northbound.ovn.bgp_hosts(hostvars | default({})) }}"
+
+# Whether ovn_ipsec is set, also to false.
+__ovn_sets_ipsec: >-
+  {{ ovn_ipsec is defined
+     or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | selectattr('ovn_ipsec', 'defined') | list | length > 0 }}

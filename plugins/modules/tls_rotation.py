@@ -79,6 +79,7 @@ quick_start()
 
 import os
 import stat
+import tempfile
 import time
 from contextlib import suppress
 from typing import Any
@@ -182,10 +183,11 @@ def install(module: AnsibleModule, files: Files) -> dict[str, Any]:
     """Write the given certificates, and activate the new key; return the new content of the files."""
     issued = PEM.findall(module.params["certificate_content"])
     authorities = PEM.findall(module.params["ca_cert_content"])
-    later = Files(staged(files.private_key), f"{module.tmpdir}/certificate_content", f"{module.tmpdir}/ca_cert_content")
-    write_certificates(module, later.certificate, issued)
-    write_certificates(module, later.ca_cert, authorities)
-    inspect(module.run_command, later)
+    with tempfile.TemporaryDirectory() as directory:
+        later = Files(staged(files.private_key), f"{directory}/certificate_content", f"{directory}/ca_cert_content")
+        write_certificates(module, later.certificate, issued)
+        write_certificates(module, later.ca_cert, authorities)
+        inspect(module.run_command, later)
     if later.problems:
         problems = " ".join(later.problems)
         problems = problems.replace(later.certificate, f"for {files.certificate}")

@@ -1,10 +1,8 @@
 ---
-- name: Keep the flows during the restart of ovn-controller
-  ansible.builtin.include_tasks: "{{ role_path }}/tasks/keep_flows.yml"
-  listen: Restart ovn-controller
+# For tasks that change what the list of the role does not have.
+- name: Reload systemd
+  ansible.builtin.systemd_service:
+    daemon_reload: true
 
 - name: Restart ovn-controller
-  ansible.builtin.systemd_service:
-    name: ovn-controller
-    state: restarted
-    daemon_reload: true
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/restart.yml"

@@ -42,15 +42,16 @@
   register: __ovn_controller_installed
 
 # The package can have started it before it had its files.
-- name: Compare the running ovn-controller with its files and TLS options
+- name: Compare the TLS options of the running ovn-controller
   northbound.ovn.daemon_info:
     commands: {ovn-controller: "{{ __ovn_controller_tls_options if ovn_controller_tls | bool else [] }}"}
   register: __ovn_controller_running
-  changed_when: >-
-    'ovn-controller' in __ovn_controller_installed.outdated
-    or __ovn_controller_running.others['ovn-controller'] | default([]) | select('match', '--(private-key|certificate|ca-cert)=') | length > 0
-  notify: Restart ovn-controller
-  when: not __ovn_controller_fresh
 
-- name: Restart ovn-controller if it is outdated
-  ansible.builtin.meta: flush_handlers
+- name: Restart an outdated ovn-controller
+  ansible.builtin.include_tasks:
+    file: restart.yml
+    apply:
+      tags: [ovn_controller_configure]
+  when:
+    - not __ovn_controller_fresh
+    - "'ovn-controller' in __ovn_controller_installed.outdated or __ovn_controller_other_tls_options | length > 0"

@@ -139,6 +139,7 @@ __ovn_controller_list:
     # What a host can have from releases that kept no record.
     - name: unrecorded
       wanted: false
+      also_if_exists: [/usr/local/libexec/ovn/kubernetes_node.py] # that of such a release imports some of them
       leftovers:
         - /usr/local/lib/ovn-uplinks/uplink_chains.py
         - /usr/local/lib/ovn-uplinks/uplink_conntrack.py
@@ -223,6 +224,8 @@ __ovn_controller_driver_keys: {docker: docker_endpoint, cni: cni_network}
 # From the results of tasks.
 __ovn_controller_plan: "{{ __ovn_controller_found.plan }}"
 __ovn_controller_removed_drivers: "{{ __ovn_controller_found.unwanted_parts | select('in', __ovn_controller_driver_keys) }}"
+__ovn_controller_other_tls_options: >-
+  {{ __ovn_controller_running.others['ovn-controller'] | default([]) | select('match', '--(private-key|certificate|ca-cert)=') }}
 __ovn_controller_hostname: "{{ __ovn_controller_info.chassis.external_ids.hostname }}"
 
 # Whether check mode runs on a host without the packages or a running Open vSwitch, whose configuration cannot be predicted.

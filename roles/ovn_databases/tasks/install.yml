@@ -1,10 +1,8 @@
 ---
 - name: Write the CA certificate that refuses chassis
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: northbound.ovn.ovn_pki
     tasks_from: restrict
-    apply:
-      tags: [ovn_databases_install]
   vars:
     ovn_pki_ca_cert: "{{ ovn_databases_ca_cert }}"
   when: ovn_databases_tls | bool

@@ -1,6 +1,10 @@
 ---
 - name: Plan the members of the databases
-  ansible.builtin.import_tasks: preflight.yml
+  ansible.builtin.include_tasks:
+    file: preflight.yml
+    apply:
+      tags: [ovn_databases_preflight, always]
+  when: not __ovn_databases_planned | default(false)
   tags: [ovn_databases_preflight, always]
 
 - name: Install the database servers

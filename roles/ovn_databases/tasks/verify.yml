@@ -21,7 +21,7 @@
       election_timer: "{{ ovn_databases_election_timer }}"
     refusal: The database servers do not work as they should.
 
-- name: Read the certificates that the database servers present
+- name: Verify the certificates that the database servers present
   northbound.ovn.tls_info:
     private_key: "{{ ovn_databases_private_key }}"
     certificate: "{{ ovn_databases_certificate }}"
@@ -31,11 +31,5 @@
       {{ [] if __ovn_databases_verified.members.values() | selectattr('replication', 'eq', 'replicating') | list
          else [ovn_databases_listen_addresses | first] | northbound.ovn.remotes(__ovn_databases_databases | map(attribute='ports') | flatten) }}
   register: __ovn_databases_tls
-  when: ovn_databases_tls | bool
-
-- name: Verify the certificates that the database servers present
-  ansible.builtin.assert:
-    that: __ovn_databases_tls.problems | length == 0
-    fail_msg: "{{ __ovn_databases_tls.problems | join('\n') }}"
-    quiet: true
+  failed_when: __ovn_databases_tls is failed or __ovn_databases_tls.problems | length > 0
   when: ovn_databases_tls | bool

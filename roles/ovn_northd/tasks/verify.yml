@@ -5,16 +5,9 @@
     tasks_from: verify
   vars: {ovn_daemon: {name: ovn-northd}}
 
-- name: Check that ovn-northd uses its threads
+- name: Verify the threads of ovn-northd, and that exactly one is active
   ansible.builtin.include_tasks:
-    file: verify_threads.yml
+    file: verify_threads_and_lock.yml
     apply:
       tags: [ovn_northd_verify]
-  when: ovn_northd_threads | int > 1
-
-- name: Wait until exactly one ovn-northd is active
-  ansible.builtin.include_tasks:
-    file: verify_active.yml
-    apply:
-      tags: [ovn_northd_verify]
-  when: __ovn_northd_states | select('eq', 'active') | length != 1
+  when: ovn_northd_threads | int > 1 or __ovn_northd_states | select('eq', 'active') | length != 1

@@ -65,7 +65,10 @@ def readings(run: Run, settings: Mapping[str, Any], packages: Iterable[str]) -> 
         "ssh_connection": ssh_connection(),
         "kernel_datapath": os.path.exists("/sys/module/openvswitch") or _has_module(run, "openvswitch"),
     }
-    if any(isinstance(mapping, Mapping) and mapping.get("host") for mapping in settings.get("bridge_mappings") or []):
+    if any(
+        isinstance(mapping, Mapping) and uplinks.HOST.is_selected(mapping)
+        for mapping in settings.get("bridge_mappings") or []
+    ):
         result |= _in_use(run)
     checks_stt = "stt" in settings["encap_types"] and settings["encap_checked"]
     if checks_stt:

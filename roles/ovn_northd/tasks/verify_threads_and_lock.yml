@@ -1,4 +1,20 @@
 ---
+- name: Check whether ovn-northd computes logical flows in several threads
+  ansible.builtin.command: ovn-appctl --timeout=10 -t ovn-northd parallel-build/get-n-threads
+  register: __ovn_northd_parallel
+  changed_when: false # it only reads
+  failed_when: false # OVN 22.03 does not have the command
+  when: ovn_northd_threads | int > 1
+
+- name: Show that ovn_northd_threads has no effect
+  ansible.builtin.debug:
+    msg: >-
+      ovn_northd_threads is {{ ovn_northd_threads }}, but this release of ovn-northd ignores it. To compute logical flows in parallel with OVN 22.03, run on
+      this host: ovn-nbctl --no-leader-only set NB_Global . options:use_parallel_build=true
+  when:
+    - ovn_northd_threads | int > 1
+    - __ovn_northd_parallel.rc != 0
+
 # After a restart, the lock of the active daemon may not have a new owner yet. A daemon that completes a sync has it. If the host of the active daemon
 # has lost its address, the Southbound frees the lock only after two inactivity probes, which take two minutes by default.
 - name: Wait for an active ovn-northd
