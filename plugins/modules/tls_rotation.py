@@ -194,8 +194,8 @@ def install(module: AnsibleModule, files: Files) -> dict[str, Any]:
         problems = problems.replace(later.ca_cert, f"for {files.ca_cert}")
         raise InvalidValue(f"Nothing was changed. {problems}")
     after = {
-        files.ca_cert: content(later.ca_cert),
-        files.certificate: content(later.certificate),
+        files.ca_cert: [fingerprint(pem) for pem in authorities],
+        files.certificate: [fingerprint(pem) for pem in issued],
         files.private_key: "new",
     }
     if module.check_mode:

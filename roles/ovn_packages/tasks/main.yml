@@ -2,7 +2,6 @@
 - name: Install the missing packages
   northbound.ovn.packages:
     names: "{{ __ovn_packages_names }}"
-    without_daemons: "{{ __ovn_packages_without_daemons | default(false) }}"
   register: __ovn_packages_installed
   when: __ovn_names_manage_packages
 

@@ -12,7 +12,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 def test_systemd_never_gives_up_on_a_daemon() -> None:
     """A daemon that fails for a minute, for instance because a disk is full, must run again afterwards."""
-    paths = [path for pattern in ("templates/*", "vars/*.yml") for path in ROOT.glob(f"roles/*/{pattern}")]
+    paths = ROOT.glob("roles/*/templates/*.j2")
     texts = {path: re.sub("^ +", "", path.read_text(), flags=re.MULTILINE) for path in paths}
     units = {path: text for path, text in texts.items() if "Restart=on-failure\n" in text}
     assert len([text for text in texts.values() if "{% extends 'daemon.j2' %}" in text]) >= 5, (

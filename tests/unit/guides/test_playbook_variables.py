@@ -49,10 +49,17 @@ class _Playbook:
     def __init__(self, name: str) -> None:
         self.parts: list[Any] = []
         self.defined: dict[str, Any] = {}
+        self._loading: list[Path] = []
         self._load(ROOT / f"playbooks/{name}.yml")
 
     def _load(self, path: Path) -> None:
-        self._add(yaml.safe_load(path.read_text()), path.parent)
+        files = sorted(path.parent.glob(re.sub("{{.*}}", "*", path.name)))
+        assert files, path
+        for file in files:
+            if file.resolve() not in self._loading:  # a name with a variable can match the file that has it
+                self._loading.append(file.resolve())
+                self._add(yaml.safe_load(file.read_text()), path.parent)
+                self._loading.pop()
 
     def _add(self, data: Any, directory: Path) -> None:
         if isinstance(data, list):

@@ -60,6 +60,7 @@ FOREIGN = {
     "web_ip4",
 }
 FOREIGN |= {"primary_ip4", "shop_sg_web", "shop_uplink"}  # a variable of NetBox, and rows of an example
+NEW_VARIABLES = {"ovn_controller_watchdog"}  # which docs/roles.md shows how to add
 # The sockets of the interconnection databases.
 SOCKETS = {"ovn_ic_nb_db", "ovn_ic_sb_db"}
 # Files of other programs: the settings for OpenStack, and the names that Incus reads.
@@ -184,7 +185,9 @@ def _names() -> set[str]:
 
 
 def test_variables() -> None:
-    assert not _unknown(r"(?<![\w/.-])ovn_[a-z]\w*", _yaml_words() | _python_words() | _names() | SOCKETS, *TEXTS)
+    assert not _unknown(
+        r"(?<![\w/.-])ovn_[a-z]\w*", _yaml_words() | _python_words() | _names() | SOCKETS | NEW_VARIABLES, *TEXTS
+    )
 
 
 def test_modules_roles_and_playbooks() -> None:
@@ -197,6 +200,7 @@ def test_words_in_guides() -> None:
         _options()[""] | _python_words() | _yaml_words() | _names() | FOREIGN | {path.name for path in ROOT.glob("*/*")}
     )
     known |= {word for text in _texts("molecule/*/inventory.yml").values() for word in re.findall(r"\w+(?=:)", text)}
+    known |= NEW_VARIABLES
     known |= set(Thresholds._fields)  # the keys of ovn_health_limits
     unknown = _unknown(r"`([a-z]+(?:_[a-z0-9]+)+)(?:`|: )", known, *MARKDOWN)
     assert not unknown

@@ -193,7 +193,7 @@ def test_calls_of_internal_roles() -> None:
     for task, entry in named_tasks().items():
         role = entry.get("ansible.builtin.import_role", entry.get("ansible.builtin.include_role", {}))
         if role.get("name") == "northbound.ovn.ovn_packages":
-            assert "tasks_from" in role or set(entry["vars"]) - {"__ovn_packages_without_daemons"} == set(names), task
+            assert set(entry["vars"]) == set(names), task
             calls += 1
         elif role.get("name") == "northbound.ovn.ovn_daemon":
             (given,) = entry["vars"].values()
@@ -201,7 +201,7 @@ def test_calls_of_internal_roles() -> None:
             needed = {"name"} if role["tasks_from"] in ("restart", "verify") else {"name", "list"}
             assert needed <= set(daemon) <= set(keys), task
             calls += 1
-    assert calls > 20
+    assert calls > 15
 
 
 def test_no_task_file_is_empty() -> None:

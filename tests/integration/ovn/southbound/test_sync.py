@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -91,12 +92,22 @@ def test_chassis_that_do_not_report(directory: Path, release: str) -> None:
         site.stop()
 
 
+def timed_out(module: str, nb: Ovsdb, sb: Ovsdb, args: dict[str, Any], late: str) -> dict[str, Any]:
+    """Let a task time out. While the message lacks `late` or names hv1, running daemons were slow and get more time."""
+    for timeout in (1, 4, 16, 64):
+        nb.transact({"op": "delete", "table": "Logical_Switch", "where": []})  # only a change waits
+        result = run(module, nb, sb, {**args, "timeout": timeout}, fails=True)
+        if late in result["msg"] and not re.search(r"\bhv1\b", result["msg"]):
+            break
+    return result
+
+
 def test_late_chassis_are_named(ovn: Daemon, directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     chassis = Chassis(directory, sb, "hv1")
     try:
         late_chassis(sb, "sleepy")
         for module, args in (("sync", {"wait": "hv"}), ("logical_switch", {"name": "web", "wait": "hv"})):
-            result = run(module, nb, sb, {**args, "timeout": 2}, fails=True)
+            result = timed_out(module, nb, sb, args, "sleepy")
             assert result["failure"]["code"] == "timeout"
             assert "sleepy" in result["msg"]
             assert "sleepy" in result["failure"]["details"]
@@ -109,7 +120,7 @@ def test_late_chassis_are_named(ovn: Daemon, directory: Path, nb: Ovsdb, sb: Ovs
 def test_many_late_chassis_stay_readable(ovn: Daemon, nb: Ovsdb, sb: Ovsdb) -> None:
     for number in range(30):
         late_chassis(sb, f"hv{number:02}", f"192.0.2.{number + 1}")
-    result = run("sync", nb, sb, {"timeout": 1}, fails=True)
+    result = timed_out("sync", nb, sb, {}, "hv00")
     assert "hv00" in result["msg"]
     assert "10 more" in result["msg"]
     assert result["failure"]["details"].count("hv") == 30
@@ -118,7 +129,7 @@ def test_many_late_chassis_stay_readable(ovn: Daemon, nb: Ovsdb, sb: Ovsdb) -> N
 def test_unreachable_southbound(ovn: Daemon, directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     late_chassis(sb, "sleepy")
     absent = f"unix:{directory}/absent.sock"
-    result = run("sync", nb, sb, {"timeout": 1, "sb_remotes": [absent]}, fails=True)
+    result = timed_out("sync", nb, sb, {"sb_remotes": [absent]}, absent)
     assert result["failure"]["code"] == "timeout"
     assert absent in result["msg"]
 
