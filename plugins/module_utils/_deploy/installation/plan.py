@@ -44,6 +44,7 @@ class InstallationPlan:
     """The changes of a host, in their order.
 
     :param record: the record after the changes.
+    :param unwritten: how the files differ that another task has to write.
     :param leftovers: the paths that are removed with all that is below them.
     :param unloaded: the units whose files systemd has to read.
     :param outdated: the daemons that their role has to restart, with the reasons.
@@ -52,6 +53,7 @@ class InstallationPlan:
     record: ListRecord
     stops: list[systemd.UnitChange] = field(default_factory=list)
     writes: dict[ListedFile, list[Difference]] = field(default_factory=dict)
+    unwritten: list[Difference] = field(default_factory=list)
     removals: list[str] = field(default_factory=list)
     leftovers: set[str] = field(default_factory=set)
     unloaded: list[str] = field(default_factory=list)
@@ -66,7 +68,7 @@ class InstallationPlan:
     def differences(self) -> list[Difference]:
         """Return the reasons of all changes. A missing directory stands for the files in it."""
         missing = {file.path for file in self.writes if file.directory and not files.has_content(file)}
-        result = []
+        result = list(self.unwritten)
         for file, reasons in self.writes.items():
             if os.path.dirname(file.path) not in missing:
                 result += reasons
@@ -144,7 +146,9 @@ def _plan_writes(plan: InstallationPlan, parts: list[ListPart]) -> None:
     for part in parts:
         for file in part.files:
             reasons = files.differences(file)
-            if reasons and (file.has_source or files.has_content(file)):
+            if not file.has_source and not files.has_content(file):
+                plan.unwritten += reasons
+            elif reasons:
                 plan.writes[file] = reasons
                 plan.record.parents = sorted({*plan.record.parents, *files.missing_parents(file.path)})
 
