@@ -10,7 +10,7 @@ module: packages
 short_description: "Internal: Install missing packages"
 version_added: 1.0.0
 description:
-  - Finds the missing packages with one short command, and installs them with M(ansible.builtin.package). If the package
+  - Finds the missing packages with one short command, and installs them with C(ansible.builtin.package). If the package
     lists lack them, it updates the lists and tries again. C(needrestart) restarts no daemon meanwhile.
   - Fails if the host would get a second release of OVN or Open vSwitch.
   - Installs nothing if the variable C(ovn_manage_packages) is false.

@@ -54,6 +54,11 @@
 - name: Remove the uplinks into a Linux bridge and through the host
   ansible.builtin.include_tasks: remove_uplinks.yml
 
+- name: Remove the program of a Kubernetes node, which cannot run without the chassis programs
+  ansible.builtin.file:
+    path: /usr/local/libexec/ovn/kubernetes_node.py
+    state: absent
+
 - name: Remove the files and services of the role
   northbound.ovn.installation:
     list: "{{ __ovn_controller_list }}"
