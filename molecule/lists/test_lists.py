@@ -158,6 +158,10 @@ def test_changed_role(tmp_path):
     runs("--extra-vars=ovn_controller_watchdog=true")
     shell("h1", "systemctl is-active ovn-watchdog && systemctl is-enabled ovn-watchdog")
 
+    (role / "files/ovn-watchdog").write_text("#!/bin/sh\nexit 1\n")
+    output = playbook("deploy", "--limit=h1", "-eovn_controller_watchdog=true", collections=tmp_path, status=2)
+    assert "ovn-watchdog has failed" in output
+
 
 def test_remove():
     """It also takes the watchdog, which only the record of the host knows."""

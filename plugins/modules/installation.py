@@ -133,7 +133,11 @@ def install(module: AnsibleModule) -> dict[str, Any]:
         if module._diff:
             result.setdefault("diff", []).extend(report.diffs(plan, params["contents"]))
         if not module.check_mode:
-            apply_plan(module.run_command, plan, scope, params["contents"], params["records"], role_list.name)
+            warnings = apply_plan(
+                module.run_command, plan, scope, params["contents"], params["records"], role_list.name
+            )
+            for warning in warnings:
+                module.warn(warning)
         records[role_list.name] = plan.record
         result["paths"] += plan.paths
         for change in plan.stops + plan.unit_changes:

@@ -29,8 +29,8 @@ def new_content(file: ListedFile, contents: Mapping[str, str]) -> bytes:
 
 def apply_plan(
     run: Run, plan: InstallationPlan, scope: InstallationScope, contents: Mapping[str, str], directory: str, name: str
-) -> None:
-    """Change the host.
+) -> list[str]:
+    """Change the host, and return warnings.
 
     :param directory: that of the records.
     :param name: that of the list.
@@ -48,6 +48,7 @@ def apply_plan(
         systemd.load_units(run)
     for change in plan.unit_changes:
         systemd.execute(run, change)
+    return systemd.check_started(run, plan.starting)
 
 
 def _record_in_advance(plan: InstallationPlan, directory: str, name: str) -> None:

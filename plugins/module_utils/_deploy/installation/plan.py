@@ -47,6 +47,7 @@ class InstallationPlan:
     :param unwritten: how the files differ that another task has to write.
     :param leftovers: the paths that are removed with all that is below them.
     :param unloaded: the units whose files systemd has to read.
+    :param starting: the services that get a new process. Each role verifies its daemons itself.
     :param outdated: the daemons that their role has to restart, with the reasons.
     """
 
@@ -58,6 +59,7 @@ class InstallationPlan:
     leftovers: set[str] = field(default_factory=set)
     unloaded: list[str] = field(default_factory=list)
     unit_changes: list[systemd.UnitChange] = field(default_factory=list)
+    starting: list[str] = field(default_factory=list)
     outdated: dict[str, list[Difference]] = field(default_factory=dict)
 
     @property
@@ -106,7 +108,11 @@ def make_plan(
         _plan_writes(plan, parts)
         _plan_removals(plan, going, needed)
     for part in parts:
-        _plan_units(plan, part, _change_times(role_list, part, scope), states, scope)
+        change_times = _change_times(role_list, part, scope)
+        for daemon in part.daemons:
+            _plan_daemon(plan, daemon, states[daemon.name], change_times, scope)
+        for service in part.services:
+            _plan_service(plan, service, states[service.name], change_times, scope)
     plan.unloaded = [name for name, state in states.items() if state.is_unloaded and name not in stopping]
     return plan
 
@@ -178,32 +184,39 @@ def _change_times(role_list: RoleList, part: ListPart, scope: InstallationScope)
     return {path: changed for path, changed in times.items() if changed <= now}
 
 
-def _plan_units(
+def _plan_daemon(
     plan: InstallationPlan,
-    part: ListPart,
+    daemon: ListedUnit,
+    state: systemd.UnitState,
     change_times: Mapping[str, float],
-    states: Mapping[str, systemd.UnitState],
     scope: InstallationScope,
 ) -> None:
-    for daemon in part.daemons:
-        state = states[daemon.name]
-        if "daemons" in scope.steps:
-            plan.unit_changes += systemd.changes(daemon, state)
-        reasons = option_differences(daemon.name, daemon.command)
-        if not reasons and state.is_running and plan.record.since is not None:
-            reasons = _newer_file(daemon, change_times, max(state.started, plan.record.since))
-        if reasons and daemon.running is not False:
-            plan.outdated[daemon.name] = reasons
+    if "daemons" in scope.steps:
+        plan.unit_changes += systemd.changes(daemon, state)
+    reasons = option_differences(daemon.name, daemon.command)
+    if not reasons and state.is_running and plan.record.since is not None:
+        reasons = _newer_file(daemon, change_times, max(state.started, plan.record.since))
+    if reasons and daemon.running is not False:
+        plan.outdated[daemon.name] = reasons
+
+
+def _plan_service(
+    plan: InstallationPlan,
+    service: ListedUnit,
+    state: systemd.UnitState,
+    change_times: Mapping[str, float],
+    scope: InstallationScope,
+) -> None:
     if "services" not in scope.steps:
         return
-    for service in part.services:
-        state = states[service.name]
-        plan.unit_changes += systemd.changes(service, state)
-        reasons = _newer_file(service, change_times, state.started)
-        if service.name in scope.restart:
-            reasons.append(Difference(DifferenceKind.RESTART_REQUESTED, service.name))
-        if reasons and service.running and state.is_running:
-            plan.unit_changes.append(systemd.UnitChange(service.on_change, reasons[0]))
+    plan.unit_changes += systemd.changes(service, state)
+    reasons = _newer_file(service, change_times, state.started)
+    if service.name in scope.restart:
+        reasons.append(Difference(DifferenceKind.RESTART_REQUESTED, service.name))
+    if reasons and service.running and state.is_running:
+        plan.unit_changes.append(systemd.UnitChange(service.on_change, reasons[0]))
+    if service.running and (reasons or not state.is_running):
+        plan.starting.append(service.name)
 
 
 def _newer_file(unit: ListedUnit, change_times: Mapping[str, float], started: float) -> list[Difference]:

@@ -19,6 +19,7 @@ UNIT_DIRECTORY = "/etc/systemd/"
 RELOADS = "/run/northbound-ovn-reloads"
 
 _PROPERTIES = "ActiveState,UnitFileState,LoadState,NeedDaemonReload,ActiveEnterTimestampMonotonic"
+_FIRST_MOMENT = 0.5  # seconds in which a program that cannot run has exited
 _STARTS_WITH_HOST = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
 
 
@@ -32,6 +33,7 @@ class UnitState(NamedTuple):
 
     is_running: bool
     is_stopped: bool
+    has_failed: bool
     file_state: str
     is_unloaded: bool
     started: float
@@ -73,6 +75,7 @@ def _state(name: str, properties: Mapping[str, str]) -> UnitState:
     return UnitState(
         is_running=active in ("active", "reloading"),
         is_stopped=active in ("inactive", "failed"),
+        has_failed=active == "failed",
         file_state=properties.get("UnitFileState", ""),
         is_unloaded=properties.get("LoadState") == "loaded" and properties.get("NeedDaemonReload") == "yes",
         started=started,
@@ -100,6 +103,23 @@ def execute(run: Run, change: UnitChange) -> None:
         os.makedirs(RELOADS, 0o700, exist_ok=True)
         with open(f"{RELOADS}/{change.unit}", "wb"):
             pass
+
+
+def check_started(run: Run, names: list[str]) -> list[str]:
+    """Return a warning for each service that has ended at once. systemctl reports success when a program has begun.
+
+    :raises InstallationFailed: a service has failed, and systemd does not try again.
+    """
+    if names:
+        time.sleep(_FIRST_MOMENT)
+    warnings = []
+    for name, state in states(run, names).items():
+        remedy = f"journalctl -u {name} shows the reason"
+        if state.has_failed:
+            raise InstallationFailed(f"{name} has failed after its start", remedy=remedy, object=name)
+        if not state.is_running:
+            warnings.append(f"{name} is not running after its start; {remedy}")
+    return warnings
 
 
 def load_units(run: Run) -> None:

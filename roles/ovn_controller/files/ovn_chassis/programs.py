@@ -17,9 +17,9 @@ from .port_settings import Problem
 SIGKILL = 9  # saves the import of signal
 
 
-def run(*command: str, given: str = "", environment: Mapping[str, str] = os.environ, seconds: float = 600) -> str:
+def run(*command: str, given: str = "", environment: Mapping[str, str] | None = None, seconds: float = 600) -> str:
     """Run a command with `given` as its input, and return its output. Raise a Problem if it fails or takes too long."""
-    with _Process(command, environment) as process:
+    with _Process(command, environment or os.environ) as process:
         output, errors = process.communicate(given.encode(), seconds)
         status = process.wait()
     if status:
