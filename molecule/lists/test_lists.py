@@ -79,6 +79,11 @@ def test_second_run_is_quiet():
     assert_quiet()
 
 
+def test_drivers_can_be_executed():
+    assert "api_version" in shell("h1", "/usr/local/libexec/netavark/ovn info")
+    assert "supportedVersions" in shell("h1", "echo {} | CNI_COMMAND=VERSION /opt/cni/bin/northbound-ovn")
+
+
 @pytest.mark.parametrize("damage", DAMAGES)
 def test_damage(damage):
     paths = {host: recorded(host, "paths") + NEVER_REMOVED[host] for host in HOSTS}

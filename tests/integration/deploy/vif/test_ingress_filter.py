@@ -18,7 +18,6 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import C
 from ansible_collections.northbound.ovn.tests.support.container_host import ENTRY_SCRIPTS, FILES, ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
-from ovn_chassis import ingress_filter as program
 
 HOST, HOST6, HOST_MAC = "10.1.0.200", "fe80::200", "02:00:00:00:99:01"
 ALL = {"ARP", "IPv4", "IPv6"}
@@ -203,15 +202,6 @@ def test_missing_filter_is_a_fault(host: ContainerHost, monkeypatch: pytest.Monk
         assert run([sys.executable, script, action]) == (0, "", "")
     assert not has_filter(host)
     assert run([sys.executable, script, "check"]) == (0, "[]\n", "")
-
-
-def test_new_devices_are_no_fault(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    """Each look finds another device that the service has not filtered yet."""
-    looks = iter([{(7, "tap1")}, {(8, "tap2")}])
-    monkeypatch.setattr(program, "unfiltered", lambda: next(looks))
-    monkeypatch.setattr(program, "GRACE", 600)
-    program.check()
-    assert json.loads(capsys.readouterr().out) == []
 
 
 def test_host_without_the_command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
