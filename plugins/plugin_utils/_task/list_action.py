@@ -16,7 +16,10 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.fingerprint import fingerprints
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.role_list import ROLES, ListReader
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.preload import preload_filters
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import untrusted
+
+preload_filters()
 
 
 class ListAction(ActionBase):

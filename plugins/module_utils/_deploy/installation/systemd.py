@@ -98,7 +98,11 @@ def changes(unit: ListedUnit, state: UnitState) -> list[UnitChange]:
 
 def execute(run: Run, change: UnitChange) -> None:
     """Run a command, and wait until systemd has completed it."""
-    run_checked(run, ["systemctl", change.verb, change.unit], InstallationFailed)
+    command = ["systemctl", change.verb, change.unit]
+    # A start joins an attempt that systemd has begun by itself, perhaps before the unit had its files. So it gets two.
+    if change.verb == "start" and run(command)[0] == 0:
+        return
+    run_checked(run, command, InstallationFailed)
     if change.verb == "reload":
         os.makedirs(RELOADS, 0o700, exist_ok=True)
         with open(f"{RELOADS}/{change.unit}", "wb"):

@@ -68,11 +68,12 @@ def certificates(path: str) -> list[str]:
 
 def write_certificates(module: Any, path: str, pems: Iterable[str]) -> None:
     """Replace a file with certificates at once. An existing file keeps its owner and mode."""
-    descriptor, new = tempfile.mkstemp(dir=module.tmpdir)
-    with open(descriptor, "w", encoding="ascii") as stream:
-        stream.write("\n".join([*pems, ""]))
-    os.chmod(new, 0o644)
-    module.atomic_move(new, path)
+    with tempfile.TemporaryDirectory() as directory:  # module.tmpdir warns on a host that has never had one
+        new = f"{directory}/certificates.pem"
+        with open(new, "w", encoding="ascii") as stream:
+            stream.write("\n".join([*pems, ""]))
+        os.chmod(new, 0o644)
+        module.atomic_move(new, path)
 
 
 def fingerprint(pem: str) -> str:

@@ -10,7 +10,8 @@ import time
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation import model, record, report
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.difference import Difference, DifferenceKind
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation import model, record, report, systemd
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.apply import apply_plan
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.plan import (
     InstallationScope,
@@ -115,6 +116,14 @@ def test_first_record_restarts_no_daemon(host, tmp_path):
     for content, outdated in (("1", []), ("1", []), ("2", ["d"])):
         assert list(host.install(part(tmp_path / "file", content, daemons=[{"name": "d"}])).outdated) == outdated
         assert not host.commands
+
+
+def test_start_outlasts_a_failing_attempt_of_systemd():
+    start = systemd.UnitChange("start", Difference(DifferenceKind.UNIT_NOT_RUNNING, "a"))
+    answers = [(1, "", "earlier"), (0, "", ""), (1, "", "earlier"), (1, "", "broken")]
+    systemd.execute(lambda _command: answers.pop(0), start)
+    with pytest.raises(model.InstallationFailed, match="broken"):
+        systemd.execute(lambda _command: answers.pop(0), start)
 
 
 def test_link_is_not_followed(host, tmp_path):
