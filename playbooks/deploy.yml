@@ -185,14 +185,12 @@
   tasks:
     - name: Forget that the roles have completed
       ansible.builtin.file:
-        path: /var/lib/northbound-ovn/{{ item.kind }}.fingerprints
+        path: /var/lib/northbound-ovn/{{ item }}.fingerprints
         state: absent
-      loop:
-        - {kind: central, differs: "{{ 'ovn_central' in group_names and __ovn_central_differing | length > 0 }}"}
-        - {kind: chassis, differs: "{{ inventory_hostname in __ovn_chassis_differing.chassis | default([]) }}"}
-      loop_control:
-        label: "{{ item.kind }}"
-      when: item.differs
+      loop: "{{ (['central'] if __ovn_forgets_central else []) + (['chassis'] if __ovn_forgets_chassis else []) }}"
+      vars:
+        __ovn_forgets_central: "{{ 'ovn_central' in group_names and __ovn_central_found.has_fingerprints | default(true) and __ovn_central_differing != [] }}"
+        __ovn_forgets_chassis: "{{ __ovn_controller_found.has_fingerprints | default(false) and inventory_hostname in __ovn_chassis_differing.chassis }}"
       diff: false
       changed_when: false # nothing but deploy reads it
 
@@ -250,13 +248,17 @@
       ansible.builtin.import_tasks: tasks/store_fingerprints.yml
       vars: {__ovn_kind: central, __ovn_compared: "{{ __ovn_central_found }}"}
 
+# The roles that few sites use are included, so that the others do not load them.
 - name: Deploy the Southbound relays
   hosts: "{{ groups['ovn_sb_relay'] | default([]) }}"
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - role: northbound.ovn.ovn_relay
+  tasks:
+    - name: Deploy the Southbound relays
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_relay
+      tags: [always] # the role's own tags select its steps
 
 - name: Deploy the chassis
   hosts: "{{ __ovn_chassis_differing.chassis | default([]) }}"
@@ -283,15 +285,21 @@
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
-  roles:
-    - role: northbound.ovn.ovn_bgp
+  tasks:
+    - name: Announce addresses by BGP
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_bgp
+      tags: [always] # the role's own tags select its steps
 
 - name: Connect the hardware VTEPs
   hosts: "{{ groups['ovn_vtep'] | default([]) }}"
   become: true
   gather_facts: false
-  roles:
-    - role: northbound.ovn.ovn_vtep
+  tasks:
+    - name: Connect the hardware VTEPs
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_vtep
+      tags: [always] # the role's own tags select its steps
 
 - name: Connect other programs to the databases
   hosts: "{{ groups['ovn_clients'] | default([]) }}"
@@ -373,8 +381,11 @@
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
-  roles:
-    - role: northbound.ovn.ovn_kubernetes
+  tasks:
+    - name: Connect the Kubernetes cluster
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_kubernetes
+      tags: [always] # the role's own tags select its steps
 
 - name: Show the next step
   hosts: "{{ groups['ovn_central'][:1] if __ovn_central_result.first | default(false) and not ansible_check_mode else [] }}"

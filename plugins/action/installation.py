@@ -21,8 +21,10 @@ class ActionModule(ListAction):
         if "list" not in options:
             return options
         is_present = options.get("state") != "absent"
-        reader = ListReader(options["list"], self.render, with_sources=is_present)
+        writes = is_present and "files" in options.get("steps", ["files"])
+        predicts_restarts = is_present and self._task.check_mode
+        reader = ListReader(options["list"], self.render, with_sources=writes or predicts_restarts)
         options["list"] = reader.read([*options.get("parts", []), *options.get("except_parts", [])])
-        if is_present and "files" in options.get("steps", ["files"]):
+        if writes:
             options["contents"] = reader.contents
         return options

@@ -128,6 +128,10 @@ northd:
   returned: success
   type: str
   sample: standby
+has_fingerprints:
+  description: Whether the host has stored those of an earlier run.
+  returned: success
+  type: bool
 fingerprints:
   description: What the host has to store when O(roles) have completed.
   returned: success
@@ -218,7 +222,7 @@ def look(run: Run, params: dict[str, Any]) -> dict[str, Any]:
     return {
         "changed": False,
         "differences": None if params["partial"] else compare(run, params, members, roles),
-        "fingerprints": list(params["fingerprints"].values()),
+        **roles.results(),
         "new": not has_database and not has_unit,
         "members": members,
         "northd": central.northd(run),

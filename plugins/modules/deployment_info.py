@@ -116,6 +116,10 @@ unwanted_parts:
   type: list
   elements: str
   sample: [docker]
+has_fingerprints:
+  description: Whether the host has stored those of an earlier run.
+  returned: success
+  type: bool
 fingerprints:
   description: What the host has to store when O(roles) have completed.
   returned: success
@@ -246,7 +250,7 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
         "features": [],
         "faulty_services": [],
         "unwanted_parts": roles.unwanted_parts(),
-        "fingerprints": list(params["fingerprints"].values()),
+        **roles.results(),
     }
     if settings["state"] == "absent":
         result["differences"] = sentences(chassis=[Difference(DifferenceKind.REMOVAL)])

@@ -35,12 +35,17 @@ class RoleComparison:
 
     def __init__(self, params: Mapping[str, Any], kind: str) -> None:
         self._kind = kind
+        self._file = f"{record.DIRECTORY}/{kind}.fingerprints"
         self._lists = [parse_list(data) for data in params["lists"]]
         self._fingerprints: Mapping[str, str] = params["fingerprints"]
         self.wanted_parts: list[ListPart] = []
         for role_list in self._lists:
             self.wanted_parts += wanted_parts(role_list)
         self._manages_packages = params["manage_packages"]
+
+    def results(self) -> dict[str, Any]:
+        """Return the results of the module that concern fingerprints."""
+        return {"fingerprints": list(self._fingerprints.values()), "has_fingerprints": os.path.isfile(self._file)}
 
     def packages(self, parts: list[ListPart]) -> list[str]:
         """Return the packages that the roles install for these parts."""
@@ -73,6 +78,5 @@ class RoleComparison:
                     differences[part].append(Difference(DifferenceKind.ROLES_CHANGED))
 
     def _changed_roles(self) -> list[str]:
-        path = f"{record.DIRECTORY}/{self._kind}.fingerprints"
-        completed = read_text(path).split() if os.path.isfile(path) else []
+        completed = read_text(self._file).split() if self._fingerprints and os.path.isfile(self._file) else []
         return [role for role, fingerprint in self._fingerprints.items() if fingerprint not in completed]

@@ -20,7 +20,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.mem
     restart_obstacles,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.recovery import recover, serves
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.restore import restore
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.together import together
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.transport import convert
 
@@ -202,6 +201,9 @@ def restore_plan(
     mode: str = "raft",
 ) -> dict[str, Any]:
     """Plan the restore from backups, for all databases."""
+    # It loads the declarations of tables, which no other plan here needs.
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.restore import restore
+
     parts = {}
     for database in next(iter(found.values())):
         seen = {host: members[database] for host, members in found.items()}
