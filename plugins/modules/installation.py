@@ -100,6 +100,7 @@ quick_start()
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation import model, record, report
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.apply import apply_plan
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.plan import (
@@ -137,7 +138,7 @@ def install(module: AnsibleModule) -> dict[str, Any]:
                 module.run_command, plan, scope, params["contents"], params["records"], role_list.name
             )
             for warning in warnings:
-                module.warn(warning)
+                module.warn(printable(warning))
         records[role_list.name] = plan.record
         result["paths"] += plan.paths
         for change in plan.stops + plan.unit_changes:
