@@ -27,16 +27,15 @@ options:
     type: bool
     default: false
   step:
-    description: What to do. The playbooks C(upgrade) and C(remove) use the other steps, which ignore
-      C(ovn_manage_packages).
+    description:
+      - V(install) installs the missing packages. The playbooks C(upgrade) and C(remove) use the other steps, which
+        ignore C(ovn_manage_packages).
+      - V(remove) removes the packages. It fails if another package needs one of them.
+      - V(refresh) updates the package lists. This does not count as a change.
+      - V(add_preset) keeps the new units of a chassis disabled, until V(remove_preset) or a restart of the host.
     type: str
     default: install
-    choices:
-      install: Install the missing packages.
-      remove: Remove the packages. Fails if another package needs one of them.
-      refresh: Update the package lists. This does not count as a change.
-      add_preset: Keep the new units of a chassis disabled, until the host restarts.
-      remove_preset: Undo V(add_preset).
+    choices: [install, remove, refresh, add_preset, remove_preset]
 extends_documentation_fragment:
   - northbound.ovn._attributes
 seealso:
