@@ -7,7 +7,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   tasks:
-    - name: Run the checks
+    - name: Test the lists with pytest
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", -m, pytest, --exitfirst, --verbose, --tb=short, "{{ playbook_dir }}/test_lists.py"]
       changed_when: true

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from abc import abstractmethod
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -36,9 +37,9 @@ class ListAction(ActionBase):
         self._remove_tmp_path(self._connection._shell.tmpdir)
         return result
 
+    @abstractmethod
     def module_options(self, options: dict[str, Any], task_vars: Mapping[str, Any]) -> dict[str, Any]:
         """Return the options of the module, from those of the task."""
-        raise NotImplementedError
 
     def render(self, text: str, variables: Mapping[str, Any], directories: Sequence[Path]) -> str:
         """Render a template of a role. The lookup `template` would copy all variables deeply, for each host."""

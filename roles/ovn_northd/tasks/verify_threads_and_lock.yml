@@ -32,8 +32,8 @@
 - name: Read the status of ovn-northd again
   ansible.builtin.command: ovn-appctl --timeout=10 -t ovn-northd status
   register: __ovn_northd_later
-  changed_when: false
-  failed_when: false
+  changed_when: false # it only reads
+  failed_when: false # the next task reports the states
   when: "'active' not in __ovn_northd_states"
 
 - name: Verify that exactly one ovn-northd is active

@@ -9,7 +9,7 @@
     system_id: "{{ ovn_pki_common_name }}"
   check_mode: true
   register: __ovn_pki_chassis
-  changed_when: false
+  changed_when: false # it only reads
   failed_when: (__ovn_pki_chassis.failure | default({})).code | default('') == 'conflict'
   any_errors_fatal: true
   when: __ovn_pki_renames_host

@@ -1,5 +1,5 @@
 ---
-- name: Look for certificates on some hosts outside this run
+- name: Find certificates on some hosts outside this run
   ansible.builtin.stat:
     path: "{{ ovn_pki_certificate }}"
   register: __ovn_pki_outside

@@ -34,7 +34,7 @@
   ansible.builtin.command:
     argv: [openssl, pkey, -in, "{{ ovn_pki_private_key }}.new", -pubout]
   register: __ovn_pki_public_key
-  changed_when: false
+  changed_when: false # it only reads
 
 # Each answer of a host can contain facts.
 - name: Check that the host has not chosen the names in its certificate

@@ -115,7 +115,7 @@ def check_started(run: Run, names: list[str]) -> list[str]:
     :raises InstallationFailed: a service has failed, and systemd does not try again.
     """
     if names:
-        time.sleep(_FIRST_MOMENT)
+        time.sleep(_FIRST_MOMENT)  # no event tells that a program keeps running
     warnings = []
     for name, state in states(run, names).items():
         remedy = f"journalctl -u {name} shows the reason"

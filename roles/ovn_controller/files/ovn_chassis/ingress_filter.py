@@ -112,7 +112,7 @@ def check() -> None:
     missing = unfiltered()
     deadline = time.monotonic() + GRACE
     while missing and time.monotonic() < deadline:
-        time.sleep(0.25)
+        time.sleep(0.25)  # the service is another process, and does not tell when it is done
         missing &= unfiltered()
     print(json.dumps(sorted(name for _index, name in missing)))
 
