@@ -39,7 +39,7 @@ lab:
     lab_phy_address: "{{ lab_networks[lab_family].phy.address }}{{ lab_ids[inventory_hostname] }}"
 
     # As a site has it, and twice as fast as a `podman exec` for every step.
-    ansible_connection: ansible.builtin.ssh
+    ansible_connection: ssh # with the full name, Ansible reads the plugin again in each task
     ansible_user: root
     ansible_ssh_args: -o ControlMaster=auto -o ControlPersist=300s
     ansible_ssh_common_args: >-
