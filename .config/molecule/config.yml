@@ -15,6 +15,7 @@ ansible:
       host_key_checking: false
       gathering: smart
       forks: 10
+      internal_poll_interval: 0.01 # by default, each waiting playbook wakes up 1,000 times a second
     connection:
       pipelining: true
   playbooks:
