@@ -4,12 +4,16 @@ releases:
   1.0.0:
     changes:
       breaking_changes:
+        - capture - an unreachable chassis gives the exit status 2, as the other failures
+          do, instead of 4.
         - deploy - OVN and Open vSwitch are excluded from unattended upgrades. Use
           the playbook ``upgrade``, or set ``ovn_hold_packages=false``.
         - deploy - run it once on all hosts. It replaces the chassis certificates,
           restarts the database servers one at a time, and keeps userspace workloads
           away from their host. First add each chassis with a Northbound client, such
           as Incus, to the group ``ovn_clients``.
+        - drain_chassis - refuses to move a gateway from a working uplink to a dead
+          one, unless ``ovn_drain_chassis_unchecked`` is set.
         - drift - also fails for rules of others that apply to an owner's ports, and
           for an owner whose directory was deleted. List intended rules in ``ovn_drift_trusted``.
         - examples/preview - copy the pipeline and ``preview.yml`` again, and create
@@ -325,11 +329,11 @@ releases:
       - description: Test network reachability
         name: reachability
         namespace: ''
-      - description: 'Internal: Apply or compare the documents of a repository'
-        name: repository
-        namespace: ''
       - description: 'Internal: Show OVN releases of a host'
         name: release_info
+        namespace: ''
+      - description: 'Internal: Apply or compare the documents of a repository'
+        name: repository
         namespace: ''
       - description: Manage rows of any OVSDB table
         name: row
@@ -483,4 +487,4 @@ releases:
         - description: Test whether a match expression is valid
           name: valid_match
           namespace: null
-    release_date: '2026-12-24'
+    release_date: '2027-01-01'
