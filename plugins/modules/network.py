@@ -160,6 +160,13 @@ options:
       - C(load_balancers) lists the load balancers of the peer that these subnets use. Their addresses and backends must
         be in subnets that the peer lists.
     type: dict
+  expected_peers:
+    description:
+      - Those of O(peers) whose consent follows in the same run. The task does not warn that it waits for them. The
+        playbook C(apply) sets it.
+    type: list
+    elements: str
+    default: []
   document:
     description:
       - Additional rows, as in M(northbound.ovn.topology). A row with the name of a row of the network adds its values
@@ -351,6 +358,7 @@ def main() -> None:
             **RECORD_SPEC,
             **REFUSE_SPEC,
             **network,
+            "expected_peers": {"type": "list", "elements": "str", "default": []},
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
         }
     )

@@ -31,7 +31,13 @@ def manage_network(module: AnsibleModule) -> dict[str, Any]:
     if not is_absent:
         options.update({key: params[key] for key in KEYS if key in module.written})
     network = read_network(options)
-    guards = Guards(params["prune_limit"], params["managed_elsewhere"] or (), params["only_own"], is_absent)
+    guards = Guards(
+        limit=params["prune_limit"],
+        elsewhere=params["managed_elsewhere"] or (),
+        only_own=params["only_own"],
+        is_absent=is_absent,
+        expected_peers=params["expected_peers"] or (),
+    )
     with recorded(module, network.name) as record, closing(northbound(params)) as client:
         journal_of_site(client, params)  # before the Southbound: on a wrong host, this error has the remedy
         chassis = chassis_of_site(params, network)

@@ -320,6 +320,20 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     repository.play("drift", ovn_drift_trusted=["debug"])
 
 
+def test_peers_in_one_run(repository: Repository) -> None:
+    """Only a network that is applied without its peer warns that it waits."""
+    repository.variables |= {"ovn_owners": ["east", "west"], "ovn_expectations": []}
+    cidrs = {"east": "10.8.0.0/24", "west": "10.9.0.0/24"}
+    for name, peer in (("east", "west"), ("west", "east")):
+        (repository.path / "documents" / name).mkdir()
+        peers = {peer: {"cidr": cidrs[peer]}}
+        repository.add(name, {"name": name, "subnets": {"main": {"cidr": cidrs[name]}}, "peers": peers})
+    with pytest.raises(AssertionError, match=r"\[WARNING\]: peers.west: waits for west"):
+        repository.play("apply", "--check", ovn_owner="east")
+    assert "waits for" not in repository.play("apply")
+    assert {"east-to-peer:west", "west-to-peer:east"} <= repository.names("Logical_Router_Port")
+
+
 def test_adoption(repository: Repository, nb: Ovsdb) -> None:
     repository.variables |= {"ovn_owner": "legacy", "ovn_expectations": []}
     nb.ctl(

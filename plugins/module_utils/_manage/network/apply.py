@@ -47,7 +47,7 @@ _CHASSIS_OF_PORTS = (ColumnKey(PORTS, "options"), ColumnKey(PORTS, "options", "r
 
 
 class Guards(NamedTuple):
-    """The options of a task that say what it may change.
+    """The options of a task that say what it may change, and of what it warns.
 
     :param limit: `prune_limit`.
     :param elsewhere: `managed_elsewhere`.
@@ -58,6 +58,7 @@ class Guards(NamedTuple):
     elsewhere: Collection[str] = ()
     only_own: bool = False
     is_absent: bool = False
+    expected_peers: Collection[str] = ()
 
 
 class Applied(NamedTuple):
@@ -152,7 +153,7 @@ class _Attempt:
             *renumbering_warnings(network, own, choices),
             *dns_name_warnings(network),
             *rule_warnings(network, choices),
-            *peer_warnings(network, peering.links, site.release),
+            *peer_warnings(network, peering.links, site.release, self.guards.expected_peers),
             *open_route_warnings(network, exposure.routes),
             *shared_segments(network, exposure, others),
             *routed_twice(client, network, physical, own, exposure),

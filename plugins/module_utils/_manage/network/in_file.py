@@ -27,6 +27,7 @@ TASK_OPTIONS = (
     "refuse",
     "only_own",
     "repository",
+    "expected_peers",
     "remotes",
     "sb_remotes",
     "leader_only",

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from ..._base.addresses import SubnetRange, text_of
 from ..._base.errors import few
@@ -18,10 +18,17 @@ from .model import DesiredNetwork, Peer
 from .peer_rows import PeerLink, PeerSide, offered_balancers
 
 
-def peer_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink], release: Version) -> Iterator[str]:
-    """Warn about each link that carries less than its options say."""
+def peer_warnings(
+    network: DesiredNetwork, links: Mapping[str, PeerLink], release: Version, expected: Collection[str]
+) -> Iterator[str]:
+    """Warn about each link that carries less than its options say.
+
+    :param expected: the peers that are about to consent.
+    """
     for name, peer in network.peers.items():
         side = links[name].other_side
+        if side is None and name in expected:
+            continue
         if side is None:
             yield f"{peer.key}: waits for {name}; the link carries nothing until peers of {name} has {network.name}"
         else:

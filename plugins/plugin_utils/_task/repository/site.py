@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, NamedTuple, Protocol
 
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines
@@ -95,10 +96,24 @@ class DocumentSite:
         return {**self._converge(owner, options, check=False, diff=diff), "owner": owner}
 
     def _converge(self, owner: str, options: Mapping[str, Any], check: bool, diff: bool) -> Result:
-        document = self.documents[owner]
         if owner in self.networks:
-            return self.host.call("network", {**json.loads(document), **self._options("network", options)}, check, diff)
+            task_options = self._options("network", {**options, "expected_peers": self._consenting_to(owner)})
+            return self.host.call("network", {**self._short_forms[owner], **task_options}, check, diff)
+        document = self.documents[owner]
         return self.call("topology", check=check, diff=diff, owner=owner, document=document, exact=True, **options)
+
+    @cached_property
+    def _short_forms(self) -> dict[str, Result]:
+        return {owner: json.loads(self.documents[owner]) for owner in self.networks}
+
+    def _consenting_to(self, owner: str) -> list[str]:
+        """Return the networks of this run that have an owner in `peers`. The module refuses an invalid `peers`."""
+        consenting = []
+        for name, network in self._short_forms.items():
+            peers = network.get("peers")
+            if network.get("state") != "absent" and isinstance(peers, Mapping) and owner in peers:
+                consenting.append(name)
+        return consenting
 
     def _options(self, module: str, options: Mapping[str, Any]) -> dict[str, Any]:
         given = {name: value for name, value in options.items() if value is not None}
