@@ -28,6 +28,11 @@ def few(names: Iterable[str], limit: int = FEW) -> str:
     return shown
 
 
+def counted(number: int, noun: str) -> str:
+    """Return a number with its noun."""
+    return f"1 {noun}" if number == 1 else f"{number:,} {noun}s"
+
+
 def printable(text: str) -> str:
     """Replace the characters with which a text of a database or host could hide or imitate lines of a terminal."""
     return _CONTROL.sub("\N{REPLACEMENT CHARACTER}", text)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.daemon_columns import OWNERS
 
 from .recovery import Member, refuse_next_deploy, refuse_unreachable, serves
@@ -111,7 +112,7 @@ def _difference(now: Backup, backup: Backup) -> str:
     tables = sorted(
         name for name in {*now["tables"], *backup["tables"]} if now["tables"].get(name) != backup["tables"].get(name)
     )
-    changes = (f"{name} ({_counted(_rows(now, name), 'row')}, {_rows(backup, name)} then)" for name in tables)
+    changes = (f"{name} ({counted(_rows(now, name), 'row')}, {_rows(backup, name)} then)" for name in tables)
     return f"Changed since then: {', '.join(changes) or 'its schema'}."
 
 
@@ -123,9 +124,5 @@ def _ago(seconds: int) -> str:
     """A duration in its largest unit."""
     for size, unit in _UNITS:
         if seconds >= size:
-            return _counted(seconds // size, unit)
-    return _counted(seconds, "second")
-
-
-def _counted(count: int, unit: str) -> str:
-    return f"{count} {unit}{'' if count == 1 else 's'}"
+            return counted(seconds // size, unit)
+    return counted(seconds, "second")

@@ -13,7 +13,7 @@ import zlib
 from collections.abc import Mapping, Sequence
 from typing import IO, Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted, few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import (
     CONTENTS,
     DATABASES,
@@ -169,16 +169,12 @@ def _as_text(contents: Mapping[str, Any]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _counted(items: Sequence[Any], noun: str) -> str:
-    return f"1 {noun}" if len(items) == 1 else f"{len(items)} {noun}s"
-
-
 def summary(contents: Mapping[str, Any], health: Mapping[str, Any]) -> list[str]:
     """Count the findings. Name outdated databases, and the first reasons for missing files, whole hosts first."""
     lines = []
     if health:
-        problems = _counted(health.get("problems", ()), "problem")
-        warnings = _counted(health.get("warnings", ()), "warning")
+        problems = counted(len(health.get("problems", ())), "problem")
+        warnings = counted(len(health.get("warnings", ())), "warning")
         lines.append(f"The health report has {problems} and {warnings}.")
     for entry in contents["files"]:
         if entry["name"] in DATABASES.values() and OUTDATED in entry["note"]:

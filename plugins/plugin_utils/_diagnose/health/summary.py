@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import FEW, few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import FEW, counted, few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, Terminal, playbook, run_lines
 
 Block = list[str]  # lines that belong together
@@ -60,7 +60,7 @@ class HealthSummary(NamedTuple):
         return lines
 
     def _verdict(self) -> str:
-        counts = [counted(len(self.problems), "problem")]
+        counts = [counted(len(self.problems), "problem") if self.problems else "no problems"]
         if self.warnings:
             counts.append(counted(len(self.warnings), "warning"))
         if self.unknown:
@@ -86,13 +86,6 @@ def next_line(terminal: Terminal) -> str:
         "next     Connections of workloads were not tested, nor whether parts of a network were deleted. "
         f"To compare with your documents: {drift}  To test a connection: {explain}"
     )
-
-
-def counted(number: int, noun: str) -> str:
-    """Return a number with its noun."""
-    if number == 1:
-        return f"1 {noun}"
-    return f"{number or 'no'} {noun}s"
 
 
 def _first_blocks(blocks: Sequence[Block], room: int) -> Sequence[Block]:

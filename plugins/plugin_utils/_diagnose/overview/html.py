@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import jinja2
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.graph import NAMED
 
 from . import tables
@@ -125,6 +126,7 @@ def html(overview: Overview) -> str:
         gateways=gateways,
         named=NAMED,
         shared=tables,
+        counted=counted,
         style=style,
         script=script,
         digest=b64encode(hashlib.sha256(script.encode()).digest()).decode(),

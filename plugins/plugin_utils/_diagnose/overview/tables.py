@@ -92,11 +92,6 @@ def one_line(text: str) -> str:
     return text if text.isprintable() else printable(text.replace("\n", " ").replace("\t", " "))
 
 
-def counted(number: int, noun: str) -> str:
-    """Return a number with its noun."""
-    return f"{number:,} {noun}{'' if number == 1 else 's'}"
-
-
 def cut(cell: Cell, most: int = FEW) -> Cell:
     """Return the first texts of a cell, and the number of the others."""
     if len(cell) <= most + 1:

@@ -6,16 +6,16 @@
 from __future__ import annotations
 
 import os
-import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible import constants, context
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal, playbook
 
 
-def playbook_command(playbook: str, *arguments: str) -> str:
+def playbook_command(name: str, *arguments: str) -> str:
     """Return the command that runs a playbook of the collection with the inventory of this run."""
-    return shlex.join(["ansible-playbook", *inventory_options(), f"northbound.ovn.{playbook}", *arguments])
+    return playbook(name, *arguments).line(Terminal(inventory_options=inventory_options()))
 
 
 def inventory_options() -> list[str]:

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.answers import answer_of
 from ansible_collections.northbound.ovn.tests.support.awx import Project
 from ansible_collections.northbound.ovn.tests.support.container_host import ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.local_hosts import local_host, unreachable_host, write_inventory
@@ -327,11 +328,6 @@ def test_interrupted(lab: Lab, how: str) -> None:
             lab.host.run("ip", "link", "delete", how)
             assert "unplugged is down or gone" in module.stdout.read().decode()
         module.wait(60)
-
-
-def answer_of(output: str) -> str:
-    """Return the end of the output, from the last task on."""
-    return output.split("TASK [Show the answer]")[1]
 
 
 def test_playbook(lab: Lab) -> None:
