@@ -7,7 +7,7 @@
     mode: "0644"
 
 - name: Keep the flows until the new ovn-controller has computed its own
-  ansible.builtin.import_tasks: keep_flows.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/keep_flows.yml"
   environment:
     OVS_RUNDIR: "{{ __ovn_controller_adopted.OLD_RUN }}"
     OVN_RUNDIR: "{{ __ovn_controller_adopted.OLD_CONTROLLER_SOCKET | dirname }}"

@@ -1,7 +1,7 @@
 ---
 # For playbooks/migrate_encap.yml: plans the steps that give a running chassis other tunnels.
 - name: Check the chassis settings
-  ansible.builtin.import_tasks: preflight.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/preflight.yml"
   vars:
     __ovn_controller_keep_encap_types: false
 

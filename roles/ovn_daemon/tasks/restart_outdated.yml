@@ -4,4 +4,4 @@
     msg: "{{ ovn_daemon.name }} restarts, since {{ __ovn_daemon_started.outdated[ovn_daemon.name] }}"
 
 - name: Restart {{ ovn_daemon.name }}
-  ansible.builtin.import_tasks: restart.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/restart.yml"

@@ -1,6 +1,6 @@
 ---
 - name: Read the IDs of the database clusters
-  ansible.builtin.import_tasks: clusters.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/clusters.yml"
 
 - name: Read the transit switches and zones of the interconnection
   northbound.ovn.row_info:
@@ -13,7 +13,7 @@
   when: __ovn_interconnect_reached
 
 - name: Read the zone and the transit switches of this site
-  ansible.builtin.import_tasks: site.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/site.yml"
 
 - name: Check that ovn-ic would delete no transit switch, and that no other site has this zone
   ansible.builtin.assert:

@@ -1,7 +1,7 @@
 ---
 # Runs on the hosts of the group ovn_interconnect.
 - name: Check the interconnection variables
-  ansible.builtin.import_tasks: preflight.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/preflight.yml"
 
 - name: Read the members of the interconnection databases
   northbound.ovn.ovsdb_member_info:
@@ -17,7 +17,7 @@
       ansible.builtin.include_tasks: lost.yml
 
 - name: Trust the CAs of other sites
-  ansible.builtin.import_tasks: trust.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/trust.yml"
   when: __ovn_interconnect_trusts
 
 - name: Deploy the interconnection databases

@@ -1,10 +1,10 @@
 ---
 - name: Trust the CAs of other sites
-  ansible.builtin.import_tasks: trust.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/trust.yml"
   when: __ovn_interconnect_trusts
 
 - name: Read the interconnection databases, and compare them with this site
-  ansible.builtin.import_tasks: compare.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/compare.yml"
 
 # Before the package, which starts the daemon.
 - name: Write the ovn-ic unit settings

@@ -2,7 +2,7 @@
 # No host has a member. That is normal before the first deployment, but if the site already has transit switches, the databases are lost: ovn-ic would
 # delete the switches that a new, empty database lacks.
 - name: Read the transit switches of this site
-  ansible.builtin.import_tasks: site.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/site.yml"
 
 - name: Find backups
   northbound.ovn.ovsdb_backup_info:

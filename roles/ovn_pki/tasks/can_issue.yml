@@ -1,6 +1,6 @@
 ---
 - name: Check that the controller can issue certificates
-  ansible.builtin.import_tasks: controller.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/controller.yml"
 
 # The Southbound accepts writes from a chassis only if the common name of its certificate is its system-id. The module refuses another
 # system-id while ovn-controller is running; a host without Open vSwitch has no chassis, so other failures do not matter.

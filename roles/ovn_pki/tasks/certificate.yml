@@ -1,6 +1,6 @@
 ---
 - name: Create a key, and sign its certificate
-  ansible.builtin.import_tasks: sign.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/sign.yml"
 
 - name: Activate the new key and certificate
   northbound.ovn.tls_rotation:

@@ -18,5 +18,5 @@
     - __ovn_pki_authorities | length == 0
 
 - name: Issue the host certificate
-  ansible.builtin.import_tasks: certificate.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/certificate.yml"
   when: not ansible_check_mode

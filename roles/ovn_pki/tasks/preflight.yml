@@ -5,7 +5,7 @@
 
 # Hosts with a valid certificate do not need the CA host to be reachable.
 - name: Read the CA certificate
-  ansible.builtin.import_tasks: read_ca.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_ca.yml"
 
 - name: Check the host's key and certificate
   northbound.ovn.tls_info:

@@ -2,7 +2,7 @@
 # For playbooks/rotate_certificates.yml: stages new files beside those in use on the hosts __ovn_pki_hosts, and refuses files that would cut
 # a host off. It reads its progress from the hosts, so an interrupted run continues where it stopped.
 - name: Check the settings and certificates
-  ansible.builtin.import_tasks: preflight.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/preflight.yml"
 
 - name: Check that the CA can be read
   ansible.builtin.assert:
@@ -15,7 +15,7 @@
   when: ovn_pki_mode == 'authority'
 
 - name: Plan the new certificates
-  ansible.builtin.import_tasks: plan.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
 
 - name: Check that a new CA reaches all hosts
   ansible.builtin.assert:
@@ -37,7 +37,7 @@
     - __ovn_pki_plan.authority or inventory_hostname in __ovn_pki_plan.certificates
 
 - name: Check that the controller can issue certificates
-  ansible.builtin.import_tasks: controller.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/controller.yml"
   when: __ovn_pki_incomplete
 
 - name: Stage the new certificates

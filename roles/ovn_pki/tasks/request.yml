@@ -1,7 +1,7 @@
 ---
 # Stages a new key and certificate beside those in use, with .new at the end of their names. tls_rotation activates them.
 - name: Create a key, and sign its certificate
-  ansible.builtin.import_tasks: sign.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/sign.yml"
 
 - name: Write the new host certificate
   ansible.builtin.copy:

@@ -2,7 +2,7 @@
 # For the servers of all databases but the Southbound. They trust the file __ovn_names_closed_ca_cert, which differs from ovn_pki_ca_cert in one thing:
 # certificates of chassis are refused.
 - name: Write the restricted certificate of the CA
-  ansible.builtin.import_tasks: restrict_ca.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/restrict_ca.yml"
 
 - name: Trust the restricted CA certificate on this host
   ansible.builtin.copy:

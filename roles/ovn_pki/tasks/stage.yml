@@ -28,7 +28,7 @@
   when: inventory_hostname in __ovn_pki_plan.certificates
 
 - name: Check the staged certificates
-  ansible.builtin.import_tasks: preflight.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/preflight.yml"
 
 - name: Compare the staged certificates of all hosts
-  ansible.builtin.import_tasks: plan.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
