@@ -247,7 +247,8 @@ def test_skipped_imports_do_not_replace_results(directory: Path) -> None:
     for path in directory.glob("tasks/*.yml"):
         for task in yaml.load(path.read_text(), _AnyTag):
             if "ansible.builtin.import_tasks" in task:
-                imports.setdefault(task["ansible.builtin.import_tasks"], set()).add("when" in task)
+                name = task["ansible.builtin.import_tasks"].removeprefix("{{ role_path }}/tasks/")
+                imports.setdefault(name, set()).add("when" in task)
     assert [
         name
         for name, conditions in imports.items()
