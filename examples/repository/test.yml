@@ -26,3 +26,7 @@
         expectations: "{{ ovn_expectations }}"
         answer_by: packets
         junit: network-test.xml
+
+    - name: Show the result
+      ansible.builtin.debug:
+        msg: All {{ ovn_expectations | length }} expectations are met.
