@@ -55,10 +55,10 @@ class Repository:
             "ansible_python_interpreter": sys.executable,
         }
 
-    def play(self, name: str, *arguments: str, fails: bool = False, **variables: Any) -> str:
+    def play(self, name: str, *arguments: str, fails: bool = False, warns: str = "", **variables: Any) -> str:
         """Run a playbook of the example or, without .yml, of the collection.
 
-        Return its output, which may only warn of losses, and of a bug of OVN 23.03.
+        Return its output, which may only warn of losses and of a bug of OVN 23.03, unless `warns` is set.
         """
         playbook = name if name.endswith(".yml") else f"northbound.ovn.{name}"
         done = play(
@@ -73,7 +73,8 @@ class Repository:
         )
         output = done.stdout + done.stderr
         assert (done.returncode != 0) is fails, output
-        assert fails or "WARNING" not in EXPECTED.sub("", output), output
+        assert not warns or f"[WARNING]: {warns}" in output, output
+        assert fails or warns or "WARNING" not in EXPECTED.sub("", output), output
         assert "DEPRECAT" not in output, output
         if playbook != name:
             assert not (self.path / "ansible.cfg").exists()
@@ -311,6 +312,8 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     drifted = repository.play("drift", fails=True)
     assert "crm: apply has written this owner, and its rows remain, but it has no directory here" in drifted
     assert "shop: rules of others apply to its ports" in drifted
+    repository.play("apply", "--check", warns="crm: apply has written this owner")
+    assert "crm: apply has written this owner" in repository.answer
     crm.mkdir()
     repository.add("crm", {"name": "crm", "state": "absent"})
     assert "removes subnets: data" in " ".join(
@@ -328,8 +331,7 @@ def test_peers_in_one_run(repository: Repository) -> None:
         (repository.path / "documents" / name).mkdir()
         peers = {peer: {"cidr": cidrs[peer]}}
         repository.add(name, {"name": name, "subnets": {"main": {"cidr": cidrs[name]}}, "peers": peers})
-    with pytest.raises(AssertionError, match=r"\[WARNING\]: peers.west: waits for west"):
-        repository.play("apply", "--check", ovn_owner="east")
+    repository.play("apply", "--check", ovn_owner="east", warns="peers.west: waits for west")
     assert "waits for" not in repository.play("apply")
     assert {"east-to-peer:west", "west-to-peer:east"} <= repository.names("Logical_Router_Port")
 

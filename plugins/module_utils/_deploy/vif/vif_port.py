@@ -73,7 +73,7 @@ def find_port(run: Run, status: LocalStatus, name: str, tls: Optional[Tls], time
     missing = NotFound(
         f"the Southbound has no switch port for workloads named {name}",
         option="port",
-        remedy="create it first, or check the spelling",
+        remedy="add it to workloads of its network and apply that first, or check the spelling",
         object=name,
     )
     with closing(Client("OVN_Southbound", remotes, tls, timeout, leader_only=False)) as client:

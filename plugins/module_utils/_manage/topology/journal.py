@@ -61,6 +61,10 @@ class Journal:
         """Whether a change is recorded."""
         return _CHANGE + change in self.keys
 
+    def owners(self) -> list[str]:
+        """Return the owners that have a last change."""
+        return sorted(key.removeprefix(_LATEST) for key in self.keys if key.startswith(_LATEST))
+
     def latest(self, owner: str) -> Optional[str]:
         """Return the id of the owner's last change."""
         change = self.keys.get(_LATEST + owner)

@@ -259,9 +259,8 @@ def last_change(journal: Journal, owner: str, backups: Backups) -> tuple[str, Pa
     """Return the id of the owner's last change, and its backup; fail unless this host has it."""
     change = journal.latest(owner)
     if change is None:
-        raise NotFound(
-            f'no change of "{owner}" is recorded', option="undo", remedy="check the spelling of owner", object=owner
-        )
+        remedy = f"check the spelling of owner. Owners with a change: {few(journal.owners()) or 'none'}"
+        raise NotFound(f'no change of "{owner}" is recorded', option="undo", remedy=remedy, object=owner)
     file = backups.find(change)
     if file is None:
         raise _missing_backup(change, journal.entries().get(change, {}), owner, backups)

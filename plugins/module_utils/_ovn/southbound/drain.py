@@ -242,19 +242,25 @@ def _refuse_pinned(client: Client, names: Collection[str]) -> None:
 def _require_running(southbound: Client, gateways: list[Gateway], names: Collection[str], running: set[str]) -> None:
     """Refuse to drain the last running chassis of a gateway."""
     alone = []
+    undrainable: set[str] = set()
     for gateway in gateways:
         is_drained = {member.chassis: member.drained for member in gateway.members if member.chassis not in names}
         if any(name in running and not drained for name, drained in is_drained.items()):
             continue
+        undrainable.update(running.intersection(is_drained))
         states = []
         for name, drained in sorted(is_drained.items()):
             states.append(f"{name} is drained" if drained else f"{name} does not respond")
         alone.append(f"{gateway.name} ({', '.join(states) or 'it has no other chassis'})")
     if alone:
+        if undrainable:
+            remedy = f"first return {' or '.join(sorted(undrainable))} to service, with the playbook undrain_chassis"
+        else:
+            remedy = _how_to_add_a_chassis(southbound, gateways, names)
         raise Conflict(
             f"without {', '.join(names)}, no running chassis would remain for {', '.join(alone)}",
             option="names",
-            remedy=_how_to_add_a_chassis(southbound, gateways, names),
+            remedy=remedy,
             details=", ".join(alone),
         )
 
@@ -274,7 +280,7 @@ def _how_to_add_a_chassis(southbound: Client, gateways: list[Gateway], names: Co
         if single.port in ports:
             commands.append(nbctl("lrp-set-gateway-chassis", single.port, available[0], "0"))
     if not routers:
-        return "add a chassis to it, or restore one"
+        return "add a chassis to it, or start one that is down"
     remedy = (
         f"{', '.join(sorted(standbys))} can be the standby of {', '.join(sorted(routers))}. "
         f"Apply each of these networks again, with its task or with: {playbook('apply').line()}"

@@ -139,9 +139,13 @@ def check_gateways_have_their_networks(report: HealthReport, site: CheckedSite) 
                 report.warning(About.PORTS, f"its standby {text}", gateway.port, commands=commands)
 
 
-def list_drained_chassis(report: HealthReport, site: CheckedSite) -> None:
-    """Name the chassis whose gateways were moved away."""
+def check_drained_chassis(report: HealthReport, site: CheckedSite) -> None:
+    """Warn of the chassis whose gateways were moved away, so that nobody forgets them after the maintenance."""
     choices = site.choices.value
-    if choices and choices.drained_chassis:
-        names = few(sorted(choices.drained_chassis))
-        report.state.append(f"drained: {names}. northbound.ovn.undrain_chassis returns the gateways")
+    if choices is None:
+        return
+    for chassis in sorted(choices.drained_chassis):
+        host = site.inventory.host_of_chassis.get(chassis)
+        commands = [playbook("undrain_chassis", "-e", f"ovn_host={host}")] if host else []
+        text = "the chassis is drained. Undrain it when its maintenance is over."
+        report.warning(About.CHASSIS, text, host or chassis, commands=commands)

@@ -74,7 +74,7 @@ STEPS = (
     ports.check_physical_networks_exist,
     ports.check_vlans,
     routers.check_mac_aging,
-    southbound.list_drained_chassis,
+    southbound.check_drained_chassis,
     subnets.check_disabled_links,
     ports.check_disabled_ports,
     ports.check_links_of_workloads,

@@ -55,7 +55,7 @@ class ApplyRun:
             changes = self._plan()
             in_copy = self._test_in_copy(changes)
             if self._settings.check:
-                return report.checked(changes, self._tested(in_copy), self._settings.diff)
+                return report.checked(changes, self._notes(in_copy), self._settings.diff)
             if in_copy and str(self._settings.digest) and len(self._site.owners) > 1:
                 # The module checks only the digest of the first change, and the test may have taken minutes.
                 changes = self._plan()
@@ -69,7 +69,7 @@ class ApplyRun:
             self._check_bindings(bound)
         except StepFailed as e:
             return self._roll_back(str(e))
-        return report.applied(changes, self._applied, self._tested(on_site), self._settings.diff)
+        return report.applied(changes, self._applied, self._notes(on_site), self._settings.diff)
 
     def _read_repository(self) -> None:
         known = succeeded(self._site.call("topology_owner_info"))
@@ -123,8 +123,9 @@ class ApplyRun:
             raise StepFailed(report.unmet_lines(result, len(expectations)))
         return succeeded(result)
 
-    def _tested(self, result: Optional[Result]) -> list[str]:
-        return report.tested_lines(result, len(self._settings.expectations))
+    def _notes(self, test: Optional[Result]) -> list[str]:
+        """Return what the answer of a successful run says beside the change."""
+        return [*self._repository["abandoned"], *report.tested_lines(test, len(self._settings.expectations))]
 
     def _bound_ports(self, in_copy: Optional[Result]) -> list[str]:
         """Return the ports that must stay on a chassis. A test also passes for a port that no chassis has bound."""

@@ -40,7 +40,8 @@ def find_drift(site: DocumentSite, repository: str, trusted: Any, managed_elsewh
     changed = any(map(has_changes, compared))
     ending = list(owners["notes"])
     if changed:
-        ending.append(f"Put these differences into the documents, or remove them with: {playbook_command('apply')}")
+        ending.append("If the site is right, for instance after undo, correct the documents.")
+        ending.append(f"If the documents are right, run: {playbook_command('apply')}")
     has_only_errors = len(differences) == len(planned) - len(compared)
     verdict = _UNKNOWN if has_only_errors else "The Northbound does not match the documents."
     return RunAnswer(arranged(verdict, differences, ending), FAILED, changed)

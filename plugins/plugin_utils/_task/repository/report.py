@@ -34,22 +34,22 @@ def refused(reasons: Sequence[str]) -> RunAnswer:
     return RunAnswer(arranged("Nothing was changed.", reasons, ["Correct this, and run the playbook again."]), FAILED)
 
 
-def checked(changes: Result, tested: Sequence[str], has_diff: bool) -> RunAnswer:
+def checked(changes: Result, notes: Sequence[str], has_diff: bool) -> RunAnswer:
     """Return the answer in check mode."""
     next_step = f"To apply this change and no other, add: -e ovn_apply_digest={changes['digest']}"
     details = _beside_diff(changes["lines"], has_diff)
-    lines = arranged("The check has passed. Nothing was changed.", details, [*tested, next_step])
+    lines = arranged("The documents can be applied. Nothing was changed.", details, [*notes, next_step])
     return RunAnswer(lines, changed=bool(changes["changing"]), artifacts={"ovn_apply_digest": changes["digest"]})
 
 
-def applied(changes: Result, results: Sequence[Result], tested: Sequence[str], has_diff: bool) -> RunAnswer:
+def applied(changes: Result, results: Sequence[Result], notes: Sequence[str], has_diff: bool) -> RunAnswer:
     """Return the answer of a run that has succeeded. Only the planned `changes` are always in the user's words."""
     changed = any(result["changed"] for result in results)
     written = [result["owner"] for result in results if has_changes(result)]
     if not written:
-        return RunAnswer(["The Northbound matches the documents: no change.", *tested], changed=changed)
+        return RunAnswer(["The Northbound matches the documents: no change.", *notes], changed=changed)
     last = written[-1]
-    ending = [*tested, f"To review a rollback of {last}, run: {undo_review_command(last)}"]
+    ending = [*notes, f"To review a rollback of {last}, run: {undo_review_command(last)}"]
     verdict = f"Applied the change of {', '.join(written)}."
     return RunAnswer(arranged(verdict, _beside_diff(changes["lines"], has_diff), ending), changed=changed)
 

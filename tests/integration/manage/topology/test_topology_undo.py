@@ -51,6 +51,7 @@ def names(bench: Bench, table: str = "Logical_Switch_Port") -> list[str]:
 def test_undo_and_redo(bench: Bench, shop: dict[str, Any]) -> None:
     bench.refused("topology", {**shop, "undo": True}, 'no change of "shop" is recorded')
     apply(bench, shop, switch("a", "b"), exact=True)
+    bench.refused("topology", {**shop, "owner": "shpo", "undo": True}, "Owners with a change: shop")
     ctl(
         bench.db,
         [

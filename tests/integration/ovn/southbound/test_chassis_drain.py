@@ -168,7 +168,7 @@ def test_several_drained_chassis(site: Site) -> None:
     before = gateways(site)
     assert drain(site, "gw1", "gw2")["gateways"]["edge-public"] == {"gw3": 2, "gw1": 1, "gw2": 0}
     wait_for_carrier(site, "gw3")
-    assert "gw1 is drained, gw2 is drained" in refused(site, "gw3")
+    assert "gw1 is drained, gw2 is drained); first return gw1 or gw2 to service" in refused(site, "gw3")
     drain(site, "gw2", state="absent")
     wait_for_carrier(site, "gw2")
     drain(site, "gw1", state="absent")

@@ -322,7 +322,8 @@ def test_drained_chassis() -> None:
         put(hosts, f"{host}.disabled.tables.HA_Chassis", rows)
     found = report(hosts)
     assert found["healthy"]
-    assert "drained: h1. northbound.ovn.undrain_chassis returns the gateways" in found["state"]
+    assert [warning["where"] for warning in found["warnings"]] == [["h1"]]
+    assert "Run      ansible-playbook northbound.ovn.undrain_chassis -e ovn_host=h1" in found["summary"]
 
 
 NB = "databases.results.0.cluster"
