@@ -242,19 +242,20 @@ def _refuse_pinned(client: Client, names: Collection[str]) -> None:
 def _require_running(southbound: Client, gateways: list[Gateway], names: Collection[str], running: set[str]) -> None:
     """Refuse to drain the last running chassis of a gateway."""
     alone = []
-    undrainable: set[str] = set()
+    drained_standbys: set[str] = set()
     for gateway in gateways:
         is_drained = {member.chassis: member.drained for member in gateway.members if member.chassis not in names}
         if any(name in running and not drained for name, drained in is_drained.items()):
             continue
-        undrainable.update(running.intersection(is_drained))
+        drained_standbys.update(running.intersection(is_drained))
         states = []
         for name, drained in sorted(is_drained.items()):
             states.append(f"{name} is drained" if drained else f"{name} does not respond")
         alone.append(f"{gateway.name} ({', '.join(states) or 'it has no other chassis'})")
     if alone:
-        if undrainable:
-            remedy = f"first return {' or '.join(sorted(undrainable))} to service, with the playbook undrain_chassis"
+        if drained_standbys:
+            standbys = " or ".join(sorted(drained_standbys))
+            remedy = f"first return {standbys} to service, with the playbook undrain_chassis"
         else:
             remedy = _how_to_add_a_chassis(southbound, gateways, names)
         raise Conflict(
