@@ -140,7 +140,7 @@ def check_gateways_have_their_networks(report: HealthReport, site: CheckedSite) 
 
 
 def check_drained_chassis(report: HealthReport, site: CheckedSite) -> None:
-    """Warn of the chassis whose gateways were moved away, so that nobody forgets them after the maintenance."""
+    """Warn about each drained chassis, with the command that undrains it."""
     choices = site.choices.value
     if choices is None:
         return
