@@ -4,6 +4,7 @@
   report: https://github.com/ovn-kubernetes/ovn-kubernetes/issues/1446
   path: internet
   break:
+    h3: ovn-appctl -t ovn-controller debug/ignore-startup-delay # after a start, it keeps old patch ports for a while
     c1: ovn-nbctl lsp-set-options public-net network_name=publik
   repair:
     c1: ovn-nbctl lsp-set-options public-net network_name=public
@@ -13,7 +14,9 @@
   report: https://github.com/kubeovn/kube-ovn/issues/3074
   path: internet
   break:
-    h3: ovs-vsctl remove Open_vSwitch . external_ids ovn-bridge-mappings
+    h3: |
+      ovn-appctl -t ovn-controller debug/ignore-startup-delay
+      ovs-vsctl remove Open_vSwitch . external_ids ovn-bridge-mappings
   repair:
     h3: ovs-vsctl set Open_vSwitch . external_ids:ovn-bridge-mappings=public:br-ex
   cause: no_bridge_mapping
@@ -48,6 +51,7 @@
     h3: ip link set dev uplink0 name ext0 && ip link set dev ext0 up && ovs-vsctl del-port br-ex ext0 -- add-port br-ex ext0
   cause: no_link
   chassis: h3
+  says: [cannot use ext0]
 
 - name: uplink down
   report: https://github.com/bilelmsekni/OpenStack-Grizzly-Install-Guide/issues/38
@@ -391,6 +395,7 @@
     h2: ovs-vsctl set Open_vSwitch . external_ids:system-id=h2
   cause: controller_off
   chassis: h2
+  never: [back and forth]
 
 - name: gateway down
   report: https://github.com/kubeovn/kube-ovn/issues/5272

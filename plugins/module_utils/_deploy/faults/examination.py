@@ -89,7 +89,8 @@ def examine(run: Run, state: ControllerState, needed: Needed, silent: Collection
     examination.add(openflow_settings.blocked_ports(run, local))
     examination.physical_flows = openflow_settings.read_physical_flows(run, local)
     examination.add(openflow_settings.empty_bridges(examination.physical_flows))
-    examination.add(port_moves.check(_connected_ports(local)))
+    if daemon_findings.receives_changes(state):  # ovn-controller also logs the claims that the Southbound rejects
+        examination.add(port_moves.check(_connected_ports(local)))
     examination.add(conntrack_limits.check(run, local))
     examination.add(ingress_filter.check(run))
     return examination

@@ -16,6 +16,7 @@ from ..ovs.finding import DEPLOY, Results
 
 _REPLACED = "Open vSwitch still reads from a deleted device of this name"
 _REOPEN = "Let it open the new device."
+_GONE = "the host no longer has a device of this name"
 
 
 def defect(interface: Row) -> str:
@@ -27,6 +28,8 @@ def defect(interface: Row) -> str:
     # It is in the network namespace of a container, where Open vSwitch cannot read its state.
     if not interface["mac_in_use"]:
         return ""
+    if interface["gone"]:
+        return _GONE
     if interface["admin_state"] == "down":
         return "it is down"
     if interface["link_state"] == "down":
@@ -116,6 +119,9 @@ def _faults_of_uplinks(network: str, bridge: str, uplinks: Sequence[Row], workin
             text = f"{name} was created again, and {_REPLACED}."
             remedy = _REOPEN
             commands = _reopen(name)
+        elif interface["gone"]:
+            text = f"Open vSwitch cannot use {name}: {_GONE}."
+            remedy = f"If it was renamed, put the new name into ovn_controller_bridge_mappings, and run {DEPLOY}."
         elif interface["admin_state"] == "down":
             text = f"{name} is down."
             remedy = "Set it up."
@@ -177,7 +183,7 @@ def interface_down(port: str, interface: Row) -> Fault:
             "Connect the workload again, for example with its task of northbound.ovn.vif. "
             "A restart of Open vSwitch can take an internal interface out of its namespace."
         )
-    elif interface["admin_state"] == "down" and not interface["error"]:
+    elif interface["admin_state"] == "down" and not interface["error"] and not interface["gone"]:
         remedy = "Set it up."
         commands = _set_up(name)
     else:

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import NotFound
 from ..._base.ovsdb.client import Client, Select
-from .interfaces import everything, replaced
+from .interfaces import everything, is_gone, replaced
 
 Row = Mapping[str, Any]
 
@@ -78,7 +78,10 @@ def local_status(client: Client) -> LocalStatus:
         restore_wait=other_config.get("flow-restore-wait", "").lower() == "true",
         bridges=sorted(datapaths),
         datapath=datapaths.get(integration_bridge(keys)),
-        interfaces=[{**interface, "replaced": interface["name"] in recreated} for interface in interfaces],
+        interfaces=[
+            {**interface, "replaced": interface["name"] in recreated, "gone": is_gone(interface)}
+            for interface in interfaces
+        ],
         ssl=ssl[0] if ssl else None,
     )
 

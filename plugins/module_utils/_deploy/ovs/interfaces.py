@@ -16,7 +16,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.untrusted_files import read_text
 from .vlans import carried
 
-_STATE = ("error", "admin_state", "link_state", "lacp_current", "bfd_status")
+_STATE = ("error", "ifindex", "admin_state", "link_state", "lacp_current", "bfd_status")
 _COLUMNS = {
     "Bridge": ("name", "ports"),
     "Port": ("_uuid", "interfaces", "external_ids", "tag", "trunks", "vlan_mode", "bond_mode", "bond_active_slave"),
@@ -77,6 +77,21 @@ def replaced(rows: Iterable[Mapping[str, Any]]) -> set[str]:
             unread = {name for index, name in socket.if_nameindex() if index not in indexes}
             return {row["name"] for row in rows if row["type"] in ("", "system")} & unread
     return set()
+
+
+def is_gone(row: Mapping[str, Any]) -> bool:
+    """Return whether the host has lost the device of an interface.
+
+    After a device is renamed, Open vSwitch reports no error, but only that it is down.
+    """
+    had_device = row["type"] in ("", "system") and row["ifindex"]
+    if not had_device or row["admin_state"] != "down":
+        return False
+    try:
+        socket.if_nametoindex(row["name"])
+    except OSError:
+        return True
+    return False
 
 
 def read(client: Client, names: Iterable[str]) -> list[dict[str, Any]]:

@@ -9,6 +9,7 @@ Each test causes one of the problems that the module reports.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
@@ -328,3 +329,35 @@ def test_links_of_workloads(host: Sandbox) -> None:
     wait_for(lambda: not down(), "both links are up")
     host.run("sh", "-ec", "ip -n guest link set eth0 down; ip -n guest link set inner down")
     wait_for(lambda: down() == ["db", "web"], "both links are down")
+
+
+def test_renamed_devices(host: Sandbox) -> None:
+    """Open vSwitch only calls them down, but the command that sets a device up would fail."""
+    links = f"""
+        ip link add eth1 type veth peer name veth0
+        ovs-vsctl --db={host.ovs.unix} --timeout=60 add-br br-ex -- set Bridge br-ex datapath_type=netdev \\
+            -- set Open_vSwitch . external_ids:ovn-bridge-mappings=public:br-ex -- add-port br-ex eth1 \\
+            -- add-port br-int veth0 -- set Interface veth0 external_ids:iface-id=web
+    """
+    host.run("sh", "-ec", links)
+
+    def has_command() -> dict[str, bool]:
+        return {finding["code"]: bool(finding["commands"]) for finding in read(host, ports=["web"])["findings"]}
+
+    wait_for(lambda: has_command() == {"uplink_down": True, "interface_down": True}, "both devices are down")
+    host.run("sh", "-ec", "ip link set eth1 name uplink0; ip link set veth0 name guest0")
+    assert has_command() == {"uplink_down": False, "interface_down": False}
+    assert "cannot use eth1" in problem(host)
+
+
+def test_claims_without_registration(host: Sandbox, monkeypatch: pytest.MonkeyPatch) -> None:
+    """With the system-id of another host, ovn-controller claims its ports again and again, but none of them moves."""
+    now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.000Z")
+    claim = f"{now}|00042|binding|INFO|Changing chassis for lport web from h2 to h1.\n"
+    (host.directory / "ovn-controller.log").write_text(claim * 5)
+    monkeypatch.setenv("OVN_LOGDIR", str(host.directory))
+    host.ovs.ctl("add-port", "br-int", "web", "--", "set", "Interface", "web", "external_ids:iface-id=web")
+    assert "port_moves" in codes(host)
+    host.run("ovn-appctl", "-t", f"{host.directory}/ovn-controller.{host.controller.pid}.ctl", "debug/pause")
+    host.ovs.ctl("set", "open_vswitch", ".", "external_ids:hostname=h2", "external_ids:ovn-encap-ip=127.0.0.9")
+    assert codes(host) == ["controller_off"]
