@@ -13,7 +13,12 @@ ssh_mac=52:54:00:00:00:16
 configure ssh0 $ssh_mac 10.0.2.15/24
 set -- -netdev user,id=ssh0,restrict=on,ipv6=off,hostfwd=tcp:127.0.0.1:22-:22 -device virtio-net-pci,netdev=ssh0,mac=$ssh_mac
 for link in mgmt0 phy0; do
-    mac=52$(cut -c 3- /sys/class/net/$link/address)
+    # The guest's MAC address must differ from the container's random one, or the bridge keeps its packets.
+    address=$(cat /sys/class/net/$link/address)
+    case $address in
+        52:*) mac=56:${address#*:} ;;
+        *) mac=52:${address#*:} ;;
+    esac
     configure $link "$mac" "$(ip -oneline address show dev $link scope global | awk '{print $4; exit}')"
     ip address flush dev $link
     ip link add bridge-$link type bridge
