@@ -37,5 +37,5 @@ ovn_kubernetes:
 lab:
   vars:
     ovn_controller_gateway: true
-    ovn_controller_bridge_mappings: [{network: public, bridge: br-ex, interfaces: "{{ ['ext0'] if lab_links else [] }}"}]
-    lab_links: "{{ [] if inventory_hostname == 'c2' else [lab_prefix ~ '-ext:interface_name=ext0'] }}"
+    ovn_controller_bridge_mappings: [{network: public, bridge: br-ex, interfaces: [ext0]}]
+    lab_links: ["{{ lab_prefix }}-ext:interface_name=ext0"]
