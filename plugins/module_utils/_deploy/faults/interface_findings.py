@@ -7,34 +7,47 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Collection, Iterator, Sequence
+from enum import Enum
 
 from ..._base.errors import few
 from ..._ovn.command import Command, on_host, playbook
 from ..._ovn.fault import Code, Fault, Stops
 from ..ovs.controller_status import LocalStatus, Row, integration_bridge, mappings
 from ..ovs.finding import DEPLOY, Results
+from ..ovs.interfaces import DEVICE_GONE
 
-_REPLACED = "Open vSwitch still reads from a deleted device of this name"
 _REOPEN = "Let it open the new device."
-_GONE = "the host no longer has a device of this name"
 
 
-def defect(interface: Row) -> str:
-    """Return why an interface transports no packets; empty if it does."""
-    if interface["error"] or not interface["ofport"] or interface["ofport"] < 0:
-        return f"Open vSwitch cannot use it: {interface['error'] or 'it has no ofport'}"
+class Defect(Enum):
+    """Why an interface transports no packets. The value is the reason as messages give it."""
+
+    ERROR = "Open vSwitch cannot use it"
+    NO_OFPORT = "Open vSwitch cannot use it: it has no ofport"
+    REPLACED = "Open vSwitch still reads from a deleted device of this name"
+    GONE = DEVICE_GONE
+    DOWN = "it is down"
+    NO_LINK = "it has no link"
+
+
+def defect_of(interface: Row) -> Defect | None:
+    """Return the defect that must be corrected first, or None if the interface works."""
+    if interface["error"]:
+        return Defect.ERROR
+    if not interface["ofport"] or interface["ofport"] < 0:
+        return Defect.NO_OFPORT
     if interface["replaced"]:
-        return _REPLACED
+        return Defect.REPLACED
+    if interface["gone"]:
+        return Defect.GONE
     # It is in the network namespace of a container, where Open vSwitch cannot read its state.
     if not interface["mac_in_use"]:
-        return ""
-    if interface["gone"]:
-        return _GONE
+        return None
     if interface["admin_state"] == "down":
-        return "it is down"
+        return Defect.DOWN
     if interface["link_state"] == "down":
-        return "it has no link"
-    return ""
+        return Defect.NO_LINK
+    return None
 
 
 def _reopen(name: str) -> tuple[Command, ...]:
@@ -59,7 +72,7 @@ def networks(local: LocalStatus, needed: Collection[str]) -> Results:
         if bridge not in local.bridges:
             yield _missing_bridge(network, bridge)
         elif uplinks:
-            working = [interface["name"] for interface in uplinks if not defect(interface)]
+            working = [interface["name"] for interface in uplinks if not defect_of(interface)]
             yield from _faults_of_uplinks(network, bridge, uplinks, working)
             if network in needed or not needed:
                 yield from (f"link of {name}" for name in working)
@@ -111,18 +124,19 @@ def _faults_of_uplinks(network: str, bridge: str, uplinks: Sequence[Row], workin
     is_any_broken = False
     for interface in uplinks:
         name = interface["name"]
+        defect = defect_of(interface)
         commands: tuple[Command, ...] = ()
-        if interface["error"]:
+        if defect is Defect.ERROR:
             text = f"Open vSwitch cannot use {name}: {interface['error']}."
             remedy = "Correct the interface, or remove it from the bridge."
-        elif interface["replaced"]:
-            text = f"{name} was created again, and {_REPLACED}."
+        elif defect is Defect.REPLACED:
+            text = f"{name} was created again, and {defect.value}."
             remedy = _REOPEN
             commands = _reopen(name)
-        elif interface["gone"]:
-            text = f"Open vSwitch cannot use {name}: {_GONE}."
+        elif defect is Defect.GONE:
+            text = f"Open vSwitch cannot use {name}: {defect.value}."
             remedy = f"If it was renamed, put the new name into ovn_controller_bridge_mappings, and run {DEPLOY}."
-        elif interface["admin_state"] == "down":
+        elif defect is Defect.DOWN:
             text = f"{name} is down."
             remedy = "Set it up."
             commands = _set_up(name)
@@ -149,8 +163,8 @@ def workloads(local: LocalStatus, needed: Collection[str]) -> Results:
             yield _no_interface(port)
         elif not on_bridge:
             yield _on_another_bridge(port, interfaces[0], bridge)
-        elif all(defect(interface) for interface in on_bridge):
-            yield interface_down(port, on_bridge[0])
+        elif all(defect_of(interface) for interface in on_bridge):
+            yield from faults_of_workload(port, on_bridge[0])
         else:
             yield f"interface of {port}"
 
@@ -168,24 +182,28 @@ def _on_another_bridge(port: str, interface: Row, wanted: str) -> Fault:
     return Fault(Code.NO_INTERFACE, text, seen, f"Connect the workload to {wanted}.", stops=Stops.SOME, port=port)
 
 
-def interface_down(port: str, interface: Row) -> Fault:
-    """Return the fault of a workload whose interface has a `defect`."""
+def faults_of_workload(port: str, interface: Row) -> Iterator[Fault]:
+    """Yield a fault if the interface of a workload has a defect."""
+    defect = defect_of(interface)
+    if defect is None:
+        return
     name = interface["name"]
-    text = f"The interface {name} of {port} does not work: {defect(interface)}."
+    reason = f"{defect.value}: {interface['error']}" if defect is Defect.ERROR else defect.value
+    text = f"The interface {name} of {port} does not work: {reason}."
     seen = "Open vSwitch reports this state."
     commands: tuple[Command, ...] = ()
-    if interface["replaced"]:
+    if defect is Defect.REPLACED:
         seen = "The device has no packet socket."
         remedy = _REOPEN
         commands = _reopen(name)
-    elif interface["type"] == "internal" and not interface["error"]:
+    elif interface["type"] == "internal" and defect is not Defect.ERROR:
         remedy = (
             "Connect the workload again, for example with its task of northbound.ovn.vif. "
             "A restart of Open vSwitch can take an internal interface out of its namespace."
         )
-    elif interface["admin_state"] == "down" and not interface["error"] and not interface["gone"]:
+    elif defect is Defect.DOWN:
         remedy = "Set it up."
         commands = _set_up(name)
     else:
         remedy = f"Check whether the workload runs, and its interface: ip link show {shlex.quote(name)}"
-    return Fault(Code.INTERFACE_DOWN, text, seen, remedy, stops=Stops.SOME, port=port, commands=commands)
+    yield Fault(Code.INTERFACE_DOWN, text, seen, remedy, stops=Stops.SOME, port=port, commands=commands)

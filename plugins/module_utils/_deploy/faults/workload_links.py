@@ -31,8 +31,8 @@ def check(run: Run, local: LocalStatus) -> Iterator[Fault]:
             namesakes = devices.get(interface["name"], [])
             if len(namesakes) == 1 and not namesakes[0].is_up:
                 yield _down_in_namespace(port, interface["name"], namesakes[0].namespace)
-        elif interface_findings.defect(interface):
-            yield interface_findings.interface_down(port, interface)
+        else:
+            yield from interface_findings.faults_of_workload(port, interface)
 
 
 def _has_left_the_host(interface: Row) -> bool:

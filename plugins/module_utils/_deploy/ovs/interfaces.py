@@ -11,11 +11,12 @@ from contextlib import suppress
 from itertools import chain
 from typing import Any
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import NotFound, OvsdbError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.untrusted_files import read_text
 from .vlans import carried
 
+DEVICE_GONE = "the host no longer has a device of this name"
 _STATE = ("error", "ifindex", "admin_state", "link_state", "lacp_current", "bfd_status")
 _COLUMNS = {
     "Bridge": ("name", "ports"),
@@ -95,20 +96,21 @@ def is_gone(row: Mapping[str, Any]) -> bool:
 
 
 def read(client: Client, names: Iterable[str]) -> list[dict[str, Any]]:
-    """Return the existing interfaces of these names."""
-    selects = [Select("Interface", (("name", "==", name),), ("name", "error", "admin_state")) for name in names]
-    return list(chain.from_iterable(client.select(*selects)))
+    """Return the existing interfaces of these names, with native values."""
+    columns = ("name", "type", "ifindex", "error", "admin_state")
+    results = client.select(*(Select("Interface", (("name", "==", name),), columns) for name in names))
+    return [native(client, "Interface", row) for row in chain.from_iterable(results)]
 
 
 def down(rows: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return the names of the interfaces that are administratively down."""
-    return [row["name"] for row in rows if row["admin_state"] == "down"]
+    return [row["name"] for row in rows if row["admin_state"] == "down" and not is_gone(row)]
 
 
 def refuse_broken(rows: Iterable[Mapping[str, Any]], option: str) -> None:
     """Fail if Open vSwitch cannot use one of the interfaces, which `option` of the module names."""
     for row in rows:
-        if isinstance(row["error"], str) and row["error"]:
+        if row["error"]:
             raise OvsdbError(
                 f"Open vSwitch cannot use {row['name']}: {row['error']}",
                 option=option,
@@ -116,4 +118,11 @@ def refuse_broken(rows: Iterable[Mapping[str, Any]], option: str) -> None:
                 column="error",
                 object=row["name"],
                 details=row["error"],
+            )
+        if is_gone(row):
+            raise NotFound(
+                f"Open vSwitch cannot use {row['name']}: {DEVICE_GONE}",
+                option=option,
+                remedy="if it was renamed, use the new name",
+                object=row["name"],
             )

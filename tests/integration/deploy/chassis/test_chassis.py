@@ -356,6 +356,31 @@ def test_interfaces_of_a_bridge(directory: Path, sb: Ovsdb) -> None:
         host.stop()
 
 
+def test_renamed_interface(directory: Path, sb: Ovsdb) -> None:
+    """The module fails for the old name, and the bridge works again with the new one."""
+    host = Sandbox(directory, sb, "h1")
+    try:
+        host.run("ip", "link", "add", "eth2", "type", "veth", "peer", "name", "wire2")
+        bridge = {"name": "br-ex", "interfaces": ["eth2"], "datapath_type": "netdev", "prune": True}
+        host.module("chassis", {"bridges": [bridge]})
+        host.run("ip", "link", "set", "dev", "eth2", "down")
+        wait_for(
+            lambda: host.ovs.row("Interface", ["name", "==", "eth2"])["admin_state"] == "down",
+            "Open vSwitch has seen that eth2 is down",
+        )
+        host.run("ip", "link", "set", "dev", "eth2", "name", "uplink0")
+
+        for check in (True, False):
+            refused = host.module("chassis", {"bridges": [bridge]}, check=check, fails=True)
+            assert refused["msg"].startswith("bridges: Open vSwitch cannot use eth2: ")
+
+        assert host.module("chassis", {"bridges": [{**bridge, "interfaces": ["uplink0"]}]})["changed"]
+        assert host.ovs.ctl("list-ports", "br-ex").split() == ["uplink0"]
+        assert ",UP" in host.run("ip", "link", "show", "dev", "uplink0")
+    finally:
+        host.stop()
+
+
 @pytest.mark.parametrize(
     ("cut_at", "forward"),
     [(b'"op":"select","table":"Open_vSwitch"', True), (b'"op":"mutate"', True), (b'"op":"mutate"', False)],
