@@ -114,7 +114,7 @@
         run:
           playbook: explain
           options: &question [-e, ovn_explain_from=desk/app, -e, ovn_explain_to=sql.crm.internal, -e, ovn_explain_port=5432]
-          says: "tcp 5432: connects[.].* desk routes it to its peer crm"
+          says: "tcp 5432: connects[.].* were answered, .* by pg-1;.* the load balancer crm-sql has a backend"
 
     - name: Remove the consent of the database's network
       northbound.ovn.network: *crm
