@@ -14,13 +14,14 @@
     - net 10.1.0.0/24
   delegate_to: h2
 
+# Either the ping or the request counts. Each gets a random source port in the tunnel, and tcpdump takes some ports for other protocols, such as 6343 for sFlow.
 - name: Check that tunnelled packets crossed in both directions, and no others
   ansible.builtin.assert:
     that:
       - "' 0% packet loss' in lab_ping.stdout"
       - "'\"name\": \"web-1\"' in lab_ping.stdout"
-      - lab_packets.results[0].stdout is search('(?s)' ~ lab_tunnel.name ~ ', .{1,90}IP 10[.]1[.]0[.]11 > 10[.]1[.]0[.]12. ICMP echo reply')
-      - lab_packets.results[1].stdout is search('(?s)' ~ lab_tunnel.name ~ ', .{1,90}IP 10[.]1[.]0[.]12 > 10[.]1[.]0[.]11. ICMP echo request')
+      - lab_packets.results[0].stdout is search('(?s)' ~ lab_tunnel.name ~ ', .{1,90}IP 10[.]1[.]0[.]11([.]80)? > 10[.]1[.]0[.]12')
+      - lab_packets.results[1].stdout is search('(?s)' ~ lab_tunnel.name ~ ', .{1,90}IP 10[.]1[.]0[.]12([.][0-9]+)? > 10[.]1[.]0[.]11')
       - lab_packets.results[2].stdout | length == 0
 
 - name: Disable the port of web-2
