@@ -65,7 +65,8 @@
 - name: Repeat the connections until they are recorded
   ansible.builtin.command: >-
     systemd-run --quiet --collect --unit=lab-repeat-{{ item.from }} --property=RuntimeMaxSec=1800
-    sh -c 'while :; do ip netns exec {{ item.from }} python3 /opt/lab/ask.py {{ item.to }}; sleep 10; done'
+    --service-type=notify --property=TimeoutStartSec=600
+    ip netns exec {{ item.from }} python3 /opt/lab/keep_asking.py {{ item.to }}
   changed_when: false # it ends below
   delegate_to: "{{ item.host }}"
   loop: *needed

@@ -21,7 +21,12 @@ def ask(address, port):
     return {"name": name, "seen_as": seen_as}
 
 
-try:
-    print(json.dumps([ask(sys.argv[1], int(sys.argv[2])) for _n in range(int((sys.argv[3:] or ["1"])[0]))]))
-except OSError as error:
-    sys.exit(f"{sys.argv[1]}:{sys.argv[2]}: {error}")
+def replies(address, port, times="1"):
+    return [ask(address, int(port)) for _n in range(int(times))]
+
+
+if __name__ == "__main__":
+    try:
+        print(json.dumps(replies(*sys.argv[1:])))
+    except OSError as error:
+        sys.exit(f"{sys.argv[1]}:{sys.argv[2]}: {error}")
