@@ -210,10 +210,11 @@ def test_disconnected_leader() -> None:
         ({"model": "relay"}, "relay"),
     ],
 )
-def test_no_suitable_member(status: dict[str, Any], words: str) -> None:
+def test_no_suitable_member(status: dict[str, Any], words: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(f"{Client.__module__}.RETRY_MIN", 3600)  # a second attempt would start after the deadline
     with ScriptedServer(lambda session: session.send_status(**status)) as peer:
         with pytest.raises(errors.NotLeader, match=words) as caught:
-            select_names(peer, timeout=0.5)
+            select_names(peer)
         assert caught.value.code == "not_leader"
 
 
@@ -289,9 +290,12 @@ def test_slow_server() -> None:
 
 def test_server_stops_responding() -> None:
     with ScriptedServer(responding(lambda session, request: None)) as peer:
+        ours = client(peer.remote)
+        assert ours.schema  # connect first, however long that takes
         started = time.monotonic()
+        ours.deadline = started + 0.5
         with pytest.raises(errors.Timeout) as caught:
-            select_names(peer, timeout=0.5)
+            ours.select(NAMES)
         assert caught.value.code == "timeout"
         assert time.monotonic() - started > 0.4
 
