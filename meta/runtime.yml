@@ -1,6 +1,6 @@
 ---
 requires_ansible: ">=2.16.0"
-# tests/unit/house/test_house.py compares these lists with plugins/modules.
+# tests/unit/project/test_conventions.py compares these lists with plugins/modules.
 action_groups:
   all:
     - metadata:

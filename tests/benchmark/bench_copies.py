@@ -18,7 +18,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
 from ansible_collections.northbound.ovn.tests.benchmark.bench_network import Task
-from ansible_collections.northbound.ovn.tests.support.networks import add_site
+from ansible_collections.northbound.ovn.tests.support.network_databases import add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 

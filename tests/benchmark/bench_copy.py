@@ -25,9 +25,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts 
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import layout
 from ansible_collections.northbound.ovn.tests.support.copies import programs, site
-from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 OPEN, CLOSED = 80, 8000
 GROUP = 10  # ports in a port group

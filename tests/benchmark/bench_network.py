@@ -22,7 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
 from ansible_collections.northbound.ovn.tests.benchmark.competitors import Competitor, Topology
 from ansible_collections.northbound.ovn.tests.benchmark.payload import Argv, Figure
-from ansible_collections.northbound.ovn.tests.support.networks import add_site
+from ansible_collections.northbound.ovn.tests.support.network_databases import add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 

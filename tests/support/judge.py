@@ -15,12 +15,17 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.daemon_complaints import TOLD, is_finding, kind_of
+from ansible_collections.northbound.ovn.tests.support.document_coverage import reached
 from ansible_collections.northbound.ovn.tests.support.documents import paths_in
-from ansible_collections.northbound.ovn.tests.support.judged_network import CHASSIS, NETWORK, PHYSICAL_NETWORK, PLUGGED
+from ansible_collections.northbound.ovn.tests.support.every_table_document import (
+    CHASSIS,
+    NETWORK,
+    PHYSICAL_NETWORK,
+    PLUGGED,
+)
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.reach import reached
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
 

@@ -9,7 +9,7 @@ import random
 from collections import Counter
 from typing import Any
 
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK
+from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK
 from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
 
 STEPS = 25

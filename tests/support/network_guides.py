@@ -9,7 +9,7 @@ import re
 from typing import Any
 
 import yaml
-from ansible_collections.northbound.ovn.tests.support.networks import Networks
+from ansible_collections.northbound.ovn.tests.support.network_databases import Networks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 

@@ -19,10 +19,10 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
-from ansible_collections.northbound.ovn.tests.support.answers import answer_of
 from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 

@@ -18,7 +18,6 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.tests.support.network import build, nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
@@ -32,6 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import (
     suites,
 )
 from ansible_collections.northbound.ovn.tests.support.runner import INCOMPLETE, REMOVED, run_module
+from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
 pytestmark = pytest.mark.slow
 _GROUPS = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())["action_groups"]

@@ -15,8 +15,8 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import network_copy
 from ansible_collections.northbound.ovn.tests.support import copies
+from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK, Networks, add_gateways, shop
 from ansible_collections.northbound.ovn.tests.support.network_guides import INTERNET, check, networks_of, rule, tasks_of
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, Networks, add_gateways, shop
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks

@@ -16,10 +16,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 pytestmark = pytest.mark.slow
 PODS = {

@@ -20,7 +20,7 @@ from xml.etree import ElementTree
 import pytest
 from ansible_collections.northbound.ovn.tests.integration.task.test_inventory import inventory
 from ansible_collections.northbound.ovn.tests.support.container_host import ContainerHost
-from ansible_collections.northbound.ovn.tests.support.networks import Networks, add_gateways, shop
+from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_gateways, shop
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import program
 

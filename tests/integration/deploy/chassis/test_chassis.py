@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
-from ansible_collections.northbound.ovn.tests.support.relay import Relay
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step

@@ -13,11 +13,11 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.filter.security_groups import security_groups
-from ansible_collections.northbound.ovn.tests.support.network import nbctl, ovn_trace
-from ansible_collections.northbound.ovn.tests.support.networks import Networks, shop
+from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, shop
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, ovn_trace
 
 pytestmark = pytest.mark.slow
 WORKLOADS = {

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._task import module
+from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run_concurrently
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.processes import run_concurrently
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 

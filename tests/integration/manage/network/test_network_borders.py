@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 import pytest
 from ansible_collections.northbound.ovn.tests.support.arrivals import Arrivals, Packets
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, add_gateways
+from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK, add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module

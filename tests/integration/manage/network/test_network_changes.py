@@ -14,7 +14,13 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support import network_changes
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, Networks, add_site, shop, team
+from ansible_collections.northbound.ovn.tests.support.network_databases import (
+    DUAL_UPLINK,
+    Networks,
+    add_site,
+    shop,
+    team,
+)
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench

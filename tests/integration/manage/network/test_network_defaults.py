@@ -18,12 +18,18 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.re
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.routers import check_mac_aging
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.tests.support import guest_lab
+from ansible_collections.northbound.ovn.tests.support.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, Guest, System
 from ansible_collections.northbound.ovn.tests.support.health import observed
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, UPLINK, Networks, add_site, shop
+from ansible_collections.northbound.ovn.tests.support.network_databases import (
+    DUAL_UPLINK,
+    UPLINK,
+    Networks,
+    add_site,
+    shop,
+)
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.releases import schema_of
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
 # what commit 84bb8c02 has written for earlier_shop()

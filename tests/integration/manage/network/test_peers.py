@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import peering
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import record
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
-from ansible_collections.northbound.ovn.tests.support.networks import Networks, add_site
+from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 

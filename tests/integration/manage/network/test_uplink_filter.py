@@ -15,7 +15,13 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.networks import DUAL_UPLINK, UPLINK, Networks, add_gateways, team
+from ansible_collections.northbound.ovn.tests.support.network_databases import (
+    DUAL_UPLINK,
+    UPLINK,
+    Networks,
+    add_gateways,
+    team,
+)
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import suites

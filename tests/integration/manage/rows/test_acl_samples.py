@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
-from ansible_collections.northbound.ovn.tests.support.processes import run_concurrently
+from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run_concurrently
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 

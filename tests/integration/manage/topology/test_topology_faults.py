@@ -13,12 +13,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run_concurrently
+from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.documents import Document
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.processes import run_concurrently
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
-from ansible_collections.northbound.ovn.tests.support.relay import Relay
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 

@@ -20,10 +20,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import DaemonFailed, is_running
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import wait_until
 from ansible_collections.northbound.ovn.tests.support.copies import install, site
-from ansible_collections.northbound.ovn.tests.support.network import build, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.traced_network import build, ovn_trace
 
 NEWEST = list(suites())[-1]
 STATE = """

@@ -21,10 +21,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client 
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.parse import steps
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import Program, TracedServer
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdict import judge
-from ansible_collections.northbound.ovn.tests.support.network import ovn_trace, site_with
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.random_network import (
+from ansible_collections.northbound.ovn.tests.support.random_rules import (
     RECEIVERS,
     SENDERS,
     SWITCHES,
@@ -35,6 +34,7 @@ from ansible_collections.northbound.ovn.tests.support.random_network import (
     packets,
 )
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace, site_with
 from hypothesis import HealthCheck, Phase, given, settings
 
 Result = dict[str, Any]

@@ -22,12 +22,12 @@ from xml.etree import ElementTree
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace import program as _program
-from ansible_collections.northbound.ovn.tests.support.network import build, nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
 Result = dict[str, Any]
 WEB, DB = {"switches": ["web"]}, {"switches": ["db"]}

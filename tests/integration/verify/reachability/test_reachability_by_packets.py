@@ -15,10 +15,10 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network import find_programs
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import ProgramMissing
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 Result = dict[str, Any]
 NEWEST = list(suites())[-1]

@@ -19,10 +19,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addre
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import Program, TracedServer
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import members
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.tracer import Traced, Tracer
-from ansible_collections.northbound.ovn.tests.support.network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 Row = dict[str, Any]
 BACKENDS = [f"10.8.0.{number}:80" for number in (1, 2, 3)]

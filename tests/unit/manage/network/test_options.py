@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.dns
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.rule_addresses import RuleAddresses
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.rule_advice import rule_warnings
-from ansible_collections.northbound.ovn.tests.support.networks import shop
+from ansible_collections.northbound.ovn.tests.support.network_databases import shop
 
 EGRESS = {"direction": "egress"}
 CRM = {"crm": {"cidr": "10.20.0.0/16"}}

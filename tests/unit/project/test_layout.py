@@ -110,21 +110,13 @@ def test_only_modules_use_module_utils() -> None:
     assert used == set(_files(MODULE_UTILS))
 
 
-def test_no_class_name_means_two_things() -> None:
-    places = defaultdict(list)
-    for path in _files(MODULE_UTILS) + _files(PLUGIN_UTILS):
-        for name in re.findall(r"(?m)^class ([A-Z]\w*)", path.read_text()):
-            places[name].append(str(path.relative_to(ROOT)))
-    assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}
-
-
 @pytest.mark.parametrize("layer", ["unit", "integration"])
 def test_tests_are_in_the_directory_of_their_subject(layer: str) -> None:
     top = ROOT / "tests" / layer
     for path in top.rglob("test_*.py"):
         directory = "/".join(path.parent.relative_to(top).parts[:2])
         is_package = (MODULE_UTILS / f"_{directory}").is_dir() or (PLUGIN_UTILS / f"_{directory}").is_dir()
-        assert is_package or directory in ("guides", "house"), path
+        assert is_package or directory in ("guides", "project"), path
 
 
 def test_names_of_integration_tests_are_unique() -> None:

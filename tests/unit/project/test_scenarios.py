@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.references import OPTIONAL, Tree
+from ansible_collections.northbound.ovn.tests.support.scenario_references import OPTIONAL, Tree
 from ansible_collections.northbound.ovn.tests.support.scenarios import concerned, every_scenario, nearest_scenarios
 
 SCENARIOS = sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
@@ -47,7 +47,7 @@ UNEXPLAINED = [
     "plugins/module_utils/_base/removed.py",
     "new/file",
 ]
-TEXTS = ["docs/releases.md", "roles/ovn_pki/README.md", "tests/unit/house/test_house.py", "CHANGELOG.md"]
+TEXTS = ["docs/releases.md", "roles/ovn_pki/README.md", "tests/unit/project/test_conventions.py", "CHANGELOG.md"]
 
 
 NEAREST = {

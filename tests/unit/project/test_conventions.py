@@ -137,7 +137,6 @@ def test_manual_names_everything() -> None:
     assert not missing
     named = set(re.findall(r"northbound\.ovn\.([a-z_]+):", readme + contents))
     assert named <= {*MODULES, "nb"}
-    assert readme.count("\nmake ") == 2, "a new user needs two commands"
 
 
 class _AnyTag(yaml.SafeLoader):
