@@ -2,14 +2,19 @@
 .DEFAULT_GOAL := help
 SHELL := /bin/bash
 S ?= default
+WITH_SID := OVN_SUITES='bookworm trixie sid'
 
-.PHONY: help bootstrap demo tutorial demo-host test test-releases test-long lint sanity unit integration fuzz judge molecule bench site shell clean
+.PHONY: help bootstrap lock demo tutorial demo-host test test-releases test-long lint sanity unit integration fuzz judge molecule bench site shell clean
 
 help:  ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | while IFS=$$'\t' read -r t d; do printf '  make %-14s %s\n' "$$t" "$$d"; done
 
-bootstrap:  ## install the requirements of the other targets
+bootstrap:  ## install the requirements of all other targets
 	@tools/bootstrap
+
+lock:  ## update the locked versions of the tools and collections
+	@tools/bootstrap lint
+	@tools/lock
 
 demo:  ## deploy OVN on containers of this machine, and show a network
 	@tools/demo
@@ -20,32 +25,38 @@ tutorial:  ## open a shell in which Ansible reaches the hosts of the demo
 demo-host:  ## add the host h3 to the demo
 	@tools/demo host
 
-test: bootstrap  ## run the tests for every change: quick linters, unit tests, each module, one lab scenario
-	@tools/env tools/test $(LAYERS)
+test:  ## run the tests for every change: quick linters, unit tests, each module, one lab scenario
+	@tools/test $(LAYERS)
 
-test-releases: bootstrap  ## run the rest: ansible-lint, sanity, slow tests, other releases of OVN, Debian, ansible-core and Python
-	@tools/env tools/test releases
+test-releases:  ## run the rest: ansible-lint, sanity, slow tests, other releases of OVN, Debian, ansible-core and Python
+	@tools/test releases
 
-test-long: bootstrap  ## test the operations of a running deployment, with traffic and faults, and repeat tests more broadly
-	@tools/env tools/test long
+test-long:  ## test the operations of a running deployment, with traffic and faults, and repeat tests more broadly
+	@tools/test long
 
-lint: bootstrap  ## run all linters
+lint:  ## run all linters
+	@tools/bootstrap lint ci
 	@tools/env tools/lint
 
-sanity: bootstrap  ## run ansible-test sanity on the oldest and newest ansible-core, and galaxy-importer
+sanity:  ## run ansible-test sanity on the oldest and newest ansible-core, and galaxy-importer
+	@tools/bootstrap ci
 	@tools/env tools/sanity
 
-unit: bootstrap  ## run the unit tests
+unit:  ## run the unit tests
+	@tools/bootstrap unit
 	@tools/env pytest -q tests/unit
 
-integration: bootstrap  ## test the modules on real daemons of all OVN releases
-	@tools/env pytest -q -n auto tests/integration
+integration:  ## test the modules on real daemons of all OVN releases
+	@tools/bootstrap integration ci slow sid
+	@$(WITH_SID) tools/env pytest -q -n auto tests/integration
 
-fuzz: bootstrap  ## compare the match checker with OVN's own parser: make fuzz MATCHES=100000
-	@MATCHES=$(or $(MATCHES),25000) tools/env pytest -q tests/integration/ovn/match/test_match_oracle.py
+fuzz:  ## compare the match checker with OVN's own parser: make fuzz MATCHES=100000
+	@tools/bootstrap integration sid
+	@$(WITH_SID) MATCHES=$(or $(MATCHES),25000) tools/env pytest -q tests/integration/ovn/match/test_match_oracle.py
 
-judge: bootstrap  ## compare real daemons and packets with what the collection says about random networks: make judge RELEASE=25.03 MINUTES=60
-	@RELEASE=$(RELEASE) MINUTES=$(or $(MINUTES),10) SEED=$(SEED) tools/env pytest -q -s tests/integration/verify/test_judge.py tests/integration/manage/manifests/test_policy_judge.py
+judge:  ## compare real daemons and packets with what the collection says about random networks: make judge RELEASE=25.03 MINUTES=60
+	@tools/bootstrap integration slow sid
+	@$(WITH_SID) RELEASE=$(RELEASE) MINUTES=$(or $(MINUTES),10) SEED=$(SEED) tools/env pytest -q -s tests/integration/verify/test_judge.py tests/integration/manage/manifests/test_policy_judge.py
 
 molecule: bootstrap  ## run one lab scenario: make molecule S=default
 	@tools/env tools/testenv molecule test -s $(S)
@@ -53,7 +64,8 @@ molecule: bootstrap  ## run one lab scenario: make molecule S=default
 bench: bootstrap  ## run the benchmarks
 	@for script in tests/benchmark/bench_*.py; do tools/env python $$script; done
 
-site: bootstrap  ## build a website from the documentation
+site:  ## build a website from the documentation
+	@tools/bootstrap ci
 	@tools/env tools/site
 
 shell:  ## open a shell on a host of the demo: make shell HOST=h1

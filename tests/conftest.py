@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import shutil
@@ -15,22 +16,28 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.programs import ROOT, oldest_and_newest, schemas, suites
+from ansible_collections.northbound.ovn.tests.support.parts import PARTS, select
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT, oldest_and_newest, schemas
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
-# tools/test takes the profile "same".
+# tools/test takes the profile "few", and "same" at night.
 # No time limits for generated cases: a busy machine is not a defect.
 settings.register_profile("local", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.register_profile("same", settings.get_profile("local"), derandomize=True)
+settings.register_profile("few", settings.get_profile("same"), max_examples=30)
 settings.register_profile("long", settings.get_profile("local"), max_examples=3000)
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "local"))
 if settings().derandomize:
     # Hypothesis also draws the constants of imported source files, so the values would depend on the earlier tests of a
     # worker. It has no setting for this.
     providers.is_local_module_file = lambda path: False
+
+# The releases must not depend on what an earlier run has downloaded.
+os.environ.setdefault("OVN_SUITES", "bookworm trixie")
+gc.set_threshold(50_000)
 
 # The playbooks of the tests cache compiled code, as tools/env does with other code.
 if sys.pycache_prefix:
@@ -39,71 +46,20 @@ if sys.pycache_prefix:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    text = (
-        "quick tests on the newest release of OVN that they support (change), the other tests of CI (releases), "
-        "broad repetitions (long), these three (all), or the tests that take more than an hour (timers)"
-    )
-    parser.addoption("--part", choices=["all", "change", "releases", "long", "timers"], default="all", help=text)
+    text = "the part of the tests to run; tests/support/parts.py describes each"
+    parser.addoption("--part", choices=list(PARTS), default="all", help=text)
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Select the tests of `--part`. Those marked `slow` or `generated` run on the newest release only.
-
-    CI runs a quick test on the oldest and the newest release that it supports, and a test of tests/slow.txt on the
-    newest one. It leaves the other releases, and the tests of tests/long.txt, to `make test-long`.
-    Tests marked `real_timers` belong to no other part than `timers`.
-    """
-    part = config.getoption("part")
-    hours = {item for item in items if item.get_closest_marker("real_timers")}
-    if part == "timers":
-        _keep(config, items, hours)
-        return
-    _keep(config, items, set(items) - hours)
-    if part == "all":
-        return
-    found = {item: _release_and_test(item) for item in items}
-    releases: dict[str, list[int]] = {}
-    for release, test in found.values():
-        releases.setdefault(test, []).append(release)
-    on_newest = {item for item, (release, test) in found.items() if release == max(releases[test])}
-    on_middle = {item for item, (release, test) in found.items() if release != min(releases[test])} - on_newest
-    slow, generated = ({item for item in items if item.get_closest_marker(name)} for name in ("slow", "generated"))
-    listed = _listed("slow.txt", items)
-    every = on_newest | (set(items) - slow - generated)
-    long = _listed("long.txt", items) | on_middle | (listed - on_newest)
-    quick = on_newest - slow - listed - long
-    _keep(config, items, {"change": quick, "releases": every - quick - long, "long": every & long}[part])
-
-
-def _keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.Item]) -> None:
+    """Select the tests of `--part`."""
+    chosen = select(config.getoption("part"), items)
     config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
     items[:] = [item for item in items if item in chosen]
 
 
-def _listed(file: str, items: list[pytest.Item]) -> set[pytest.Item]:
-    """Return the tests that a file lists. A line names a test, and may continue with its first parameters."""
-    starts = tuple(
-        line if "[" in line else f"{line}[" for line in (ROOT / "tests" / file).read_text().splitlines() if line
-    )
-    return {item for item in items if f"{item.path.stem}::{item.name}[".startswith(starts)}
-
-
-def _release_and_test(item: pytest.Item) -> tuple[int, str]:
-    """Return the position of the test's OVN release, oldest first, and the test with its other parameters."""
-    known = list(suites().values())
-    release, others = 0, []
-    parameters = item.callspec.params if hasattr(item, "callspec") else {}
-    for name, value in parameters.items():
-        suite = None
-        if isinstance(value, Path):
-            suite = value.parent.name
-        elif isinstance(value, str):
-            suite = suites().get(value, value)
-        if suite in known:
-            release = known.index(suite)
-        else:
-            others.append((name, value))
-    return release, f"{item.nodeid.partition('[')[0]} {others}"
+def pytest_collection_finish() -> None:
+    """Keep the garbage collector from searching all collected tests again and again."""
+    gc.freeze()
 
 
 def _short_directory() -> Iterator[Path]:

@@ -41,5 +41,5 @@ jobs:
             3.9
             3.12
             3.13
-      - run: tools/bootstrap
+      - run: tools/bootstrap ci
       - run: tools/env tools/sanity ${{ matrix.ansible-core }}

@@ -1,5 +1,5 @@
 ---
-# All tests, every night and before a release: CI, a job for each layer of `make test-long`, and a deployment on real Ubuntu.
+# All tests, every night and before a release: CI with locked and newest tools, a job for each layer of `make test-long`, and a deployment on real Ubuntu.
 name: Nightly # release.yml waits for this name
 on:
   schedule:
@@ -14,6 +14,17 @@ permissions:
 jobs:
   ci:
     uses: ./.github/workflows/ci.yml
+
+  # All other jobs use the locked tools. This one shows what the next `make lock` will break.
+  newest:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: {persist-credentials: false}
+      - run: sudo .github/prepare-runner
+      - run: sudo make lock
+      - run: sudo .ci/run
 
   layers:
     runs-on: ubuntu-24.04

@@ -16,5 +16,5 @@ ovn_chassis:
 
 lab:
   vars:
-    lab_verify: [network, tunnel, acl, rbac, tls, guard]
+    lab_verify: [network, tunnel, guard]
     lab_verify_chassis: []

@@ -5,6 +5,7 @@ all:
     lab_prefix: ovn-default
     lab_suite: trixie
     lab_net: "10.191"
+    lab_verify_nightly: [refuse_settings, refuse_shape, refuse_inventory, refuse_chassis, tags, changed_option, absent, stt]
 
 ovn_central:
   hosts:

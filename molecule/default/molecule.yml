@@ -4,4 +4,4 @@ ansible:
   playbooks:
     verify: verify.yml
 scenario: # the check "quiet" stands for the step idempotence
-  test_sequence: [destroy, syntax, create, prepare, check, converge, verify, destroy]
+  test_sequence: [destroy, create, prepare, check, converge, verify, destroy]

@@ -1,5 +1,5 @@
 ---
-# An imitation of Enterprise Linux 9 (OVN 25.03, then 26.03): image/ shows what is like the real one.
+# An imitation of Enterprise Linux 9 (OVN 25.03, then sid's release): image/ shows what is like the real one.
 # h1 is a central host and a chassis, whose daemons share directories.
 all:
   vars:

@@ -12,7 +12,7 @@
   module_defaults:
     group/northbound.ovn.nb: "{{ lab_nb }}"
   vars:
-    lab_new: [--extra-vars=ovn_release=26.03, --extra-vars=ovn_openvswitch_release=3.6]
+    lab_new: ["--extra-vars=ovn_release={{ lab_sid_release }}", --extra-vars=ovn_openvswitch_release=3.6]
   tasks:
     - name: Verify one behaviour
       ansible.builtin.include_tasks: "{{ lab_behaviour }}"

@@ -1,5 +1,5 @@
 ---
-# Debian sid (OVN 26.03): two chassis, and the switch t1 of a fabric, which FRR emulates.
+# Debian sid: two chassis, and the switch t1 of a fabric, which FRR emulates.
 all:
   vars:
     lab_prefix: ovn-evpn

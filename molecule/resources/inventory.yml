@@ -85,12 +85,16 @@ lab:
     lab_verify_network:
       [network, tunnel, workloads, acl, acl_stateful, routing, snat, load_balancer, dhcp, security_groups, reachability, document, recorded, rule_usage,
        releases]
-    lab_verify_operation: [rbac, tls, examples, refuse_settings, refuse_shape, refuse_inventory, tags, interrupted, changed_option, preview, failover, absent]
+    lab_verify_operation:
+      [rbac, tls, guard, examples, refuse_settings, refuse_shape, refuse_inventory, tags, interrupted, changed_option, preview, failover, absent]
+    # CI runs a short version of two scenarios, without their checks in `lab_verify_nightly`.
+    lab_left_out: "{{ lab_verify_nightly if lookup('ansible.builtin.env', 'OVN_LAB_SHORT') else [] }}"
     lab_closed: {name: db-1, host: h2, address: 10.2.0.11}
     lab_open: {name: web-1, host: h1, address: 10.1.0.11}
     lab_absent_stopped: false
     # Where the controller keeps what it packs, and what operations cost. Two scenarios run at a time, and only figures have names of their own.
     lab_cache: "{{ lookup('ansible.builtin.env', 'OVN_CACHE') }}"
+    lab_sid_release: "{{ lookup('ansible.builtin.file', lab_cache ~ '/schemas/sid/release') }}" # of OVN
     lab_ephemeral: "{{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
     lab_programs: "{{ lab_cache }}/schemas/{{ lab_suite if lab_suite in ['bookworm', 'sid'] else 'trixie' }}/bin"  # those of OVN on the controller
     lab_streams_archive: "{{ lab_cache }}/{{ lab_prefix }}-modules.zip"

@@ -1,5 +1,5 @@
 ---
-# Debian sid (OVN 26.03): raft of three, and no host has an IPv4 address.
+# Debian sid: raft of three, and no host has an IPv4 address.
 all:
   vars:
     lab_prefix: ovn-sid

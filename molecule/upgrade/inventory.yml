@@ -1,5 +1,5 @@
 ---
-# From Debian 12 (OVN 23.03) over 13 (25.03) to sid (26.03), on the same hosts.
+# From Debian 12 (OVN 23.03) over 13 (25.03) to sid, on the same hosts.
 all:
   vars:
     lab_prefix: ovn-upgrade

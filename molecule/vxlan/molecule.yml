@@ -4,4 +4,4 @@ ansible:
   playbooks:
     verify: verify.yml
 scenario:
-  test_sequence: [destroy, syntax, create, prepare, converge, idempotence, verify, destroy]
+  test_sequence: [destroy, create, prepare, converge, idempotence, verify, destroy]

@@ -13,6 +13,7 @@ from typing import Any
 from ansible_collections.northbound.ovn.tests.support.ovsdb import free_port
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 PROGRAMS = CACHE / "orchestrators/bin"
 
@@ -90,7 +91,9 @@ class ApiServer:
     def kubectl(self, *words: str, given: str = "", check: bool = True) -> str:
         """Run kubectl as the administrator."""
         command = [PROGRAMS / "kubectl", f"--kubeconfig={self._admin}", f"--cache-dir={self._directory}/cache", *words]
-        done = subprocess.run(command, input=given, capture_output=True, text=True, timeout=90, check=False)
+        done = subprocess.run(
+            command, input=given, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+        )
         assert done.returncode == 0 or not check, done.stderr
         return done.stdout
 

@@ -28,6 +28,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.proof.propa
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.proof.question import Example, many_frames
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.proof.source import FlowSource
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 # OVN lets neighbor discovery and multicast listener messages pass in every switch.
 _NEIGHBORS = "icmp6.type == {130, 131, 132, 133, 134, 135, 136, 143}"
@@ -56,7 +57,7 @@ class Arrivals:
     """
 
     def __init__(self, sb: Ovsdb, version: int, senders: Collection[str] = (), returning: bool = True) -> None:
-        with closing(Client("OVN_Southbound", sb.remotes, timeout=300)) as client:
+        with closing(Client("OVN_Southbound", sb.remotes, timeout=TASK_TIMEOUT)) as client:
             model = FlowSource(client).everything()
         receivers = ends(model.ports.values())
         self._version = version

@@ -17,6 +17,7 @@ from typing import Any
 import yaml
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from jinja2.sandbox import ImmutableSandboxedEnvironment
 
 # Root may write everywhere, unless it drops this right.
@@ -63,7 +64,7 @@ class Project:
         for name, text in injectors["env"].items():
             self.environment[name] = jinja.from_string(text).render(**inputs, tower=SimpleNamespace(filename=files))
 
-    def play(self, playbook: str, fails: bool = False, **variables: Any) -> tuple[str, dict[str, Any]]:
+    def play(self, playbook: str, fails: str = "", **variables: Any) -> tuple[str, dict[str, Any]]:
         """Run a playbook, and return its output and the artifacts of the job."""
         (self.directory / "env" / "envvars").write_text(json.dumps(self.environment))
         given = {"awx_job_id": 7, **variables}
@@ -82,9 +83,10 @@ class Project:
             "--rotate-artifacts",
             "1",
         ]
-        done = subprocess.run(command, capture_output=True, text=True, timeout=900, check=False)
+        done = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False)
         output = done.stdout + done.stderr
-        assert (done.returncode != 0) is fails, output
+        assert (done.returncode != 0) is bool(fails), output
+        assert fails in " ".join(output.split()), output
         (stats,) = (event["event_data"] for event in self.events() if event["event"] == "playbook_on_stats")
         return output, stats.get("artifact_data", {})
 

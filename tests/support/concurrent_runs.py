@@ -12,11 +12,12 @@ from multiprocessing.synchronize import Barrier
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.runner import ModuleFailed, Result, load, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 
 Task = tuple[str, Mapping[str, Any]]
 
 
-def run_concurrently(playbooks: Sequence[Sequence[Task]], *, fails: bool | None = False) -> list[list[Result]]:
+def run_concurrently(playbooks: Sequence[Sequence[Task]], *, fails: str | None = "") -> list[list[Result]]:
     """Run each list of tasks in its own process, start all at the same time, and return the results in the same order.
 
     Each task must succeed, unless `fails` says otherwise (see `run_module`).
@@ -32,7 +33,7 @@ def run_concurrently(playbooks: Sequence[Sequence[Task]], *, fails: bool | None 
     ]
     for worker in workers:
         worker.start()
-    results = dict(queue.get(timeout=120) for dummy in workers)
+    results = dict(queue.get(timeout=COMMAND_TIMEOUT) for dummy in workers)
     for worker in workers:
         worker.join()
     failed = [report for report in results.values() if isinstance(report, str)]
@@ -44,12 +45,12 @@ def run_concurrently(playbooks: Sequence[Sequence[Task]], *, fails: bool | None 
 def _work(
     number: int,
     tasks: Sequence[Task],
-    fails: bool | None,
+    fails: str | None,
     barrier: Barrier,
     queue: multiprocessing.Queue[tuple[int, list[Result] | str]],
 ) -> None:
     try:
-        barrier.wait(60)
+        barrier.wait(EVENT_TIMEOUT)
         queue.put((number, [run_module(name, args, fails=fails) for name, args in tasks]))
     except (ModuleFailed, AssertionError, OSError, RuntimeError):
         queue.put((number, traceback.format_exc()))

@@ -27,6 +27,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site i
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program_of, schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 
 def programs(release: str) -> dict[str, str]:
@@ -43,7 +44,7 @@ def install(release: str, monkeypatch: pytest.MonkeyPatch) -> None:
 def site(release: str, document: dict[str, Any]) -> Iterator[tuple[Daemons, CompiledSite]]:
     """Create a Northbound with the rows of a document."""
     files, paths = CACHE / "schemas" / suites()[release], programs(release)
-    with closing(Daemons(subprocess.run, time.monotonic() + 120)) as daemons:
+    with closing(Daemons(subprocess.run, time.monotonic() + TASK_TIMEOUT)) as daemons:
         northbound = f"{daemons.folder}/northbound.db"
         run(paths["ovsdb-tool"], "create", northbound, files / "ovn-nb.ovsschema")
         created = CompiledSite(daemons, paths, daemons.folder, str(files / "ovn-sb.ovsschema"), northbound)

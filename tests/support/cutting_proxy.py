@@ -12,6 +12,8 @@ import time
 from pathlib import Path
 from types import TracebackType
 
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
+
 
 class Relay:
     """Forwards a loopback TCP port to a unix socket.
@@ -75,8 +77,8 @@ class Relay:
 
     def _talk(self, client: socket.socket, server: socket.socket) -> None:
         """Forward one request at a time, as the client of the collection sends them."""
-        client.settimeout(10)
-        server.settimeout(10)
+        client.settimeout(EVENT_TIMEOUT)
+        server.settimeout(EVENT_TIMEOUT)
         while request := client.recv(1 << 20):
             cut = self._cut_at is not None and self._cut_at in request and self.cuts < self._times
             self.cuts += cut

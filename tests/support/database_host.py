@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
 from ansible_collections.northbound.ovn.tests.support.programs import program, program_of
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 
 DB = "OVN_Northbound"
 
@@ -42,9 +43,7 @@ class DatabaseHost:
         """The remote for clients."""
         return f"tcp:127.0.0.1:{self.port}"
 
-    def module(
-        self, name: str, *, check: bool = False, fails: bool = False, warnings: bool = False, **args: Any
-    ) -> Result:
+    def module(self, name: str, *, check: bool = False, fails: str = "", warnings: bool = False, **args: Any) -> Result:
         """Run a module on this host."""
         given = {"database": DB, "run_directory": str(self.directory), **args}
         return run_module(name, given, check=check, fails=fails, warnings=warnings)
@@ -63,7 +62,7 @@ class DatabaseHost:
 
     def appctl(self, *command: str) -> str:
         """Run a command of ovs-appctl on the server, and return its output."""
-        return run(program("ovs-appctl"), "-T", "5", "-t", self.control, *command)
+        return run(program("ovs-appctl"), "-T", str(EVENT_TIMEOUT), "-t", self.control, *command)
 
     def status(self) -> str:
         """Return the server's cluster status."""
@@ -128,7 +127,7 @@ def play(directory: Path, hosts: list[DatabaseHost], task: dict[str, Any]) -> st
     environment = ansible(directory)
     command = [program("ansible-playbook"), "-i", "hosts.yml", "play.yml"]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout

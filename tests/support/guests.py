@@ -130,7 +130,7 @@ class Guest:
     def until(self, ready: Callable[[], object], what: str) -> None:
         """Wait until `ready()` is true. The error has the log of the guest."""
         try:
-            wait_for(ready, f"{self.name} {what}", 120, pause=0.3)
+            wait_for(ready, f"{self.name} {what}", pause=0.3)
         except TimeoutError as error:
             raise TimeoutError(f"{error}\n{self.log()}") from None
 

@@ -9,11 +9,17 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
+NEWEST_CORE = Path(sys.prefix)
 # The oldest ansible-core is missing if no Python here can run it.
-CORES = [path for path in (CACHE / "venv-oldest", Path(sys.prefix)) if path.is_dir()]
+OLDEST_CORE = CACHE / "venv-oldest" if (CACHE / "venv-oldest").is_dir() else NEWEST_CORE
+CORES = [pytest.param(NEWEST_CORE, id="newest")]
+if OLDEST_CORE != NEWEST_CORE:
+    CORES.append(pytest.param(OLDEST_CORE, id="oldest", marks=pytest.mark.slow))
 _OUTPUT_SETTINGS = ("ANSIBLE_CONFIG", "ANSIBLE_CALLBACK", "ANSIBLE_STDOUT_CALLBACK", "ANSIBLE_DISPLAY_")
 
 
@@ -38,5 +44,5 @@ def play(core: Path, directory: Path, *arguments: str) -> subprocess.CompletedPr
     }
     command = [str(core / "bin/ansible-playbook"), *arguments]
     return subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )

@@ -47,11 +47,11 @@ from ansible_collections.northbound.ovn.tests.support.copies import running_copy
 from ansible_collections.northbound.ovn.tests.support.judge_faults import Disturbance, disturbed
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 Row = dict[str, Any]
 Pair = tuple[str, str]  # a sender and a receiver
-_PATIENCE = 300  # seconds
 
 
 @dataclass(frozen=True)
@@ -191,7 +191,7 @@ class Trial:
     def __init__(self, report: Report, site: Site, requests: Sequence[Request]) -> None:
         self._report, self._site, self._requests = report, site, requests
         begin = time.monotonic()
-        result = self._ask(_PATIENCE)
+        result = self._ask(TASK_TIMEOUT)
         self.seconds = time.monotonic() - begin
         assert result.get("answered_by") == "packets", result.get("simulated_because") or result["msg"]
         self._checks = result["checks"]
@@ -203,7 +203,9 @@ class Trial:
             "timeout": timeout,
             "expectations": [*_expectations(self._requests)],
         }
-        return run_module("reachability", args, fails=True, warnings=True)
+        result = run_module("reachability", args, fails=None, warnings=True)  # unmet, or a planted fault ends the copy
+        assert result.get("failed"), "each packet is expected to pass and to be dropped"
+        return result
 
     def compare(self, document: Row, pairs: Sequence[Pair]) -> list[Case]:
         """Compare the answers with those of ovn-trace, and with the proofs for all packets of some pairs of ports."""
@@ -211,7 +213,7 @@ class Trial:
         report.networks += 1
         with ExitStack() as stack:
             northbound, southbound = (
-                stack.enter_context(closing(Client(one.database, one.remotes, timeout=_PATIENCE)))
+                stack.enter_context(closing(Client(one.database, one.remotes, timeout=TASK_TIMEOUT)))
                 for one in (site.nb, site.sb)
             )
             network, program = (

@@ -82,7 +82,7 @@ def expectation(sender: str, receiver: str, expect: str = "deny", packets: str =
 
 def checks(answer_by: str, expectations: Sequence[Row], **source: Any) -> list[Row]:
     """Return the results of expectations, whether they are met or not."""
-    args = {**source, "answer_by": answer_by, "timeout": 300, "expectations": list(expectations)}
+    args = {**source, "answer_by": answer_by, "expectations": list(expectations)}
     result = run_module("reachability", args, fails=None, warnings=True)
     assert "checks" in result, result["msg"]
     return list(result["checks"])

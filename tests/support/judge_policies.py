@@ -18,6 +18,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.pod_packets import Case, Probe, Row
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 PYTHON = CACHE / "venv-analyzer/bin/python"
 PODS = [f"{namespace}/{name}" for namespace, name in product("xyz", "abc")]
@@ -181,7 +182,9 @@ def _analyzed(objects: list[Row], directory: Path) -> list[tuple[str, ...]]:
     file = directory / "objects.yaml"
     file.write_text("\n---\n".join(map(json.dumps, objects)))
     command = [str(PYTHON), "-m", "nca", "--connectivity", "-r", str(file), "-o", "txt_no_fw_rules", "--print_ipv6"]
-    done = subprocess.run(command, env={"PATH": ""}, capture_output=True, text=True, check=False, timeout=300)
+    done = subprocess.run(
+        command, env={"PATH": ""}, capture_output=True, text=True, check=False, timeout=COMMAND_TIMEOUT
+    )
     assert done.returncode == 0, done.stdout + done.stderr
     return re.findall(r"^(\S+) => (\S+) : (.*)$", done.stdout, re.MULTILINE)
 

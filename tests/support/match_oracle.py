@@ -21,6 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, answer
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program_of, suites
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 
 # The names to which expressions can refer: address sets, and port groups with their ports.
 ADDRESS_SETS = {
@@ -145,11 +146,17 @@ class Oracle:
         self._trace("--detach", f"--unixctl={self._control}", f"--pidfile={self._pidfile}", "--no-chdir")
         wait_for(lambda: answers(self._control), "ovn-trace is ready")
         # an error message may contain an incomplete UTF-8 character
-        return Rpc(self._control, timeout=20, errors="replace")
+        return Rpc(self._control, timeout=EVENT_TIMEOUT, errors="replace")
 
     def _trace(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         environment = {**os.environ, "OVN_RUNDIR": str(self._directory), "OVS_RUNDIR": str(self._directory)}
         argv = [program_of(self._suite, "ovn-trace"), f"--db={self._sb.unix}", *arguments]
         return subprocess.run(
-            argv, env=environment, capture_output=True, text=True, errors="replace", timeout=120, check=False
+            argv,
+            env=environment,
+            capture_output=True,
+            text=True,
+            errors="replace",
+            timeout=COMMAND_TIMEOUT,
+            check=False,
         )

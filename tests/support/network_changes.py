@@ -79,7 +79,7 @@ def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any],
     before: Addresses = {}
     for step in range(STEPS):
         renamed = change(network, chance, f"{name}{step}")
-        result = run_module("network", {**remotes, **network, "timeout": 600}, warnings=True)
+        result = run_module("network", {**remotes, **network}, warnings=True)
         warnings = [text for text in warning_texts(result) if not LOSSES.match(text)]
         assert not warnings or (step == 0 and all("shares its physical network" in text for text in warnings)), warnings
         after = flat(result["addresses"])

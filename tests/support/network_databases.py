@@ -98,7 +98,9 @@ class Networks:
         """Expect an error with these words, also in check mode, and no change."""
         stamp = self.nb.stamp()
         for check in (True, False):
-            message = run_module("network", {**self.remotes, **options}, check=check, fails=True, warnings=True)["msg"]
+            message = run_module("network", {**self.remotes, **options}, check=check, fails=words[0], warnings=True)[
+                "msg"
+            ]
             assert all(word in message for word in words), message
         assert self.nb.stamp() == stamp
 

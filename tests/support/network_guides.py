@@ -40,9 +40,7 @@ def rule(expect: str, sender: Any, receiver: Any, port: int | None = None, **mor
     return {"expect": expect, **ends, **({"protocol": "tcp", "destination_ports": [port]} if port else {}), **more}
 
 
-def check(
-    site: Networks, *expectations: dict[str, Any], answer_by: str = "packets", fails: bool = False
-) -> dict[str, Any]:
+def check(site: Networks, *expectations: dict[str, Any], answer_by: str = "packets", fails: str = "") -> dict[str, Any]:
     """Test expectations, and return the result."""
-    options = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "answer_by": answer_by, "timeout": 600}
+    options = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "answer_by": answer_by}
     return run_module("reachability", {**options, "expectations": expectations}, fails=fails)

@@ -10,8 +10,9 @@ import itertools
 import json
 import random
 import socket
+import tempfile
 from collections.abc import Iterator
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.dump import canonical
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, MissingRow, run
 from ansible_collections.northbound.ovn.tests.support.programs import program, program_of
 from ansible_collections.northbound.ovn.tests.support.rpc import Row, Rpc
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import Identity
 
 WHOLE_TEST = 3600  # seconds; the time limit of a client counts from its creation
@@ -67,6 +69,14 @@ def answers(path: Path) -> bool:
         return probe.connect_ex(str(path)) == 0
 
 
+@cache
+def _empty_database(tool: str, schema: str) -> bytes:
+    with tempfile.TemporaryDirectory() as directory:
+        Path(directory, "schema").write_text(schema)
+        run(tool, "create", f"{directory}/db", f"{directory}/schema")
+        return Path(directory, "db").read_bytes()
+
+
 class Ovsdb:
     """An ovsdb-server. It listens on a unix socket, and with `port` also on TCP, or on TLS if it has an identity.
 
@@ -93,7 +103,7 @@ class Ovsdb:
         self.file = directory / f"{number}.db"
         self.socket = directory / f"{number}.sock"
         self.control = directory / f"{number}.ctl"
-        run(self._program("ovsdb-tool"), "create", self.file, schema)
+        self.file.write_bytes(_empty_database(self._program("ovsdb-tool"), schema.read_text()))
         argv: list[str | Path] = [
             self._program("ovsdb-server"),
             f"--unixctl={self.control}",
@@ -191,4 +201,10 @@ class Ovsdb:
     def ctl(self, *arguments: str) -> str:
         """Run the command line tool of this database (ovn-nbctl, ovn-sbctl, ovs-vsctl)."""
         options = ["--no-wait"] if self.database == "Open_vSwitch" else []
-        return run(self._program(_TOOLS[self.database]), f"--db={self.unix}", *options, "--timeout=20", *arguments)
+        return run(
+            self._program(_TOOLS[self.database]),
+            f"--db={self.unix}",
+            *options,
+            f"--timeout={EVENT_TIMEOUT}",
+            *arguments,
+        )

@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, ansible
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 # Unpacks the Python libraries among the packages, with those that they need. The programs of the others are on this
 # machine.
@@ -62,7 +63,7 @@ def run(repository: Path, script: str, **variables: str) -> str:
         env=environment,
         capture_output=True,
         text=True,
-        timeout=600,
+        timeout=COMMAND_TIMEOUT,
         check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr

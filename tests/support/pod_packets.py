@@ -76,7 +76,7 @@ def differences(cases: Sequence[Case], strict: bool = True) -> list[str]:
                     "expect": expect,
                 }
             )
-    arguments = {"document": document, "answer_by": "packets", "timeout": 600, "expectations": expectations}
+    arguments = {"document": document, "answer_by": "packets", "expectations": expectations}
     result = run_module("reachability", arguments, fails=None, warnings=True)
     assert result.get("total") == len(expectations), result.get("msg")
     assert {check["answered_by"] for check in result["checks"]} == {"packets"}

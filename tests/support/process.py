@@ -14,6 +14,8 @@ import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
+
 # The daemons stop with the test run, even if it is killed.
 LEASH = ["setpriv", "--pdeathsig", "TERM"] if shutil.which("setpriv") else []
 
@@ -22,7 +24,7 @@ class MissingRow(LookupError):
     """A table does not have the row yet."""
 
 
-def wait_for(ready: Callable[[], object], what: str, seconds: float = 60.0, pause: float = 0.01) -> None:
+def wait_for(ready: Callable[[], object], what: str, seconds: float = EVENT_TIMEOUT, pause: float = 0.01) -> None:
     """Wait until ready() returns true. A connection error or a missing row counts as false."""
     deadline = time.monotonic() + seconds
     while True:
@@ -36,7 +38,9 @@ def wait_for(ready: Callable[[], object], what: str, seconds: float = 60.0, paus
 
 def run(*argv: str | Path, env: dict[str, str] | None = None, check: bool = True) -> str:
     """Run a program and return its standard output. If it fails, the exception has its error message."""
-    done = subprocess.run([str(a) for a in argv], capture_output=True, text=True, env=env, timeout=60, check=False)
+    done = subprocess.run(
+        [str(a) for a in argv], capture_output=True, text=True, env=env, timeout=COMMAND_TIMEOUT, check=False
+    )
     if check and done.returncode != 0:
         raise RuntimeError(f"{' '.join(map(str, argv))}: exit code {done.returncode}\n{done.stderr}{done.stdout}")
     return done.stdout
@@ -65,8 +69,7 @@ class Daemon:
                 [*LEASH, *self.argv], env=self.env, stdout=output, stderr=output, stdin=subprocess.DEVNULL
             )
         try:
-            # a start can need seconds of CPU, of which a busy machine gives little
-            wait_for(self._ready_or_dead, f"{self.name} is ready", 300)
+            wait_for(self._ready_or_dead, f"{self.name} is ready")
         except TimeoutError as error:
             self.kill()
             raise TimeoutError(f"{error}\n{self.log()}") from error
@@ -104,7 +107,7 @@ class Daemon:
                 self._process.wait(timeout=5)
         if self._process.poll() is None:
             self._process.kill()
-            self._process.wait(timeout=5)
+            self._process.wait()
         self._process = None
 
     def kill(self) -> None:

@@ -12,6 +12,8 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any
 
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
+
 Row = dict[str, Any]
 
 
@@ -21,7 +23,7 @@ class Rpc:
     :param errors: how to decode bytes that are not valid UTF-8, as in `bytes.decode`.
     """
 
-    def __init__(self, path: Path, timeout: float = 60.0, errors: str = "strict") -> None:
+    def __init__(self, path: Path, timeout: float = EVENT_TIMEOUT, errors: str = "strict") -> None:
         self._socket = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         self._socket.settimeout(timeout)
         self._socket.connect(str(path))

@@ -16,12 +16,16 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from functools import cache
 from types import ModuleType
-from typing import Any
+from typing import Any, NoReturn
 
 from ansible.module_utils import basic
 from ansible.module_utils.common import warnings as ansible_warnings
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 Result = dict[str, Any]
+
+UNMET = "unmet"  # for `fails`: a module has completed its test of the network, and the network has failed it
+_USUAL_TIMEOUT = 30
 
 # Warnings about texts that name missing rows, and about rows that lack a value: most tests and examples have no
 # complete network.
@@ -31,11 +35,50 @@ LOSSES = re.compile(r"network \S+: the task ")  # and parts of networks
 
 
 class ModuleFailed(AssertionError):
-    """The module failed, and the test did not expect it."""
+    """The module did not end as the test expected."""
 
-    def __init__(self, name: str, result: Result) -> None:
-        super().__init__(f"{name}: {result.get('msg')}\n{json.dumps(result, indent=1, default=str)}")
+    def __init__(self, name: str, expected: str, result: Result) -> None:
+        wanted = f"fail with {expected!r}" if expected else "succeed"
+        outcome = f"failed: {result.get('msg')}" if result.get("failed") else "succeeded"
+        super().__init__(f"{name} should {wanted}, but {outcome}\n{json.dumps(result, indent=1, default=str)}")
         self.result = result
+
+
+class _FailedResult(Result):
+    """The result of a failed module. If a test reads a key that it lacks, the error shows the failure."""
+
+    def __missing__(self, key: str) -> NoReturn:
+        raise KeyError(f"{key}: not in the result, since the module failed: {self.get('msg')}")
+
+
+def _ends_as_expected(result: Result, fails: str) -> bool:
+    if not result.get("failed"):
+        return not fails
+    if not fails:
+        return False
+    if fails == UNMET:
+        return "failure" not in result and ("checks" in result or "summary" in result)
+    return fails == result.get("failure", {}).get("code") or fails in result["msg"]
+
+
+@contextlib.contextmanager
+def _generous_default_timeout() -> Iterator[None]:
+    """Replace the default of the timeout option.
+
+    Shorter defaults stay: these modules wait that long for a dead server, and then report it.
+    """
+    load_params = basic.AnsibleModule._load_params
+
+    def load_with_timeout(module: basic.AnsibleModule) -> None:
+        load_params(module)
+        if module.argument_spec.get("timeout", {}).get("default", 0) >= _USUAL_TIMEOUT:
+            module.params.setdefault("timeout", TASK_TIMEOUT)
+
+    basic.AnsibleModule._load_params = load_with_timeout
+    try:
+        yield
+    finally:
+        basic.AnsibleModule._load_params = load_params
 
 
 @contextlib.contextmanager
@@ -79,27 +122,29 @@ def run_module(
     *,
     check: bool = False,
     diff: bool = True,
-    fails: bool | None = False,
+    fails: str | None = "",
     warnings: bool = False,
 ) -> Result:
     """Run plugins/modules/<name>.py and return its result.
 
-    The module must succeed. With `fails`, it must fail; with `fails=None`, it may do either. Warnings are only allowed
-    if the test expects them, except for texts that name a missing row, since many tests have no complete network.
+    Warnings are only allowed if the test expects them, except for texts that name a missing row, since many tests have
+    no complete network.
+
+    :param fails: the expected failure: its code, `UNMET`, or words of its message. By default, the module must
+        succeed. With `None`, the test judges the outcome itself.
     """
+    assert fails is not True, "fails must name the expected failure"
     module = load(name)
     internal = {"_ansible_check_mode": check, "_ansible_diff": diff, "_ansible_remote_tmp": "/tmp"}
     if name in ("network", "topology"):
         args = {"backup_dir": _backups().name, **args}
-    if name == "topology_preview":  # a busy machine needs longer than the default
-        args = {"timeout": 600, **args}
     # Ansible's own wrapper sets these; ansible-core 2.19 added the profile.
     basic._ANSIBLE_ARGS = json.dumps({"ANSIBLE_MODULE_ARGS": {**args, **internal}}).encode()
     basic._ANSIBLE_PROFILE = "legacy"
     ansible_warnings._global_warnings.clear()
     ansible_warnings._global_deprecations.clear()
     output = io.StringIO()
-    with contextlib.redirect_stdout(output), _as_on_a_managed_node():
+    with contextlib.redirect_stdout(output), _as_on_a_managed_node(), _generous_default_timeout():
         try:
             module.main()
             code = "no exit"
@@ -112,8 +157,8 @@ def run_module(
     except ValueError as error:
         raise AssertionError(f"{name} printed no single JSON object (exit {code}): {output.getvalue()!r}") from error
     failed = bool(result.get("failed"))
-    if fails is not None and failed != fails:
-        raise ModuleFailed(name, result)
+    if fails is not None and not _ends_as_expected(result, fails):
+        raise ModuleFailed(name, fails, result)
     assert code == ("1" if failed else "0"), f"{name}: exit code {code}"
     if not warnings:
         found = [
@@ -124,4 +169,4 @@ def run_module(
         found = [warning for warning in found if not LOSSES.search(str(warning))]
         assert not found, f"{name} warns: {found}"
     assert "deprecations" not in result, f"{name}: {result['deprecations']}"
-    return result
+    return _FailedResult(result) if failed else result

@@ -9,27 +9,19 @@ This needs no privileges (user namespaces), and does not touch the network of th
 
 from __future__ import annotations
 
-import json
 import os
 import subprocess
-import sys
 import time
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.northbound.ovn.tests.support.module_server import ModuleServer
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, program_of, schemas
+from ansible_collections.northbound.ovn.tests.support.programs import program, program_of, schemas
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 
 _HOLD = "mount -t tmpfs tmpfs /run && mkdir /run/netns && ip link set lo up && echo ready && exec sleep infinity"
-_RUN = """
-import gc, json, sys
-gc.disable()  # the process is short
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
-print(json.dumps(run_module(**json.load(sys.stdin))))
-gc.freeze()
-"""
 
 
 class Sandbox:
@@ -62,6 +54,7 @@ class Sandbox:
                 "no namespaces for the test: are user namespaces allowed (sysctl user.max_user_namespaces)?"
             )
         self.enter = ["nsenter", f"--target={self._holder.pid}", "--user", "--net", "--mount", "--preserve-credentials"]
+        self._idle_servers: list[ModuleServer] = []
         self.ovs = Ovsdb(self.directory, schemas("vswitch")[0])
         keys = {
             "system-id": name,
@@ -105,23 +98,19 @@ class Sandbox:
         """Run a module on the hypervisor. `database` tells whether it has the option C(db)."""
         task = {"name": name, "args": {**({"db": self.ovs.unix} if database else {}), **args}, **how}
         # ovn-appctl and similar programs find the daemons here.
-        environment = {
-            **os.environ,
-            "PYTHONPATH": str(ROOT / ".cache"),
-            "OVS_RUNDIR": str(self.directory),
-            "OVN_RUNDIR": str(self.directory),
-        }
-        argv = [*self.enter, sys.executable, "-c", _RUN]
-        done = subprocess.run(
-            argv, input=json.dumps(task), capture_output=True, text=True, env=environment, timeout=90, check=False
-        )
-        if done.returncode:
-            raise AssertionError(f"{name} {args}: {done.stderr}")
-        return dict(json.loads(done.stdout))
+        environment = {**os.environ, "OVS_RUNDIR": str(self.directory), "OVN_RUNDIR": str(self.directory)}
+        try:
+            server = self._idle_servers.pop()
+        except IndexError:  # the first module, or one that runs beside another
+            server = ModuleServer(self.enter)
+        try:
+            return server.run(task, environment)
+        finally:
+            self._idle_servers.append(server)
 
     def stop(self) -> None:
         """Stop the hypervisor with all its processes."""
-        for part in (self.controller, self.vswitchd, self.ovs):
+        for part in (*self._idle_servers, self.controller, self.vswitchd, self.ovs):
             part.stop()
         self._holder.kill()
         self._holder.communicate()

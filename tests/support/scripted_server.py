@@ -14,6 +14,8 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import Any
 
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
+
 DATABASE = "OVN_Northbound"
 SCHEMA = {
     "name": DATABASE,
@@ -137,7 +139,7 @@ class ScriptedServer:
             thread.start()
 
     def _play(self, script: Script, stream: socket.socket) -> None:
-        stream.settimeout(10)
+        stream.settimeout(EVENT_TIMEOUT)
         stream.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         try:
             if self._context:

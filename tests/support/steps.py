@@ -7,12 +7,16 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from itertools import groupby
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+
+_SIMPLE = re.compile(r"(l[sr]p?-add|lsp-set-(type|addresses|options)) [^{@]*")
 
 
 @dataclass(frozen=True)
@@ -36,6 +40,10 @@ class Bench:
         self.db = db
         self.twin = twin
 
+    def has(self, release: str) -> bool:
+        """Return whether the server has the features of an OVN release."""
+        return not older(self.db.database, release, self.db.schema["version"])
+
     def module(self, name: str, args: dict[str, Any], **how: Any) -> Result:
         """Run a module on the database."""
         return run_module(name, {"remotes": self.db.remotes, **args}, **how)
@@ -48,11 +56,12 @@ class Bench:
         It must also fail in check mode, unless only the server detects the error (`check=False`), or an earlier task
         may create the missing row.
         """
+        assert words or code, "name the expected failure"
         stamp = self.db.stamp()
         for mode in (True, False) if check else (False,):
-            result = self.module(name, args, check=mode, fails=None if mode else True, warnings=mode)
+            result = self.module(name, args, check=mode, fails=None, warnings=mode)
             assert self.db.stamp() == stamp, f"{name} failed, but changed the database"
-            if "an earlier task creates it" in str(result.get("warnings")):
+            if mode and "an earlier task creates it" in str(result.get("warnings")):
                 continue
             assert result.get("failed"), result
             for word in words:
@@ -65,7 +74,7 @@ class Bench:
     def both(self, *commands: str) -> None:
         """Run commands of OVN's own tool on both databases."""
         for server in (self.db, self.twin):
-            ctl(server, commands)
+            ctl(server, _joined(commands))
 
     def run(self, name: str, steps: Iterable[Step]) -> Result:
         """Run the steps, and return the last result."""
@@ -111,6 +120,15 @@ class Bench:
             )
         assert step.changed is (self.db.tables() != before), f"{what}: changed={step.changed} is wrong"
         return done
+
+
+def _joined(commands: Iterable[str]) -> Iterator[str]:
+    """Join neighboring commands that only create switches, routers and ports, since each process takes time."""
+    for is_simple, group in groupby(commands, key=lambda command: bool(_SIMPLE.fullmatch(command))):
+        if is_simple:
+            yield " -- ".join(group)
+        else:
+            yield from group
 
 
 def ctl(server: Ovsdb, commands: Iterable[str]) -> None:

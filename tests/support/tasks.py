@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
 
 
 def _tasks(data: Any) -> Iterator[dict[str, Any]]:
@@ -27,6 +27,6 @@ def named_tasks() -> dict[str, dict[str, Any]]:
     return {
         f"{path.relative_to(ROOT)}: {task['name']}": task
         for path in paths
-        for task in _tasks(yaml.safe_load(path.read_text()))
+        for task in _tasks(load_yaml(path.read_text()))
         if "name" in task
     }

@@ -47,8 +47,8 @@ def tenant(number: int, size: int = 100) -> dict[str, Any]:
 def remotes(site: Site, module: str) -> dict[str, Any]:
     """Return the options with which a module reaches both databases."""
     if module in ("reachability", "failure_test", "path_info"):
-        return {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "timeout": 600}
-    return {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "timeout": 600}
+        return {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes}
+    return {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
 
 
 def apply(site: Site, network: dict[str, Any]) -> dict[str, Any]:

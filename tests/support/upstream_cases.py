@@ -33,7 +33,7 @@ from typing import Any
 
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 
 Row = dict[str, Any]
 FILES = sorted((ROOT / "tests/integration/verify/ovn_tests").glob("*.yml"))
@@ -229,8 +229,8 @@ def differences(some: Sequence[Row], directory: Path) -> list[str]:
     expectations = [{**fact.expectation, "expect": expect} for fact in known for expect in ("allow", "deny")]
     result = run_module(
         "reachability",
-        {"src": str(path), "answer_by": "packets", "timeout": 300, "expectations": expectations},
-        fails=True,
+        {"src": str(path), "answer_by": "packets", "expectations": expectations},
+        fails=UNMET,
         warnings=True,
     )
     assert "checks" in result, result["msg"]

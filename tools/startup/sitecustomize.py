@@ -10,8 +10,6 @@ all module_utils of a module in each playbook run. The results are cached here b
 file is never stale.
 """
 
-import atexit
-import gc
 import marshal
 import os
 import sys
@@ -110,7 +108,8 @@ def _execute_with_cache(loader, module):
     _execute(loader, module)
     if module.__name__ == "ansible.executor.module_common":
         module.recursive_finder = _with_cached_search(module.recursive_finder)
-        atexit.register(gc.freeze)  # otherwise, Python searches all objects for garbage when it exits
+    elif module.__name__ == "ansible.constants":
+        module.DEFAULT_INTERNAL_POLL_INTERVAL = 0.01  # by default, a waiting playbook wakes up 1,000 times a second
     elif module.__name__ == "ansible.utils.collection_loader._collection_meta":
         import pickle
 
@@ -119,7 +118,6 @@ def _execute_with_cache(loader, module):
 
 
 SourceFileLoader.exec_module = _execute_with_cache
-gc.set_threshold(100_000)  # a collection in a forked worker copies the memory of its parent
 
 with open(f"{_ROOT}/molecule/resources/image/sitecustomize.py", encoding="utf-8") as _archives:
     exec(_archives.read(), {})

@@ -1,6 +1,6 @@
 ---
-# The gateways announce their networks while they are upgraded from OVN 25.03 to 26.03. There, chassis can learn routes with access control.
-- name: Offer OVN 26.03
+# The gateways announce their networks while they are upgraded from OVN 25.03 to sid's release. There, chassis can learn routes with access control.
+- name: Offer OVN from Debian sid
   ansible.builtin.include_tasks: ../../resources/tasks/offer.yml
   vars: {offer: sid}
 
@@ -8,7 +8,7 @@
 - name: Upgrade the gateways
   ansible.builtin.include_tasks: event.yml
   vars:
-    event: {name: upgrade, run: {playbook: upgrade, says: All hosts run OVN 26.03}, still: 10}
+    event: {name: upgrade, run: {playbook: upgrade, says: "All hosts run OVN {{ lab_sid_release }}"}, still: 10}
 
 # The pings only show a stopped ovn-controller if the workload happens to repeat its neighbor discovery.
 - name: Check that ovn-controller ran until Open vSwitch had restarted

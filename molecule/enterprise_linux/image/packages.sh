@@ -11,7 +11,7 @@ sources=("${switch[@]}" "${ovn[@]}" "${python[@]}")
 mapfile -t libraries < <(apt-get install -s "${sources[@]}" | awk '$1 == "Inst" {print $2}' | grep -vxF "$(printf '%s\n' "${sources[@]}")")
 DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${libraries[@]}"
 
-# OVN 26.03 comes from Debian sid.
+# The newer OVN comes from Debian sid.
 mkdir trixie sid
 mv /var/cache/apt/archives/*.deb trixie
 # shellcheck disable=SC2016 # a variable of apt
@@ -40,7 +40,7 @@ release() { dpkg-deb --field "$1"/ovn-common_*.deb Version | grep -oE '^[0-9.]+'
 build nfv openvswitch openvswitch3.5 3.5.0-1 trixie "${switch[@]}"
 build nfv openvswitch openvswitch3.6 3.6.0-1 trixie "${switch[@]}" # the programs of 3.5
 build nfv ovn ovn25.03 "$(release trixie)-1" trixie "${ovn[@]}"
-build nfv ovn ovn26.03 "$(release sid)-1" sid "${ovn[@]}"
+build nfv ovn "ovn$(release sid | cut -d . -f 1,2)" "$(release sid)-1" sid "${ovn[@]}"
 build updates ovn ovn25.03 "$(release trixie)-2" trixie "${ovn[@]}"
 for name in "${python[@]}"; do build nfv other "$name" 1-1 trixie "$name"; done
 for name in bash openssl iproute-tc nftables policycoreutils-python-utils new-dependency old-agent; do build nfv other "$name" 1-1; done

@@ -25,7 +25,10 @@
 - name: Check that the upgrade names both obstacles
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars:
-    run: {playbook: upgrade, options: "{{ lab_new }}", refuses: "h1: dnf excludes ovn26.03, ovn26.03-central, ovn26.03-host.*h2: dnf would remove old-agent"}
+    run:
+      playbook: upgrade
+      options: "{{ lab_new }}"
+      refuses: "h1: dnf excludes ovn{{ lab_sid_release }}, ovn{{ lab_sid_release }}-central, ovn{{ lab_sid_release }}-host.*h2: dnf would remove old-agent"
 
 - name: Check that the module refuses to remove the package, to skip the scriptlets of a dependency, and to install an unknown package
   northbound.ovn.package_swap:
@@ -61,9 +64,11 @@
 - name: Check the refusals of wrong releases, and the plan in check mode
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   loop:
-    - {playbook: upgrade, options: [--extra-vars=ovn_upgrade_release=26.03], refuses: set ovn_release in the inventory}
+    - {playbook: upgrade, options: ["--extra-vars=ovn_upgrade_release={{ lab_sid_release }}"], refuses: set ovn_release in the inventory}
     - {playbook: deploy, options: "{{ lab_new }}", refuses: has openvswitch3.5 and ovn25.03.* run northbound.ovn.upgrade}
-    - {playbook: upgrade, options: "{{ lab_new + ['--check'] }}", says: "From OVN 25.03.* to 26.03.*, rolling: chassis h1, h2, then central h1"}
+    - playbook: upgrade
+      options: "{{ lab_new + ['--check'] }}"
+      says: "From OVN 25.03.* to {{ lab_sid_release }}.*, rolling: chassis h1, h2, then central h1"
   loop_control:
     loop_var: run
 

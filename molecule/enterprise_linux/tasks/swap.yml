@@ -2,7 +2,7 @@
 # The packages of OVN and Open vSwitch change their names. The scriptlets of the old ones would stop and disable the daemons, and those of the new ones would
 # disable them. Open vSwitch restarts in a separate run.
 - name: Leave a transaction as a power failure does, with the old packages and one new package
-  ansible.builtin.shell: cd /srv/nfv && rpm --install --replacefiles --noscripts */ovn26.03-26*.rpm
+  ansible.builtin.shell: cd /srv/nfv && rpm --install --replacefiles --noscripts */ovn{{ lab_sid_release }}-[0-9]*.rpm
   changed_when: true
   delegate_to: h2
 
@@ -15,7 +15,7 @@
     run:
       playbook: upgrade
       options: "{{ lab_new + ['--extra-vars=ovn_upgrade_openvswitch=false'] }}"
-      says: "All hosts run OVN 26.03.* Restart these to use their new release: ovs-vswitchd on h1, .*ovs-vswitchd on h2"
+      says: "All hosts run OVN {{ lab_sid_release }}.* Restart these to use their new release: ovs-vswitchd on h1, .*ovs-vswitchd on h2"
 
 - name: Evaluate the streams
   ansible.builtin.include_tasks: ../../resources/streams/end.yml
@@ -28,7 +28,7 @@
 - name: Restart Open vSwitch
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars:
-    run: {playbook: upgrade, options: "{{ lab_new }}", says: All hosts run OVN 26.03, changes: true}
+    run: {playbook: upgrade, options: "{{ lab_new }}", says: "All hosts run OVN {{ lab_sid_release }}", changes: true}
 
 - name: Evaluate the streams again
   ansible.builtin.include_tasks: ../../resources/streams/end.yml

@@ -12,7 +12,7 @@
 - name: Install the update
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars:
-    run: {playbook: upgrade, says: "All hosts run OVN 25.03.* The package sources also have 26.03", changes: true}
+    run: {playbook: upgrade, says: "All hosts run OVN 25.03.* The package sources also have {{ lab_sid_release }}", changes: true}
 
 - name: Check that all packages of OVN have the new build
   ansible.builtin.shell: set -e; rpm --query --all --queryformat='%{RELEASE}\n' 'ovn*'

@@ -7,6 +7,8 @@ Every step of Ansible comes as an archive, which Python compiles anew each time:
 takes on a host. The hosts of the lab use this, and the tests that run playbooks on this machine.
 """
 
+import atexit
+import gc
 import marshal
 import os
 import sys
@@ -24,8 +26,11 @@ def _kept(path, source):
             marshal.dump(_compile(path, source), new)
         os.replace(new.name, file)
     with open(file, "rb") as kept:
-        return marshal.load(kept)
+        return marshal.loads(kept.read())  # marshal.load() would read each object separately
 
 
 if os.path.isdir(_FOLDER) and os.access(_FOLDER, os.W_OK):
     zipimport._compile_source = _kept
+
+gc.set_threshold(100_000)  # imports create little garbage, and a collection in a fork copies the memory of its parent
+atexit.register(gc.freeze)  # otherwise, Python searches all objects for garbage when it exits

@@ -22,7 +22,7 @@
       register: lab_function
       failed_when: (lab_function is failed) if lab_release is version('26.03', '>=') else 'needs OVN 26.03 or newer' not in lab_function.msg
   vars:
-    lab_release: "{{ {'bookworm': '23.03', 'trixie': '25.03', 'sid': '26.03'}[lab_suite] }}"
+    lab_release: "{{ lookup('ansible.builtin.file', lab_cache ~ '/schemas/' ~ lab_suite ~ '/release') }}"
   always:
     - name: Remove the DHCP relay
       northbound.ovn.dhcp_relay: {name: lab-relay, state: absent}

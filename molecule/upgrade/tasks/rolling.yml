@@ -1,7 +1,7 @@
 ---
-# In the upgrade from OVN 25.03 to the next LTS release, 26.03, the chassis come first. STT tunnels prevent it. Open vSwitch restarts in a separate
+# In the upgrade from OVN 25.03 to the next LTS release, the chassis come first. STT tunnels prevent it. Open vSwitch restarts in a separate
 # run.
-- name: Offer OVN 26.03
+- name: Offer OVN from Debian sid
   ansible.builtin.include_tasks: ../../resources/tasks/offer.yml
   vars: {offer: sid}
 
@@ -34,7 +34,7 @@
   ansible.builtin.include_tasks: ../../resources/streams/end.yml
   vars:
     # In user space, packets wait while ovs-vswitchd connects to ovsdb-server again. None may be lost.
-    streams: {what: upgrade from 25.03 to 26.03, packets: {lost: 0, still: 5}, conversation: {still: 5}}
+    streams: {what: upgrade from 25.03 to sid, packets: {lost: 0, still: 5}, conversation: {still: 5}}
 
 - name: Start the streams again
   ansible.builtin.include_tasks: ../../resources/streams/begin.yml
@@ -42,7 +42,7 @@
 - name: Restart Open vSwitch
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars:
-    run: {playbook: upgrade, says: "All hosts run OVN 26.03"}
+    run: {playbook: upgrade, says: "All hosts run OVN {{ lab_sid_release }}"}
 
 - name: Evaluate the streams again
   ansible.builtin.include_tasks: ../../resources/streams/end.yml
@@ -51,7 +51,7 @@
 
 - name: Upgrade again
   ansible.builtin.include_tasks: again.yml
-  vars: {release: 26.03}
+  vars: {release: "{{ lab_sid_release }}"}
 
 - name: Check that a deployment changes nothing
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml

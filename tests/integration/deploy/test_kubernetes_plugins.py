@@ -17,8 +17,9 @@ from pathlib import Path
 import pytest
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 ROLE = {"name": "northbound.ovn.ovn_kubernetes", "tasks_from": "plugins.yml"}
 
 
@@ -54,7 +55,7 @@ def test_both_directories_get_both_plugins(with_loopback: str, tmp_path: Path) -
         for name in ("loopback", "northbound-ovn"):
             assert (
                 subprocess.run(
-                    [directory / name, "a  b"], capture_output=True, text=True, timeout=60, check=True
+                    [directory / name, "a  b"], capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=True
                 ).stdout
                 == "a  b\n"
             )

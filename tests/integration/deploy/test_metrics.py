@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.process import run, wait_f
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 PROGRAM = ROOT / "roles/ovn_metrics/files/ovn_metrics.py"
@@ -52,13 +53,16 @@ def metrics(directory: Path, *arguments: str) -> dict[str, float]:
     }
     environment["OVN_FRR_FILE"] = str(directory / "frr.conf")
     file = directory / "ovn.prom"
-    subprocess.run([*AS_UNIT, sys.executable, PROGRAM, *arguments, file], env=environment, timeout=60, check=True)
+    subprocess.run(
+        [*AS_UNIT, sys.executable, PROGRAM, *arguments, file], env=environment, timeout=COMMAND_TIMEOUT, check=True
+    )
     assert file.stat().st_mode & 0o777 == 0o644
     samples = [line.rpartition(" ") for line in file.read_text().splitlines() if not line.startswith("#")]
     assert len({name for name, _space, _value in samples}) == len(samples), "no sample appears twice"
     return {name: float(value) for name, _space, value in samples}
 
 
+@pytest.mark.slow
 def test_central_host(directory: Path, nb: Ovsdb, sb: Ovsdb, ca: CertificateAuthority) -> None:
     daemon = northd(directory, nb, sb)
     late_chassis(sb, 'h"1')
@@ -92,6 +96,7 @@ def test_central_host(directory: Path, nb: Ovsdb, sb: Ovsdb, ca: CertificateAuth
     assert (found['ovn_daemon_up{daemon="ovn-northd"}'], found["ovn_northd_active"]) == (0, 0)
 
 
+@pytest.mark.slow
 def test_chassis(directory: Path, sb: Ovsdb) -> None:
     host = Sandbox(directory, sb, "h1")
     (host.directory / "ovsdb-server.ctl").symlink_to(host.ovs.control)
@@ -153,6 +158,7 @@ def test_chassis(directory: Path, sb: Ovsdb) -> None:
     host.stop()
 
 
+@pytest.mark.slow
 def test_addresses(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     """Packets to a floating IP, to an address of SNAT and to a load balancer are counted, and no others."""
     daemon = northd(directory, nb, sb)
@@ -254,6 +260,7 @@ def test_pidfile_that_blocks(directory: Path) -> None:
     assert metrics(directory, "--role=chassis")['ovn_daemon_up{daemon="ovn-controller"}'] == 0
 
 
+@pytest.mark.slow
 def test_bgp_sessions(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (directory / "bgp").mkdir()
     assert metrics(directory, "--role=chassis")['ovn_daemon_up{daemon="bird"}'] == 0
@@ -313,6 +320,7 @@ def test_other_daemons(directory: Path) -> None:
         server.stop()
 
 
+@pytest.mark.slow
 def test_cluster_without_a_majority(directory: Path) -> None:
     hosts = cluster(directory, schemas("ovn-nb")[0], 3)
     connected, leader = (
@@ -356,10 +364,10 @@ def test_links_of_other_users(directory: Path) -> None:
 
     (directory / "link").symlink_to("victim")
     command = [*AS_UNIT, sys.executable, PROGRAM, directory / "link" / "ovn.prom"]
-    subprocess.run(command, timeout=60, check=True)  # a link of the administrator
+    subprocess.run(command, timeout=COMMAND_TIMEOUT, check=True)  # a link of the administrator
     (victim / "ovn.prom").unlink()
     os.chown(directory / "link", 65534, 65534, follow_symlinks=False)
-    done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
+    done = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False)
     assert "link is a link of another user" in done.stderr
     assert [path.name for path in victim.iterdir()] == ["secret"]
 

@@ -9,6 +9,7 @@ import json
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 
@@ -20,6 +21,7 @@ AnsibleModule({}, supports_check_mode=True).exit_json(ansible_facts=facts)
 """
 
 
+@pytest.mark.slow
 def test_upgrade_names_an_unsupported_distribution(directory: Path) -> None:
     (directory / "library").mkdir()
     (directory / "library/other_distribution.py").write_text(FACTS)
@@ -41,6 +43,7 @@ def test_upgrade_names_an_unsupported_distribution(directory: Path) -> None:
     assert "Update the package lists" not in output
 
 
+@pytest.mark.slow
 def test_deploy_names_the_supported_distributions(directory: Path) -> None:
     own = {
         "ansible_connection": "local",

@@ -23,6 +23,7 @@ PLAY = {
 }
 
 
+@pytest.mark.slow
 def test_paused_northd(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("OVN_RUNDIR", str(directory))
     (directory / "play.yml").write_text(yaml.safe_dump([PLAY]))

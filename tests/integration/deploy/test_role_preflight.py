@@ -15,6 +15,7 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 
 def run_role(
@@ -46,13 +47,14 @@ def run_role(
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": paths, "ANSIBLE_NOCOLOR": "true"}
     command = [program("ansible-playbook"), "--check", "-i", "hosts.yml", "play.yml"]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     output = done.stdout + done.stderr
     assert done.returncode != 0, output
     return output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("address", "reason"),
     [
@@ -66,12 +68,14 @@ def test_invalid_address_replaces_no_certificate(directory: Path, address: str, 
     assert "would be issued" not in output, "the other host must not change either"
 
 
+@pytest.mark.slow
 def test_no_second_authority_beside_other_hosts(directory: Path) -> None:
     """The hosts share their files here. A directory exists, but is not a certificate of h1."""
     (directory / "h1/certificate.pem").mkdir(parents=True)
     assert "but h2 already have certificates" in run_role(directory, "ovn_pki", hosts="h1", ovn_address="127.0.0.1")
 
 
+@pytest.mark.slow
 def test_certificates_that_open_vswitch_overrides(directory: Path) -> None:
     local = Ovsdb(directory, schemas("vswitch")[0])
     local.ctl("set-ssl", "/other/key.pem", "/other/cert.pem", "/other/ca.pem")

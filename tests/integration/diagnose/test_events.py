@@ -46,6 +46,7 @@ def bind(sb: Ovsdb, chassis: str) -> None:
     sb.ctl("set", "Port_Binding", "cr-edge", f"chassis={sb.row('Chassis', ['name', '==', chassis])['_uuid'][1]}")
 
 
+@pytest.mark.slow
 def test_events(sb: Ovsdb) -> None:
     sb.ctl("chassis-add", "gw1", "geneve", "192.0.2.1")
     sb.ctl("chassis-add", "gw2", "geneve", "192.0.2.2")

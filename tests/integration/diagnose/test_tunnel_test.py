@@ -38,6 +38,7 @@ def on(site: Site, name: str, module: str, monkeypatch: pytest.MonkeyPatch, **ar
     return run_module(module, {"db": site.chassis[name].ovs.unix, **args})
 
 
+@pytest.mark.slow
 def test_blocked_tunnels(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     def silent() -> dict[str, list[str]]:
         begin = time.monotonic()
@@ -57,6 +58,7 @@ def test_blocked_tunnels(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     assert silent() == {"h1": [], "h2": [], "h3": []}
 
 
+@pytest.mark.slow
 def test_packets_age_while_the_module_runs(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """It first looks at the rest of the chassis, here until the end of its timeout because of a missing bridge."""
     run(
@@ -80,6 +82,7 @@ def test_packets_age_while_the_module_runs(site: Site, monkeypatch: pytest.Monke
     assert "br-none does not exist" in check()["msg"]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("encapsulation", ["geneve", "vxlan"])
 def test_counts(site: Site, monkeypatch: pytest.MonkeyPatch, encapsulation: str) -> None:
     """Only the packets of the test count, the large ones are as large as those of workloads, and no flow remains."""
@@ -126,9 +129,10 @@ def test_counts(site: Site, monkeypatch: pytest.MonkeyPatch, encapsulation: str)
         "the faults are found",
     )
     assert step("read")["h2"]["counted"] == 0
-    assert "must be between" in run_module("tunnel_test", {"step": "send", "number": 7, "mtus": [5]}, fails=True)["msg"]
+    run_module("tunnel_test", {"step": "send", "number": 7, "mtus": [5]}, fails="must be between")
 
 
+@pytest.mark.nightly
 def test_round_trip_time(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """h2 is frozen while h1 and h3 send, so it returns their packets late."""
 

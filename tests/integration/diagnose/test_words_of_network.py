@@ -250,6 +250,7 @@ def test_causes(site: Site, question: str, code: str, text: str, remedy: str) ->
     assert {fault["code"] for fault in result["faults"]} <= {"name_unknown"}
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     ("question", "code"),
     [("store/front crm/sql", None), ("job 192.0.2.20", "acl"), ("red/attacker blue/target-1", "same_subnet")],

@@ -56,6 +56,7 @@ def _databases(directory: Path) -> Iterator[dict[str, str]]:
         server.stop()
 
 
+@pytest.mark.slow
 def test_credential(directory: Path, databases: dict[str, str]) -> None:
     """The play of the guide reads the Northbound, and the inventory of the example the Southbound."""
     project = Project(directory)
@@ -76,13 +77,13 @@ def test_credential(directory: Path, databases: dict[str, str]) -> None:
     assert json.loads(run(*command, env={**os.environ, **project.environment}))["ovn_chassis"]["hosts"] == ["hv1"]
 
 
+@pytest.mark.slow
 def test_playbook_of_the_collection(directory: Path) -> None:
     """The inventory has no central host, which the playbook of the collection tells."""
-    assert "no host in the group ovn_central" in " ".join(
-        Project(directory).play("playbooks/health.yml", fails=True)[0].split()
-    )
+    Project(directory).play("playbooks/health.yml", fails="no host in the group ovn_central")
 
 
+@pytest.mark.slow
 def test_answer_of_a_failed_job(directory: Path) -> None:
     """AWX shows the output of events, so the text must be in one, between the name of its task and the recap."""
     project = Project(directory)
@@ -90,7 +91,7 @@ def test_answer_of_a_failed_job(directory: Path) -> None:
     tasks = [{"ansible.builtin.import_tasks": str(ROOT / "playbooks/tasks/answer.yml")}]
     play = {"hosts": "all", "gather_facts": False, "vars": {"__ovn_answer": answer}, "tasks": tasks}
     (project.project / "answer.yml").write_text(yaml.safe_dump([play]))
-    output, artifacts = project.play("answer.yml", fails=True)
+    output, artifacts = project.play("answer.yml", fails="It is broken.")
     assert artifacts == answer["artifacts"]
     assert output.index("TASK [Show the answer]") < output.index('\n  Run "this".\n') < output.index("PLAY RECAP")
     name, text, result, recap = [event for event in project.events() if event["stdout"]][-4:]
@@ -100,6 +101,7 @@ def test_answer_of_a_failed_job(directory: Path) -> None:
     assert recap["event"] == "playbook_on_stats"
 
 
+@pytest.mark.slow
 def test_adopted_document(directory: Path, nb: Ovsdb) -> None:
     """A job cannot keep files, so the exported document is in its artifacts."""
     nb.ctl("ls-add", "old")
@@ -115,7 +117,7 @@ def test_adopted_document(directory: Path, nb: Ovsdb) -> None:
     assert nb.row("Logical_Switch")["external_ids"] == ["map", [["northbound.ovn:owner", "legacy"]]]
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_workflow_with_an_approval(directory: Path, nb: Ovsdb) -> None:
     """The artifacts of the job in check mode are the variables of the next one.
 

@@ -19,12 +19,13 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
-from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
+from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, OLDEST_CORE, Trap, play
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 pytestmark = pytest.mark.slow
 EXAMPLE = ROOT / "examples" / "repository"
@@ -38,7 +39,7 @@ class Repository:
     """A repository with documents of tables and the example's playbooks, which uses the servers of the test."""
 
     def __init__(self, directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
-        self.path, self.nb, self.core = directory / "repository", nb, CORES[-1]
+        self.path, self.nb, self.core = directory / "repository", nb, NEWEST_CORE
         shutil.copytree(ROOT / "tests/support/table_repository", self.path)
         for playbook in ("adopt.yml", "preview.yml"):
             shutil.copy(EXAMPLE / playbook, self.path)
@@ -55,7 +56,7 @@ class Repository:
             "ansible_python_interpreter": sys.executable,
         }
 
-    def play(self, name: str, *arguments: str, fails: bool = False, warns: str = "", **variables: Any) -> str:
+    def play(self, name: str, *arguments: str, fails: str = "", warns: str = "", **variables: Any) -> str:
         """Run a playbook of the example or, without .yml, of the collection.
 
         Return its output, which may only warn of losses and of a bug of OVN 23.03, unless `warns` is set.
@@ -72,7 +73,8 @@ class Repository:
             *arguments,
         )
         output = done.stdout + done.stderr
-        assert (done.returncode != 0) is fails, output
+        assert (done.returncode != 0) is bool(fails), output
+        assert fails in output, output
         assert not warns or f"[WARNING]: {warns}" in output, output
         assert fails or warns or "WARNING" not in EXPECTED.sub("", output), output
         assert "DEPRECAT" not in output, output
@@ -98,9 +100,11 @@ class Repository:
         number = self.nb.row("NB_Global")["nb_cfg"]
         self.northd.pause()
         with ThreadPoolExecutor() as pool:
-            run = pool.submit(self.play, "apply", fails=True)
+            run = pool.submit(self.play, "apply", fails="The test on the site failed")
             try:
-                wait_for(lambda: run.done() or self.nb.row("NB_Global")["nb_cfg"] > number, "the change", 900)
+                wait_for(
+                    lambda: run.done() or self.nb.row("NB_Global")["nb_cfg"] > number, "the change", COMMAND_TIMEOUT
+                )
                 self.nb.ctl(*command)
             finally:
                 self.northd.resume()
@@ -144,9 +148,7 @@ def test_from_empty_to_drift(repository: Repository, nb: Ovsdb) -> None:
     assert '"shop-web-edge"' in predicted
     assert nb.rows("Logical_Switch") == []
     repository.edit("documents/provider/public.yml", "network_name: public", "network_name: other")
-    assert "provider: the change is not the reviewed one" in repository.play(
-        "apply", ovn_apply_digest=_digest(predicted), fails=True
-    )
+    repository.play("apply", ovn_apply_digest=_digest(predicted), fails="provider: the change is not the reviewed one")
     repository.edit("documents/provider/public.yml", "network_name: other", "network_name: public")
     repository.add_central_hosts()
     assert _changed(repository.play("apply", ovn_apply_digest=_digest(predicted))) == 1
@@ -154,8 +156,9 @@ def test_from_empty_to_drift(repository: Repository, nb: Ovsdb) -> None:
     assert "Expectations met: 2, in a simulation." in repository.answer
     assert repository.names("Logical_Switch_Port") == {"public-world", "shop-web-edge", "web-1", "web-2", "public-shop"}
     nb.ctl("lsp-set-enabled", "web-1", "disabled", "--", "acl-add", "public", "to-lport", "7", "udp", "drop")
-    drifted = repository.play("drift", fails=True)
-    assert "shop: northbound.ovn.apply would make this change: changed 1 Logical_Switch_Port" in drifted
+    drifted = repository.play(
+        "drift", fails="shop: northbound.ovn.apply would make this change: changed 1 Logical_Switch_Port"
+    )
     assert "provider: its rows contain rows without an owner" in drifted
     assert '"enabled": false' in drifted
     assert nb.row("Logical_Switch_Port", ["name", "==", "web-1"])["enabled"] is False, "drift writes nothing"
@@ -170,7 +173,7 @@ def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
     assert "opens shop-web, public-world -> shop-web, tcp 22: ACL" in repository.play("preview.yml")
     number = nb.row("NB_Global")["nb_cfg"]
     repository.add_central_hosts()
-    assert "decided_by" not in repository.play("apply", fails=True)
+    assert "decided_by" not in repository.play("apply", fails="The test in a copy of the network failed")
     assert repository.answer.startswith("Nothing was changed.\nThe test in a copy of the network failed: 2 of 2")
     assert "its term 'tcp.dst == 22' is false" in repository.answer
     assert nb.row("NB_Global")["nb_cfg"] == number
@@ -179,7 +182,9 @@ def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
     ]
 
 
-@pytest.mark.parametrize("core", CORES, ids=["oldest", "newest"][-len(CORES) :])
+@pytest.mark.parametrize(
+    "core", [OLDEST_CORE, pytest.param(NEWEST_CORE, marks=pytest.mark.nightly)], ids=["oldest", "newest"]
+)
 def test_rollback_and_undo(repository: Repository, directory: Path, core: Path) -> None:
     """An ACL of another team breaks an expectation after the test in the copy.
 
@@ -231,13 +236,16 @@ def test_failed_change_is_rolled_back(repository: Repository, sb: Ovsdb) -> None
     repository.add("provider", {})
     repository.add("shop", {"logical_switches": [{"name": "new", "load_balancer": ["shared"]}]})
     repository.add_central_hosts()
-    failed = repository.play("apply", ovn_apply_prune_limit="50%", fails=True)
-    assert "The change of shop failed" in failed
+    failed = repository.play("apply", ovn_apply_prune_limit="50%", fails="The change of shop failed")
     assert "provider: the change was rolled back" in failed
     assert repository.names("Load_Balancer") == {"shared"}
     late_chassis(sb, "late")
-    failed = repository.play("apply", ovn_owner="shop", ovn_apply_timeout=5, fails=True)
-    assert "The change of shop failed: wait: some chassis did not install the flows" in failed
+    failed = repository.play(
+        "apply",
+        ovn_owner="shop",
+        ovn_apply_timeout=5,
+        fails="The change of shop failed: wait: some chassis did not install the flows",
+    )
     assert "shop: the change was rolled back" in failed
     assert "The rollback is in the Northbound, but not confirmed" in failed
     assert "new" not in repository.names("Logical_Switch")
@@ -248,7 +256,7 @@ def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
 
     Its texts are never evaluated, which only old versions of Ansible would do.
     """
-    trap, repository.core = Trap(directory), CORES[0]
+    trap, repository.core = Trap(directory), OLDEST_CORE
     expectation = {"from": {"workloads": ["lab-1"]}, "to": {"subnets": ["lab"]}, "expect": "allow"}
     repository.variables |= {"ovn_owners": ["provider", "lab"], "ovn_expectations": [expectation]}
     (repository.path / "documents/lab").mkdir()
@@ -269,10 +277,13 @@ def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
     assert "lab: + workload lab-1" in repository.answer
     assert {"lab-1", "lab-2", "public-world"} <= repository.names("Logical_Switch_Port")
     nb.ctl("lsp-set-enabled", "lab-1", "disabled")
-    assert (
-        "lab: northbound.ovn.apply would make this change: ~ Logical_Switch_Port lab-1 in lab-lab: "
-        "enabled unset (was false)"
-    ) in repository.play("drift", fails=True)
+    repository.play(
+        "drift",
+        fails=(
+            "lab: northbound.ovn.apply would make this change: ~ Logical_Switch_Port lab-1 in lab-lab: "
+            "enabled unset (was false)"
+        ),
+    )
     failed = repository.fails_after(
         "pg-add", "other", "lab-2", "--", "acl-add", "other", "to-lport", "2000", "ip", "drop"
     )
@@ -292,7 +303,7 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     crm = repository.path / "documents/crm"
     crm.mkdir()
     repository.add("crm", {"name": "crm", "subnets": {"data": {"cidr": "10.7.0.0/24"}}})
-    assert "ovn_apply_digest: is defined but empty" in repository.play("apply", "-e", "ovn_apply_digest=", fails=True)
+    repository.play("apply", "-e", "ovn_apply_digest=", fails="ovn_apply_digest: is defined but empty")
     repository.play("apply", awx_job_id=7, ovn_apply_digest="", ovn_apply_prune_limit=None)  # a survey without answers
     repository.add(
         "shop",
@@ -305,12 +316,13 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
             ]
         },
     )
-    assert "only_own refuses that shop adds the ACL" in repository.play("apply", fails=True)
+    repository.play("apply", fails="only_own refuses that shop adds the ACL")
     repository.add("shop", {})
     shutil.rmtree(crm)
     nb.ctl("pg-add", "debug", "web-1", "--", "acl-add", "debug", "to-lport", "2000", "ip", "allow")
-    drifted = repository.play("drift", fails=True)
-    assert "crm: apply has written this owner, and its rows remain, but it has no directory here" in drifted
+    drifted = repository.play(
+        "drift", fails="crm: apply has written this owner, and its rows remain, but it has no directory here"
+    )
     assert "shop: rules of others apply to its ports" in drifted
     repository.play("apply", "--check", warns="crm: apply has written this owner")
     assert "crm: apply has written this owner" in repository.answer
@@ -323,6 +335,7 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     repository.play("drift", ovn_drift_trusted=["debug"])
 
 
+@pytest.mark.nightly
 def test_peers_in_one_run(repository: Repository) -> None:
     """Only a network that is applied without its peer warns that it waits."""
     repository.variables |= {"ovn_owners": ["east", "west"], "ovn_expectations": []}
@@ -356,11 +369,12 @@ def test_adoption(repository: Repository, nb: Ovsdb) -> None:
     repository.play("adopt.yml")
     assert _changed(repository.play("apply")) == 0, "the exported document equals the content of the database"
     repository.edit("documents/legacy/adopted.yml", "  - name: old-2\n", "")
-    assert "prune_limit: 20% of" in repository.play("apply", fails=True)
+    repository.play("apply", fails="prune_limit: 20% of")
     repository.play("apply", ovn_apply_prune_limit="50%")
     assert repository.names("Logical_Switch_Port") == {"old-1"}
 
 
+@pytest.mark.nightly
 def test_answers_of_playbooks_that_read(repository: Repository, nb: Ovsdb, directory: Path) -> None:
     """The only chassis is unreachable. Then the database is missing too."""
     (repository.path / "inventory/chassis.yml").write_text(
@@ -383,13 +397,14 @@ def test_answers_of_playbooks_that_read(repository: Repository, nb: Ovsdb, direc
     absent = [f"unix:{directory}/absent.sock"]
     repository.variables |= {"ovn_nb_remotes": absent, "ovn_northbound": {"remotes": absent}, "ovn_owner": "shop"}
     for name in (*files, "apply", "drift", "undo"):
-        repository.play(name, fails=True)
+        repository.play(name, fails="absent.sock")
         assert "absent.sock" in repository.answer, name
     (repository.path / "documents/shop/bad.yml").write_text("dns: [")
-    repository.play("apply", fails=True)
+    repository.play("apply", fails="bad.yml is not YAML")
     assert "bad.yml is not YAML" in repository.answer
 
 
+@pytest.mark.nightly
 def test_frozen_central_host(repository: Repository, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Its SSH connection stays open, and never answers."""
     # ansible-core 2.22 warns about `timedout.frame`, a key that it adds itself to the result of a timeout

@@ -31,6 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import (
     suites,
 )
 from ansible_collections.northbound.ovn.tests.support.runner import INCOMPLETE, REMOVED, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
 pytestmark = pytest.mark.slow
@@ -148,7 +149,7 @@ def _play(
     environment["HOME"] = str(directory)  # for backups
     command = [program("ansible-playbook"), "--forks=4", "--inventory=hosts.yml", "play.yml"]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=1200, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     output = done.stdout + done.stderr
     recap = dict(re.findall(r"^(\w+) +: .*failed=(\d+)", done.stdout, re.MULTILINE))
@@ -169,6 +170,7 @@ def _play(
     assert "DEPRECAT" not in output
 
 
+@pytest.mark.needs_sid
 def test_examples(directory: Path, servers: dict[str, Ovsdb], others: dict[str, Ovsdb], sb: Ovsdb) -> None:
     hosts = {name: {"nb_remotes": server.remotes} for name, server in servers.items()}
     with ExitStack() as stack:
@@ -178,6 +180,7 @@ def test_examples(directory: Path, servers: dict[str, Ovsdb], others: dict[str, 
         _play(directory, hosts, {name: _run_first(server, _examples(name, others)) for name, server in servers.items()})
 
 
+@pytest.mark.nightly
 def test_examples_of_traces(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     release = list(suites())[-1]
     site = Site(directory, release)

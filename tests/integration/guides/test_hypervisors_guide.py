@@ -21,6 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 GUIDE = (ROOT / "docs/hypervisors.md").read_text() + (ROOT / "docs/other-platforms.md").read_text()
 QEMU, PROXMOX, XEN = re.findall(r"^```sh\n(#!.*?)^```", GUIDE, re.MULTILINE | re.DOTALL)
@@ -64,7 +65,9 @@ class Hypervisor(Sandbox):
         }
         environment = {**os.environ, **known, "XENBUS_PATH": BACKEND, "vif": "vif3.0"}
         command = [*self.enter, str(self._write("script", text)), *arguments]
-        return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60, check=False)
+        return subprocess.run(
+            command, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+        )
 
     def mtu(self, device: str) -> int:
         """Return the MTU of a device."""

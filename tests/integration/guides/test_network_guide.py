@@ -21,7 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.tutorial import blocks_of
 
 TASKS = tasks_of("docs/network.md")
@@ -42,10 +42,13 @@ def prove_closed(site: Networks, workload: str) -> None:
     page says so.
     """
     has_hole = "options" not in site.nb.row("DNS")  # a column of OVN 24.03
-    result = check(site, rule("deny", INTERNET, workload, packets="any"), answer_by="simulation", fails=has_hole)
+    result = check(
+        site, rule("deny", INTERNET, workload, packets="any"), answer_by="simulation", fails=UNMET if has_hole else ""
+    )
     assert not has_hole or re.search(r"port 53 to \S+ port 32768", result["msg"])
 
 
+@pytest.mark.slow
 def test_first_network(site: Networks) -> None:
     site.apply({**NETWORKS["shop"], "wait": "sb"})
     check(
@@ -80,6 +83,7 @@ def example_file(name: str) -> dict[str, Any]:
     return dict(yaml.safe_load((ROOT / "examples/repository" / name).read_text()))
 
 
+@pytest.mark.slow
 def test_tutorial_finds_a_wrong_change_and_rolls_it_back(site: Networks, directory: Path) -> None:
     backups = {"backup_dir": str(directory / "backups"), "wait": "sb"}
     network = example_file("documents/shop/network.yml") | backups
@@ -88,7 +92,7 @@ def test_tutorial_finds_a_wrong_change_and_rolls_it_back(site: Networks, directo
         run_module("network", site.remotes | team, warnings=True)  # of the waiting peer, and of DNS in OVN 23.03
     network["security_groups"]["web"][0]["ports"] = [8080]
     site.apply(network)
-    message = check(site, *expectations, answer_by="simulation", fails=True)["msg"]
+    message = check(site, *expectations, answer_by="simulation", fails=UNMET)["msg"]
     assert "the website is public" in message
     assert message.endswith(
         "explain -e ovn_explain_from=internet -e ovn_explain_to=203.0.113.20 -e ovn_explain_port=80"
@@ -121,6 +125,7 @@ def test_network_of_the_guide_to_repositories(nb: Ovsdb, sb: Ovsdb, directory: P
     assert nb.rows("Logical_Switch") == []
 
 
+@pytest.mark.slow
 def test_kinds_of_subnets(site: Networks) -> None:
     lab = NETWORKS["lab"]
     more = {
@@ -192,7 +197,7 @@ def test_egress_rule_allows_the_load_balancer_of_its_group(site: Networks) -> No
     )
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_networks_with_the_same_subnets_are_apart(site: Networks) -> None:
     subnets = {"main": {"cidr": ["10.1.0.0/24", "fd00:1::/64"]}, "more": {"cidr": ["10.2.0.0/24", "fd00:2::/64"]}}
     for name in "ab":
@@ -212,7 +217,7 @@ def test_networks_with_the_same_subnets_are_apart(site: Networks) -> None:
     check(site, *proofs, answer_by="simulation")
     check(site, *(rule("allow", "a-1", {"floating_ips": ["b-open"]}, 80, ip_version=version) for version in (4, 6)))
     site.nb.ctl("--wait=sb", "pg-del", "b_uplink")
-    assert "b-" in check(site, proofs[1], answer_by="simulation", fails=True)["msg"], (
+    assert "b-" in check(site, proofs[1], answer_by="simulation", fails=UNMET)["msg"], (
         "without its filter, the router delivers packets to inside addresses"
     )
 
@@ -231,6 +236,7 @@ def test_backends_stay_online_on_a_busy_machine(site: Networks, monkeypatch: pyt
     check(site, rule("allow", INTERNET, {"load_balancers": ["website"]}))
 
 
+@pytest.mark.slow
 def test_port_53_opens_nothing(site: Networks) -> None:
     groups = {"web": [{"direction": "egress"}], "db": []}
     site.apply(shop(security_groups=groups, workloads={"free": {"subnet": "db"}}, wait="sb"))

@@ -52,6 +52,7 @@ def _receivers(site: Site, address: str, port: int) -> set[str]:
     return {output["port"] for output in result["delivered_to"]}
 
 
+@pytest.mark.slow
 def test_documents(site: Site) -> None:
     assert _receivers(site, "192.0.2.20", 443) == {"web-1"}, "floating IP"
     assert _receivers(site, "192.0.2.10", 2222) == {"web-1"}, "port forwarding"

@@ -126,7 +126,7 @@ def test_table_and_two_networks(site: Site) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("core", CORES, ids=lambda core: core.name)
+@pytest.mark.parametrize("core", CORES)
 def test_commands_and_tasks(site: Site, directory: Path, core: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A name that looks like a template stays text."""
     trap = Trap(directory)

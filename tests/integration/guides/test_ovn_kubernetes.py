@@ -19,6 +19,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 pytestmark = pytest.mark.slow
@@ -81,7 +82,7 @@ def test_example(node: Site, tmp_path: Path) -> None:
         "receiver=shop_db-0",
     ]
     done = subprocess.run(
-        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=900, check=False
+        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     assert done.returncode == 0, done.stdout + done.stderr
     assert "shop_db-0" in done.stdout

@@ -9,6 +9,7 @@ import re
 from contextlib import ExitStack
 from pathlib import Path
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import run
@@ -17,6 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 
+@pytest.mark.slow
 def test_commands(directory: Path, ca: CertificateAuthority) -> None:
     (commands,) = re.findall(
         r"^```sh\n(.*?)^```", (ROOT / "docs/own-controller.md").read_text(), re.MULTILINE | re.DOTALL

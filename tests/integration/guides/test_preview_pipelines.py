@@ -20,7 +20,7 @@ import yaml
 from ansible_collections.northbound.ovn.tests.support.pipelines import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 EXAMPLE = ROOT / "examples" / "preview"
 DOCUMENT = """
 logical_switches:

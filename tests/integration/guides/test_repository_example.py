@@ -30,6 +30,7 @@ def test_gitlab(repository: Path) -> None:
     assert 'tests="6" failures="0"' in (repository / "network-test.xml").read_text()
 
 
+@pytest.mark.nightly
 def test_github(repository: Path) -> None:
     """The rule for the database has a wrong port."""
     network = repository / "documents/shop/network.yml"

@@ -22,7 +22,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 
 RELEASE = list(suites())[-1]
 TWO_INTERFACES = "docs/two-interfaces.md"

@@ -10,6 +10,8 @@ import re
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT, suites
 
+pytestmark = pytest.mark.also_on_sid
+
 PROGRAMS = ("ovn-controller", "ovn-northd", "ovn-nbctl", "ovsdb-server")
 LIBRARY = {"certificate verify failed", "certificate expired"}  # messages of OpenSSL
 
@@ -20,7 +22,7 @@ def test_log_messages(suite: str) -> None:
     messages = {quoted for symptom in symptoms for quoted in re.findall(r"`([^`]+)`", symptom)} - LIBRARY
     words = {message for message in messages if not message.startswith("ovn-")}
     assert len(words) > 10
-    text = b"".join((CACHE / "schemas" / suite / "root/bin" / name).read_bytes() for name in PROGRAMS)
+    text = b"".join((CACHE / "schemas" / suite / "bin" / name).read_bytes() for name in PROGRAMS)
     # In the programs, a value such as a type of ports is a placeholder.
     assert [
         one

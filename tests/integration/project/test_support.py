@@ -8,11 +8,13 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, late_chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, schema_dirs, schemas, suites
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, ModuleFailed, run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
@@ -76,7 +78,7 @@ def test_complete_deployment(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
 
 
 def test_programs_and_schemas_of_each_release(directory: Path) -> None:
-    assert len(suites()) >= 3, "run tools/schemas"
+    assert len(suites()) >= 2, "run tools/schemas"
     for release, suite in suites().items():
         (home,) = [path for path in schema_dirs() if path.name == suite]
         server = Ovsdb(directory, home / "ovn-nb.ovsschema", suite=suite)
@@ -97,3 +99,12 @@ def test_programs_and_schemas_of_each_release(directory: Path) -> None:
             assert server.row("Logical_Switch")["name"] == "web"
         finally:
             server.stop()
+
+
+@pytest.mark.parametrize("expected", ["invalid_value", UNMET, "other words"])
+def test_unexpected_failure_is_shown(expected: str, directory: Path) -> None:
+    task = {"remotes": [f"unix:{directory}/absent.sock"], "name": "web"}
+    with pytest.raises(ModuleFailed, match=rf"should fail with '{expected}', but failed: .*absent\.sock"):
+        run_module("logical_switch", task, fails=expected)
+    with pytest.raises(KeyError, match=r"absent\.sock"):
+        run_module("logical_switch", task, fails="connect_failed")["row"]

@@ -18,6 +18,7 @@ import yaml
 from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 PLUGINS = "ansible_collections.northbound.ovn.plugins.inventory"
@@ -69,13 +70,16 @@ def inventory(
     path.write_text(yaml.safe_dump(given))
     environment = {**os.environ, "ANSIBLE_INVENTORY_UNPARSED_FAILED": "true"}
     command = [program("ansible-inventory"), *(f"-i{source}" for source in (*others, path)), "--list"]
-    done = subprocess.run(command, capture_output=True, text=True, env=environment, check=False, timeout=900)
+    done = subprocess.run(
+        command, capture_output=True, text=True, env=environment, check=False, timeout=COMMAND_TIMEOUT
+    )
     assert (done.returncode != 0) is bool(fails), done.stderr
     assert fails + warns in " ".join(done.stderr.split()), done.stderr
     # ansible-inventory marks the texts of a plugin, which are never templates.
     return json.loads(done.stdout, object_hook=lambda value: value.get("__ansible_unsafe", value)) if not fails else {}
 
 
+@pytest.mark.slow
 def test_groups_and_variables(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> None:
     found = inventory(directory, options(southbound, ca))
     groups = {name: sorted(group["hosts"]) for name, group in found.items() if group.get("hosts")}
@@ -93,11 +97,13 @@ def test_groups_and_variables(directory: Path, southbound: Ovsdb, ca: Certificat
     assert (variables["ansible_host"], variables["ovn_chassis"]["name"]) == ("192.0.2.1", "hv1")
 
 
+@pytest.mark.slow
 def test_names_and_other_chassis(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> None:
     found = inventory(directory, {**options(southbound, ca), "hostname": "name", "include": ["vtep"]})
     assert sorted(found["ovn_chassis"]["hosts"]) == ["hv1", "hv2", "tor"]
 
 
+@pytest.mark.slow
 def test_duplicate_hostnames(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> None:
     southbound.ctl("set", "Chassis", "hv2", "hostname=one.example.net")
     found = inventory(
@@ -108,6 +114,7 @@ def test_duplicate_hostnames(directory: Path, southbound: Ovsdb, ca: Certificate
     assert sorted(found["ovn_chassis"]["hosts"]) == ["hv1", "hv2"]
 
 
+@pytest.mark.slow
 def test_hostname_of_another_source(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> None:
     """A chassis cannot receive the connections to another host."""
     static = directory / "static"
@@ -118,6 +125,7 @@ def test_hostname_of_another_source(directory: Path, southbound: Ovsdb, ca: Cert
     assert "ansible_host" not in found["_meta"]["hostvars"]["db.example.net"]
 
 
+@pytest.mark.slow
 def test_cache(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> None:
     cached = {
         **options(southbound, ca),
@@ -130,6 +138,7 @@ def test_cache(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> 
     assert inventory(directory, cached) == first
 
 
+@pytest.mark.slow
 def test_refusals(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> None:
     given = options(southbound, ca)
     inventory(directory, {**given, "remotes": ["ssl:127.0.0.1"]}, fails="remotes: ")
@@ -137,6 +146,7 @@ def test_refusals(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) 
     inventory(directory, {**given, "timeout": 1}, fails="chassis.ovn.yml: ")
 
 
+@pytest.mark.slow
 def test_workloads(directory: Path, ca: CertificateAuthority) -> None:
     server = Ovsdb(directory, schemas("ovn-nb")[0], port=free_port(), identity=ca.identity("server"))
     add = [["ls-add", "web"], ["set", "Logical_Switch", "web", "external_ids:neutron\\:network_name=shop"]]
@@ -179,7 +189,8 @@ PLAY = """
 """
 
 
-@pytest.mark.parametrize("core", CORES, ids=["oldest", "newest"][-len(CORES) :])
+@pytest.mark.slow
+@pytest.mark.parametrize("core", CORES)
 def test_texts_are_no_templates(directory: Path, nb: Ovsdb, sb: Ovsdb, core: Path) -> None:
     """Chassis write their rows themselves, and tenants choose names of ports."""
     trap = Trap(directory)

@@ -11,8 +11,10 @@ import subprocess
 import sys
 from typing import Any
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 # No Python of the machine has the library, so that the module cannot continue with another one.
 RUN = """
@@ -28,7 +30,7 @@ print(json.dumps(run_module(**json.load(sys.stdin))))
 """
 
 
-def run(name: str, args: dict[str, Any], fails: bool = False) -> dict[str, Any]:
+def run(name: str, args: dict[str, Any], fails: str = "") -> dict[str, Any]:
     environment = {**os.environ, "PYTHONPATH": str(ROOT / ".cache")}
     given = json.dumps({"name": name, "args": args, "fails": fails})
     done = subprocess.run(
@@ -37,16 +39,17 @@ def run(name: str, args: dict[str, Any], fails: bool = False) -> dict[str, Any]:
         env=environment,
         capture_output=True,
         text=True,
-        timeout=60,
+        timeout=COMMAND_TIMEOUT,
         check=False,
     )
     assert done.returncode == 0, done.stderr
     return dict(json.loads(done.stdout))
 
 
+@pytest.mark.slow
 def test_without_netaddr(nb: Ovsdb) -> None:
     assert run("logical_switch", {"remotes": nb.remotes, "name": "web"})["changed"]
     found = run("nb_info", {"remotes": nb.remotes, "tables": {"Logical_Switch": {"columns": ["name"]}}})
     assert [row["name"] for row in found["tables"]["Logical_Switch"]] == ["web"]
-    failed = run("address_set", {"remotes": nb.remotes, "name": "servers", "addresses": ["fd00::0:1"]}, fails=True)
+    failed = run("address_set", {"remotes": nb.remotes, "name": "servers", "addresses": ["fd00::0:1"]}, fails="netaddr")
     assert "netaddr" in failed["msg"]

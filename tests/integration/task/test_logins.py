@@ -23,6 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.container_host import Cont
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_gateways, shop
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 # Runs the command here, if the arguments are those of the test.
 SSH = """#!/bin/sh
@@ -60,6 +61,7 @@ def options(site: Networks, **more: Any) -> dict[str, Any]:
     return {"plugin": "northbound.ovn.workloads", "remotes": [site.nb.unix], "network": "shop", **more}
 
 
+@pytest.mark.slow
 def test_groups_and_addresses(site: Networks, directory: Path) -> None:
     made = site.apply(shop())["workloads"]
     site.apply({"name": "other", "subnets": {"web": {"cidr": "10.1.0.0/24"}}, "workloads": {"other-1": {}}})
@@ -137,6 +139,7 @@ def test_two_networks_in_one_run(site: Networks, directory: Path) -> None:
     assert aliases == {"HostKeyAlias=10.1.0.5.shop", "HostKeyAlias=10.1.0.5.shop-web"}
 
 
+@pytest.mark.nightly
 def test_refusals(site: Networks, directory: Path) -> None:
     site.apply(shop())
     for given, says in (
@@ -174,7 +177,7 @@ def _host(directory: Path, nb: Ovsdb, sb: Ovsdb) -> Iterator[ContainerHost]:
         text=True,
         env={**host.environment, **cni},
         check=True,
-        timeout=300,
+        timeout=COMMAND_TIMEOUT,
     )
     with subprocess.Popen(
         [*host.enter, "ip", "netns", "exec", "two", sys.executable, "-c", SERVER], stdout=subprocess.PIPE
@@ -199,11 +202,12 @@ def test_connections_share_the_port_until_the_last_one_ends(host: ContainerHost)
     data = os.urandom(100_000)
     for client in clients:
         assert host.connected() == {"web-1", "web-2"}
-        assert client.communicate(data, timeout=300) == (data, b"")
+        assert client.communicate(data, timeout=COMMAND_TIMEOUT) == (data, b"")
     assert host.connected() == {"web-2"}
     assert "ovn-jump" not in host.run("ip", "netns", "list")
 
 
+@pytest.mark.nightly
 def test_failed_connections(host: ContainerHost, nb: Ovsdb) -> None:
     killed = jump(host, "web-1", "10.1.0.12", "22")
     assert killed.stdout
@@ -220,7 +224,7 @@ def test_failed_connections(host: ContainerHost, nb: Ovsdb) -> None:
         (("web-1", "web-2", "22"), "must be a switch port, an IP address and a TCP port"),
         (("web-2", "10.1.0.11", "22"), "is in use"),
     ):
-        assert says in jump(host, *arguments).communicate(timeout=300)[1].decode()
+        assert says in jump(host, *arguments).communicate(timeout=COMMAND_TIMEOUT)[1].decode()
         assert host.connected() == {"web-2"}
     # the host does not see its device
     host.ovs.ctl(
@@ -228,5 +232,5 @@ def test_failed_connections(host: ContainerHost, nb: Ovsdb) -> None:
     )
     assert (
         "in use by the interface elsewhere"
-        in jump(host, "web-1", "10.1.0.12", "22").communicate(timeout=300)[1].decode()
+        in jump(host, "web-1", "10.1.0.12", "22").communicate(timeout=COMMAND_TIMEOUT)[1].decode()
     )

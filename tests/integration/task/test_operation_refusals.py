@@ -8,6 +8,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 
@@ -17,6 +18,7 @@ REASONS = {
 }
 
 
+@pytest.mark.nightly
 def test_refusal_beside_an_unreachable_host(directory: Path) -> None:
     """Ansible ends a run only if it counts all hosts of a play as failed or unreachable."""
     ssh = directory / "ssh"

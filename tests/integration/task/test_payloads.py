@@ -38,6 +38,7 @@ NETWORK = {"owner": "shop", "prune": True, "document": {"logical_switches": [{"n
         pytest.param("topology", NETWORK, 850, id="topology"),
     ],
 )
+@pytest.mark.slow
 def test_source_of_an_unchanged_task(nb: Ovsdb, module: str, options: dict[str, Any], kilobytes: int) -> None:
     """If a task exceeds its limit, import what it does not use in the function that needs it."""
     run_module("topology", {"remotes": nb.remotes, **NETWORK})

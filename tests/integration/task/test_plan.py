@@ -42,7 +42,8 @@ def _member(leads: bool, unit: str = "nb") -> dict[str, Any]:
     return {"OVN_Northbound": {"running": True, "status": status, "unit": unit}}
 
 
-@pytest.mark.parametrize("core", CORES, ids=["oldest", "newest"][-len(CORES) :])
+@pytest.mark.slow
+@pytest.mark.parametrize("core", CORES)
 def test_plan(directory: Path, core: Path) -> None:
     trap = Trap(directory)
     (directory / "c1").write_text(json.dumps(_member(True)))

@@ -34,7 +34,8 @@ PLAY = """
 """
 
 
-@pytest.mark.parametrize("core", CORES, ids=["oldest", "newest"][-len(CORES) :])
+@pytest.mark.slow
+@pytest.mark.parametrize("core", CORES)
 def test_filters_keep_texts(directory: Path, core: Path) -> None:
     trap = Trap(directory)
     (directory / "text").write_text(trap.text)
@@ -71,7 +72,8 @@ RECORDED = """
 """
 
 
-@pytest.mark.parametrize("core", CORES, ids=["oldest", "newest"][-len(CORES) :])
+@pytest.mark.slow
+@pytest.mark.parametrize("core", CORES)
 def test_names_of_recorded_ports(directory: Path, core: Path) -> None:
     """The names of ports pass two files on the controller."""
     trap = Trap(directory)
@@ -121,7 +123,8 @@ NOTES = """
 """
 
 
-@pytest.mark.parametrize("core", CORES, ids=["oldest", "newest"][-len(CORES) :])
+@pytest.mark.slow
+@pytest.mark.parametrize("core", CORES)
 def test_notes_of_a_plan(directory: Path, core: Path) -> None:
     """A text of a host neither hides nor imitates lines of the terminal."""
     (directory / "play.yml").write_text(NOTES)

@@ -62,7 +62,7 @@ def _court(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Judge]:
     court.stop()
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_daemons_accept_what_the_collection_accepts(court: Judge) -> None:
     findings: dict[str, str] = {}
     begin = time.monotonic()
@@ -172,6 +172,7 @@ CORRECTED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", RELEASES)
 def test_corrected_answers(release: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     install(release, monkeypatch)
@@ -195,6 +196,7 @@ def test_corrected_answers(release: str, directory: Path, monkeypatch: pytest.Mo
     assert report.proofs == {"proven": 1, "failed": 1}
 
 
+@pytest.mark.slow
 @pytest.mark.generated
 @pytest.mark.parametrize("release", RELEASES)
 def test_answers_agree(release: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -229,7 +231,7 @@ def test_answers_agree(release: str, directory: Path, monkeypatch: pytest.Monkey
     assert report.disturbances["too late"] < report.disturbances.total()
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
 def test_packets_arrive_as_in_the_tests_of_ovn(

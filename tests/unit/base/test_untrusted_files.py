@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base import untrusted_files
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import python_nodes
 from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
 
 
@@ -157,7 +158,7 @@ _OWN_READS = {
 
 
 def _reads(path: Path) -> set[str]:
-    calls = {ast.unparse(node) for node in ast.walk(ast.parse(path.read_text())) if isinstance(node, ast.Call)}
+    calls = {ast.unparse(node) for node in python_nodes(path.read_text()) if isinstance(node, ast.Call)}
     return {call for call in calls if _READS.match(call)}
 
 

@@ -12,6 +12,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 
 @pytest.mark.parametrize("variable", ["", "ovn_ipsec=true", "ovn_ipsec=false"])
+@pytest.mark.slow
 def test_hosts_of_the_play(tmp_path, variable):
     plays = {play["name"]: play for play in yaml.safe_load((ROOT / "playbooks/deploy.yml").read_text())}
     first = {"hosts": "localhost", "gather_facts": False}  # the hosts of a first play cannot depend on hostvars

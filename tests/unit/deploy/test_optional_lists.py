@@ -14,6 +14,8 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, run_playbooks
 
+pytestmark = pytest.mark.slow
+
 UNITS = "/etc/systemd/system"
 CLUSTER = "0a1b2c3d-0000-4000-8000-000000000001"
 DEBIAN = {"ansible_facts": {"os_family": "Debian", "distribution": "Debian"}}
@@ -70,6 +72,7 @@ def test_metrics(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("tls", [True, False])
 @pytest.mark.parametrize("role", ["ovn_relay", "ovn_vtep", "ovn_interconnect"])
+@pytest.mark.nightly
 def test_only_the_role_restarts_its_daemon(role: str, tls: bool, tmp_path: Path) -> None:
     result = predict(tmp_path, role, {**DEBIAN, "ovn_tls": tls})
     [unit] = result["paths"]

@@ -299,6 +299,7 @@ def test_directory_of_another_user(replaced: bool, tmp_path: Path) -> None:
     assert not list((tmp_path / "units").iterdir())
 
 
+@pytest.mark.slow
 def test_files_of_the_ca(tmp_path: Path) -> None:
     """The playbook takes from the directory of the CA what the role ovn_pki writes there, and nothing if the
     certificates are provided.
@@ -347,6 +348,7 @@ def test_directories() -> None:
     assert [path for path in parents if not any(fnmatch(path, name) for name in VARIABLES["__ovn_directories"])] == []
 
 
+@pytest.mark.slow
 def test_existing_directory_of_the_ca(tmp_path: Path) -> None:
     """The role ovn_pki leaves its mode, because other programs may read files there."""
     (tmp_path / "shared").mkdir(mode=0o755)

@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
 
 ROLES = ROOT / "roles"
 NAMES = ["ovn_controller", "ovn_firewall", "ovn_kubernetes", "ovn_metrics", "ovn_pki", "ovn_relay", "ovn_vtep"]
@@ -45,7 +46,7 @@ def _tasks(tasks: list[dict[str, Any]], above: tuple[str, ...] = ()) -> Iterator
 
 @cache
 def _read(role: str, file: str) -> list[tuple[dict[str, Any], str]]:
-    return [*_tasks(yaml.safe_load((ROLES / role / "tasks" / file).read_text()))]
+    return [*_tasks(load_yaml((ROLES / role / "tasks" / file).read_text()))]
 
 
 def _steps(role: str) -> dict[str, tuple[dict[str, Any], str]]:
@@ -80,7 +81,7 @@ def _computed(role: str) -> dict[str, str]:
     """Return the computed variables in vars/ with their expressions."""
     texts: dict[str, str] = {}
     for path in (ROLES / role / "vars").glob("*.yml"):
-        texts |= {name: yaml.safe_dump(value, width=10**6) for name, value in yaml.safe_load(path.read_text()).items()}
+        texts |= {name: yaml.safe_dump(value, width=10**6) for name, value in load_yaml(path.read_text()).items()}
     return texts
 
 

@@ -15,8 +15,8 @@ from typing import Any
 
 import jinja2
 import pytest
-import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
 
 PLAYBOOKS = sorted(path.stem for path in (ROOT / "playbooks").glob("*.yml"))
 CONDITIONS = ("when", "that", "until", "failed_when", "changed_when")
@@ -58,7 +58,7 @@ class _Playbook:
         for file in files:
             if file.resolve() not in self._loading:  # a name with a variable can match the file that has it
                 self._loading.append(file.resolve())
-                self._add(yaml.safe_load(file.read_text()), path.parent)
+                self._add(load_yaml(file.read_text()), path.parent)
                 self._loading.pop()
 
     def _add(self, data: Any, directory: Path) -> None:
@@ -68,7 +68,7 @@ class _Playbook:
         elif isinstance(data, dict):
             self.defined |= data.get("vars", {})
             for file in data.get("vars_files", []):
-                self.defined |= yaml.safe_load((directory / file).read_text())
+                self.defined |= load_yaml((directory / file).read_text())
             for file in (directory / data[key] for key in FILES if key in data):
                 # Other playbooks have their own rows, and plays/inventory.yml reads only the variables that a playbook
                 # names.
@@ -123,16 +123,16 @@ def _table(page: str, heading: str) -> list[list[str]]:
     return [line.strip("| ").split(" | ") for line in section.splitlines() if line.startswith("| `")]
 
 
-ROLES = {name for path in ROOT.glob("roles/*/[tv]a*/*.yml") for name in _names(yaml.safe_load(path.read_text()))}
+ROLES = {name for path in ROOT.glob("roles/*/[tv]a*/*.yml") for name in _names(load_yaml(path.read_text()))}
 # These come from the inventory, from the role ovn_controller for migrate_encap, or from the playbook itself for the
 # role ovn_daemon.
-INVENTORY = {name for path in ROOT.glob("roles/*/defaults/main.yml") for name in yaml.safe_load(path.read_text())}
+INVENTORY = {name for path in ROOT.glob("roles/*/defaults/main.yml") for name in load_yaml(path.read_text())}
 INVENTORY |= {row[0].strip("`") for row in _table("docs/deploy.md", "Shared variables")} | {
     "ovn_controller_encap",
     "ovn_daemon",
 }
 AWX = ROOT / "examples" / "awx"
-SURVEYS = yaml.safe_load((AWX / "surveys.yml").read_text())["surveys"]
+SURVEYS = load_yaml((AWX / "surveys.yml").read_text())["surveys"]
 # Files on the controller, which vanish with the container of an AWX job, and a map, for which no survey can ask.
 NOT_ASKED = {
     "ovn_rule_usage_file",
@@ -185,12 +185,12 @@ def test_variables(name: str) -> None:
     for variable, default in documented.items():
         literal = re.fullmatch("`(.*)`", default)
         if literal and literal[1] not in INVENTORY:
-            assert yaml.safe_load(literal[1]) in playbook.defaults(variable), variable
+            assert load_yaml(literal[1]) in playbook.defaults(variable), variable
 
 
 @pytest.mark.parametrize("name", PLAYBOOKS)
 def test_job_template(name: str) -> None:
-    (play,) = yaml.safe_load((AWX / f"playbooks/{name}.yml").read_text())
+    (play,) = load_yaml((AWX / f"playbooks/{name}.yml").read_text())
     assert play["ansible.builtin.import_playbook"] == f"northbound.ovn.{name}"
     documented = _documented(name)
     questions = {question["variable"]: question for question in SURVEYS.get(name, [])}

@@ -16,10 +16,12 @@ from typing import Any
 
 import ansible
 import jinja2
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.thresholds import Thresholds
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task import plan
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import AnyTagLoader, load_yaml, python_nodes
 
 # The parts of the collection that the changelog lists, with the files that document them.
 KINDS = {
@@ -111,9 +113,7 @@ def _strings(data: Any, key: str = "") -> Iterator[tuple[str, str]]:
 def _python_words() -> frozenset[str]:
     """Return the strings in the code of plugins and programs that consist of one word."""
     nodes = [
-        node
-        for text in _texts("plugins/**/*.py", "roles/*/files/**/*.py").values()
-        for node in ast.walk(ast.parse(text))
+        node for text in _texts("plugins/**/*.py", "roles/*/files/**/*.py").values() for node in python_nodes(text)
     ]
     return frozenset(
         node.value
@@ -132,7 +132,7 @@ def _yaml_words() -> frozenset[str]:
     expressions = [*_texts("roles/**/*.j2").values()]
     for file, text in _texts("roles/**/*.yml", "playbooks/**/*.yml", "examples/awx/*.yml").items():
         if not file.endswith("argument_specs.yml"):
-            for key, value in _strings(yaml.safe_load(text)):
+            for key, value in _strings(load_yaml(text)):
                 words |= set(re.split(r"[:,!&]+", value)) if re.fullmatch(r"[\w:,!&]+", value) else set()
                 expressions.append(f"{{{{ {value} }}}}" if key in CONDITIONS and "{{" not in value else value)
     for expression in expressions:
@@ -147,13 +147,13 @@ def _options() -> dict[str, frozenset[str]]:
     """Return the options of every module with those of its fragments, and all words that its documentation explains."""
     documents = {}
     for file, text in _texts("plugins/modules/[a-z]*.py", "plugins/doc_fragments/*.py", "plugins/filter/*.py").items():
-        for node in ast.walk(ast.parse(text)):
+        for node in python_nodes(text):
             if (
                 isinstance(node, ast.Assign)
                 and isinstance(node.targets[0], ast.Name)
                 and isinstance(node.value, ast.Constant)
             ):
-                documents[Path(file).stem, node.targets[0].id] = yaml.safe_load(str(node.value.value))
+                documents[Path(file).stem, node.targets[0].id] = load_yaml(str(node.value.value))
     options = {}
     for (name, part), document in documents.items():
         if part == "DOCUMENTATION" and isinstance(document, dict) and "module" in document:
@@ -179,7 +179,7 @@ def _names() -> set[str]:
     """Return the names that can follow `northbound.ovn.`: modules and other plugins, roles, playbooks, rulebooks and
     action groups.
     """
-    groups = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["action_groups"]
+    groups = load_yaml((ROOT / "meta/runtime.yml").read_text())["action_groups"]
     paths = [path for pattern in PLUGINS for path in ROOT.glob(pattern)]
     return {path.stem for path in paths} | set(groups) | set(plan.FILES) | {"plugins", "tests"}
 
@@ -201,6 +201,7 @@ def test_words_in_guides() -> None:
     )
     known |= {word for text in _texts("molecule/*/inventory.yml").values() for word in re.findall(r"\w+(?=:)", text)}
     known |= NEW_VARIABLES
+    known |= set(re.findall(r'"(\w+): ', (ROOT / "pyproject.toml").read_text()))  # the markers of tests
     known |= set(Thresholds._fields)  # the keys of ovn_health_limits
     unknown = _unknown(r"`([a-z]+(?:_[a-z0-9]+)+)(?:`|: )", known, *MARKDOWN)
     assert not unknown
@@ -221,19 +222,12 @@ def _tasks(data: Any) -> Iterator[tuple[str, set[str]]]:
 def _examples() -> Iterator[tuple[str, Any]]:
     """Return the playbooks of examples/, and the examples in the documentation of plugins, each with its file."""
     for file, text in _texts("examples/**/*.yml").items():
-        yield from ((file, document) for document in yaml.load_all(text, Loader=_AnyTag))
+        yield from ((file, document) for document in yaml.load_all(text, Loader=AnyTagLoader))
     for file, text in _texts(
         "plugins/[fimt][!o]*/[a-z]*.py", "plugins/modules/[a-z]*.py", "extensions/eda/plugins/*/*.py"
     ).items():
         for found in re.findall(r'^EXAMPLES = r?"""\n(.*?)^"""', text, re.MULTILINE | re.DOTALL):
-            yield from ((file, document) for document in yaml.load_all(found, Loader=_AnyTag))
-
-
-class _AnyTag(yaml.SafeLoader):
-    """Also reads Ansible's own tags, such as !vault."""
-
-
-_AnyTag.add_multi_constructor("!", lambda loader, suffix, node: suffix)
+            yield from ((file, document) for document in yaml.load_all(found, Loader=AnyTagLoader))
 
 
 def test_options_in_examples() -> None:
@@ -248,7 +242,7 @@ def test_options_in_guides() -> None:
     calls = 0
     for file, text in _texts(*MARKDOWN).items():
         blocks = re.findall(r"^ *```yaml\n(.*?)^ *```", text, re.MULTILINE | re.DOTALL)
-        tasks = [task for block in blocks for task in _tasks(yaml.safe_load(block))]
+        tasks = [task for block in blocks for task in _tasks(load_yaml(block))]
         tasks += [
             (name, set(re.findall(r"(\w+)=", given)))
             for name, given in re.findall(r'-m northbound\.ovn\.(\w+) -a "([^"]*)"', text)
@@ -317,7 +311,7 @@ def _messages() -> tuple[frozenset[str], tuple[re.Pattern[str], ...]]:
     """
     messages = []
     for text in _texts("plugins/**/*.py").values():
-        for node in ast.walk(ast.parse(text)):
+        for node in python_nodes(text):
             if isinstance(node, ast.JoinedStr):
                 messages.append(
                     "".join(str(part.value) if isinstance(part, ast.Constant) else "\0" for part in node.values)
@@ -326,13 +320,14 @@ def _messages() -> tuple[frozenset[str], tuple[re.Pattern[str], ...]]:
                 messages.append(node.value)
     for text in _texts("roles/**/*.yml", "playbooks/**/*.yml").values():
         messages += [
-            re.sub(r"{[{%].*?[}%]}", "\0", value, flags=re.DOTALL) for _key, value in _strings(yaml.safe_load(text))
+            re.sub(r"{[{%].*?[}%]}", "\0", value, flags=re.DOTALL) for _key, value in _strings(load_yaml(text))
         ]
     clauses = {clause.strip("\0 ") for message in messages for clause in re.split(r"[;:.]\s", message)}
     patterns = (re.escape(clause).replace("\0", ".+?") for clause in clauses if " " in clause and len(clause) >= 15)
     return frozenset(words for clause in clauses for words in clause.split("\0")), tuple(map(re.compile, patterns))
 
 
+@pytest.mark.slow
 def test_outputs_in_guides() -> None:
     """Guides quote the output exactly: in blocks without a language, in quotation marks in tables, and as sentences
     between backticks.
@@ -370,22 +365,20 @@ def test_tls_files() -> None:
 def test_defaults_in_guides() -> None:
     """Guides have the defaults of role variables, if these are plain values."""
     defaults = {
-        name: value
-        for text in _texts("roles/*/defaults/main.yml").values()
-        for name, value in yaml.safe_load(text).items()
+        name: value for text in _texts("roles/*/defaults/main.yml").values() for name, value in load_yaml(text).items()
     }
     compared = 0
     for file, text in _texts(*MARKDOWN).items():
         for name, default in re.findall(r"^\| `(ovn_\w+)` \| `([^`]+)` \|", text, re.MULTILINE):
             if name in defaults and "{{" not in str(defaults[name]):
-                assert yaml.safe_load(default) == defaults[name], f"{file}: {name}"
+                assert load_yaml(default) == defaults[name], f"{file}: {name}"
                 compared += 1
     assert compared > 8
 
 
 def test_changelog_lists_everything() -> None:
     missing = []
-    releases = yaml.safe_load((ROOT / "changelogs/changelog.yaml").read_text())["releases"]
+    releases = load_yaml((ROOT / "changelogs/changelog.yaml").read_text())["releases"]
     for kind, pattern in KINDS.items():
         for path in ROOT.glob(pattern):
             if path.is_symlink():

@@ -11,10 +11,12 @@ import subprocess
 import tarfile
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 
+@pytest.mark.slow
 def test_links_of_the_readme(tmp_path: Path) -> None:
     """Galaxy shows only this file. Each link leads to the file of the same release in the repository."""
     subprocess.run([ROOT / "tools/archive", tmp_path], check=True, capture_output=True)

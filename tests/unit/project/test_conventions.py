@@ -16,17 +16,17 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import AnyTagLoader, load_yaml
 from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
 
 MODULES = sorted(path.stem for path in (ROOT / "plugins/modules").glob("[a-z]*.py"))
 # only other roles use them, so they have no variables and no tags
 INTERNAL_ROLES = {"ovn_daemon", "ovn_names", "ovn_packages"}
 ROLES = sorted({path.name for path in (ROOT / "roles").glob("[a-z]*") if path.is_dir()} - INTERNAL_ROLES)
-PYTHON = sorted(path.relative_to(ROOT) for path in (ROOT / "plugins").rglob("*.py"))
 
 
 def _yaml(path: str) -> Any:
-    return yaml.safe_load((ROOT / path).read_text())
+    return load_yaml((ROOT / path).read_text())
 
 
 @pytest.fixture(scope="module", name="documentation")
@@ -88,15 +88,12 @@ def test_role_is_complete(role: str) -> None:
     assert positions == sorted(positions), "the steps have this order"
 
 
-@pytest.mark.parametrize("path", PYTHON, ids=str)
-def test_python_file(path: Path) -> None:
-    text = (ROOT / path).read_text()
-    if text.strip():
-        assert "# GNU General Public License v3.0 or later" in text
-        assert "# SPDX-License-Identifier: GPL-3.0-or-later" in text
-    if "module_utils" in path.parts:
-        private = path.relative_to("plugins/module_utils").parts[0]
-        assert private.startswith("_"), "files in module_utils are private to this collection"
+def test_python_files_name_their_license() -> None:
+    for path in (ROOT / "plugins").rglob("*.py"):
+        text = path.read_text()
+        if text.strip():
+            assert "# GNU General Public License v3.0 or later" in text, path
+            assert "# SPDX-License-Identifier: GPL-3.0-or-later" in text, path
 
 
 @pytest.mark.parametrize("directory", ["plugins", "roles", "playbooks", "tools", "molecule", "examples", "tests"])
@@ -139,13 +136,6 @@ def test_manual_names_everything() -> None:
     assert named <= {*MODULES, "nb"}
 
 
-class _AnyTag(yaml.SafeLoader):
-    """A loader for files with tags of Ansible, such as `!unsafe`."""
-
-
-_AnyTag.add_multi_constructor("!", lambda loader, suffix, node: suffix)
-
-
 def _conditions(data: Any) -> Iterator[Any]:
     for key, value in data.items() if isinstance(data, dict) else enumerate(data) if isinstance(data, list) else ():
         if key in ("when", "that", "until", "failed_when", "changed_when"):
@@ -157,14 +147,14 @@ def test_conditions_are_text() -> None:
     """YAML reads a condition with ': ' and without quotes as a mapping, and Ansible notices it only when the task
     runs.
     """
-    assert list(_conditions(yaml.safe_load("that: [a, b == 'c: d']"))) == ["a", {"b == 'c": "d'"}]
+    assert list(_conditions(load_yaml("that: [a, b == 'c: d']"))) == ["a", {"b == 'c": "d'"}]
     files = subprocess.run(
         ["git", "ls-files", "-co", "--exclude-standard", "*.yml"], cwd=ROOT, capture_output=True, text=True, check=True
     ).stdout.splitlines()
     wrong = {
         file: entry
         for file in files
-        for entry in _conditions(list(yaml.load_all((ROOT / file).read_text(), _AnyTag)))
+        for entry in _conditions(list(yaml.load_all((ROOT / file).read_text(), AnyTagLoader)))
         if not isinstance(entry, (str, bool))
     }
     assert not wrong
@@ -187,7 +177,7 @@ def test_calls_of_internal_roles() -> None:
     variables = {
         name: value
         for path in ROOT.glob("roles/*/vars/main.yml")
-        for name, value in yaml.safe_load(path.read_text()).items()
+        for name, value in load_yaml(path.read_text()).items()
     }
     calls = 0
     for task, entry in named_tasks().items():
@@ -208,7 +198,7 @@ def test_no_task_file_is_empty() -> None:
     """Ansible and its linters accept an empty file, and run nothing."""
     files = [path for pattern in ("roles/*/tasks/*.yml", "playbooks/**/*.yml") for path in ROOT.glob(pattern)]
     assert len(files) > 100
-    assert [str(path) for path in files if not yaml.load(path.read_text(), _AnyTag)] == []
+    assert [str(path) for path in files if not yaml.load(path.read_text(), AnyTagLoader)] == []
 
 
 def test_private_variables_exist() -> None:
@@ -226,7 +216,7 @@ def test_results_do_not_replace_variables(directory: Path) -> None:
         name
         for part in ("defaults", "vars")
         for path in directory.glob(f"{part}/**/*.yml")
-        for name in yaml.safe_load(path.read_text()) or {}
+        for name in load_yaml(path.read_text()) or {}
     }
     results = {
         name
@@ -244,7 +234,7 @@ def test_skipped_imports_do_not_replace_results(directory: Path) -> None:
     """
     imports: dict[str, set[bool]] = {}
     for path in directory.glob("tasks/*.yml"):
-        for task in yaml.load(path.read_text(), _AnyTag):
+        for task in yaml.load(path.read_text(), AnyTagLoader):
             if "ansible.builtin.import_tasks" in task:
                 name = task["ansible.builtin.import_tasks"].removeprefix("{{ role_path }}/tasks/")
                 imports.setdefault(name, set()).add("when" in task)

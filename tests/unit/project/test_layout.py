@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import python_nodes
 
 COLLECTION = "ansible_collections.northbound.ovn."
 MODULE_UTILS = ROOT / "plugins/module_utils"
@@ -43,7 +44,7 @@ def _imported_names(path: Path) -> list[str]:
     """Return what a file imports. Names of the collection begin with `plugins`."""
     package = path.relative_to(ROOT).parent.parts
     names = []
-    for node in ast.walk(ast.parse(path.read_text())):
+    for node in python_nodes(path.read_text()):
         if isinstance(node, ast.Import):
             names += [alias.name for alias in node.names]
         elif isinstance(node, ast.ImportFrom):
@@ -117,12 +118,6 @@ def test_tests_are_in_the_directory_of_their_subject(layer: str) -> None:
         directory = "/".join(path.parent.relative_to(top).parts[:2])
         is_package = (MODULE_UTILS / f"_{directory}").is_dir() or (PLUGIN_UTILS / f"_{directory}").is_dir()
         assert is_package or directory in ("guides", "project"), path
-
-
-def test_names_of_integration_tests_are_unique() -> None:
-    """tests/slow.txt and tests/long.txt name files without their directories."""
-    names = [path.name for path in (ROOT / "tests/integration").rglob("test_*.py")]
-    assert sorted(names) == sorted(set(names))
 
 
 def test_declarations_are_named_as_their_modules() -> None:

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
 from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
 
 IMPORTS = ("import_playbook", "ansible.builtin.import_playbook", "ansible.builtin.import_tasks")
@@ -22,7 +22,7 @@ def last_task(entries: list[dict[str, Any]], directory: Path) -> dict[str, Any]:
     for key in IMPORTS:
         if key in entry:
             path = directory / entry[key]
-            return last_task(yaml.safe_load(path.read_text()), path.parent)
+            return last_task(load_yaml(path.read_text()), path.parent)
     for key in ("post_tasks", "tasks", "always", "block"):
         if key in entry:
             return last_task(entry[key], directory)
@@ -31,7 +31,7 @@ def last_task(entries: list[dict[str, Any]], directory: Path) -> dict[str, Any]:
 
 @pytest.mark.parametrize("path", sorted(ROOT.glob("playbooks/*.yml")), ids=lambda path: path.stem)
 def test_last_task_shows_the_answer(path: Path) -> None:
-    assert "northbound.ovn.answer" in last_task(yaml.safe_load(path.read_text()), path.parent)
+    assert "northbound.ovn.answer" in last_task(load_yaml(path.read_text()), path.parent)
 
 
 def test_no_report_through_debug() -> None:

@@ -43,7 +43,7 @@ SHARED = [
 UNEXPLAINED = [
     "tools/images",
     "meta/runtime.yml",
-    "tests/requirements.txt",
+    "tests/requirements/main.txt",
     "plugins/module_utils/_base/removed.py",
     "new/file",
 ]
@@ -60,6 +60,7 @@ NEAREST = {
 }
 
 
+@pytest.mark.slow
 def test_concerned_scenarios() -> None:
     """One test, since reading all files takes seconds in each worker."""
     tree = Tree(ROOT)

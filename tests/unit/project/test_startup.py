@@ -23,6 +23,7 @@ def files_of_payload(collection: Path) -> dict[str, bytes]:
         return {name: archive.read(name) for name in archive.namelist()}
 
 
+@pytest.mark.slow
 def test_payload_after_a_new_import(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     modules, module_utils = tmp_path / "plugins/modules", tmp_path / "plugins/module_utils"
     modules.mkdir(parents=True)

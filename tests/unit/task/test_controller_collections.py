@@ -10,11 +10,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 
+@pytest.mark.slow
 def test_issuing_without_community_crypto(tmp_path: Path) -> None:
     """The host fails before it changes, and the message has the command that installs the collection."""
     play = {"hosts": "c1", "gather_facts": False, "roles": ["northbound.ovn.ovn_pki"]}
@@ -32,7 +35,7 @@ def test_issuing_without_community_crypto(tmp_path: Path) -> None:
     command = [program("ansible-playbook"), "-i", "hosts.yml", "play.yml", "--check"]
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".cache")}
     output = subprocess.run(
-        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=120, check=False
+        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     ).stdout
     assert "ansible-galaxy collection install community.crypto" in output
     assert "PLAY RECAP" in output
@@ -46,6 +49,11 @@ def test_plans_without_the_libraries_of_modules() -> None:
         f"name in {sorted({*FILES.values()})}]"
     )
     done = subprocess.run(
-        [sys.executable, "-c", f"{block}; {load}"], cwd=ROOT, capture_output=True, text=True, timeout=60, check=False
+        [sys.executable, "-c", f"{block}; {load}"],
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        timeout=COMMAND_TIMEOUT,
+        check=False,
     )
     assert done.returncode == 0, done.stderr

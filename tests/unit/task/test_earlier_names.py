@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
@@ -19,6 +20,7 @@ TASKS = {
 }
 
 
+@pytest.mark.slow
 def test_earlier_names(tmp_path: Path) -> None:
     assert set(TASKS) == set(yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["plugin_routing"]["modules"])
     play = {

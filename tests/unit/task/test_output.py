@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
-import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
 from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
 
 WRITERS = (
@@ -61,7 +61,7 @@ def _raw_variables(tasks) -> set[str]:
     files = [*ROOT.glob("roles/*/vars/main.yml"), *ROOT.glob("playbooks/vars/*.yml")]
     variables = []
     for path in files:
-        variables += (yaml.safe_load(path.read_text()) or {}).items()
+        variables += (load_yaml(path.read_text()) or {}).items()
     for task in tasks.values():
         variables += task.get("vars", {}).items()
     registering = [task for task in tasks.values() if "register" in task]

@@ -14,8 +14,9 @@ from ansible_collections.northbound.ovn.tests.support.hostile import CORES
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, ansible
 
 
-@pytest.mark.parametrize("venv", CORES, ids=lambda path: path.name)
+@pytest.mark.parametrize("venv", CORES)
 @pytest.mark.parametrize(("others_continue", "continuing"), [(False, []), (True, ["a", "c"])])
+@pytest.mark.slow
 def test_one_host_fails(tmp_path, venv, others_continue, continuing):
     stopped = {
         "ansible.builtin.import_tasks": str(ROOT / "playbooks/tasks/stopped.yml"),

@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_p
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 SWITCH = {"name": "web"}
@@ -40,7 +41,7 @@ def tls(directory: Path, ca: CertificateAuthority) -> Iterator[Ovsdb]:
 
 
 def fails(args: dict[str, Any], code: str, *words: str) -> str:
-    result = run_module("logical_switch", {**SWITCH, **args}, fails=True)
+    result = run_module("logical_switch", {**SWITCH, **args}, fails=code)
     assert result["failure"]["code"] == code, result
     assert sorted(result["failure"]) == ["code", "column", "details", "object", "remote", "table"]
     for word in words:
@@ -60,7 +61,7 @@ def test_leader_is_found(cluster: Cluster) -> None:
 def test_follower_alone(cluster: Cluster) -> None:
     leader = cluster.leader()
     follower = next(member for member in cluster.members if member is not leader)
-    fails({"remotes": [follower.remote], "timeout": 2}, "not_leader", follower.remote, "leader_only")
+    fails({"remotes": [follower.remote], "timeout": EXPIRING_TIMEOUT}, "not_leader", follower.remote, "leader_only")
     assert (
         run_module("logical_switch", {**SWITCH, "remotes": [follower.remote], "leader_only": False})["changed"] is True
     )
@@ -70,7 +71,7 @@ def test_follower_alone(cluster: Cluster) -> None:
 
 
 def test_leader_killed_between_two_tasks(cluster: Cluster) -> None:
-    args = {"remotes": cluster.remotes, "timeout": 30}
+    args = {"remotes": cluster.remotes}
     run_module("logical_switch", {**args, **SWITCH})
     cluster.leader().daemon.kill()
     assert run_module("logical_switch_port", {**args, "switch": "web", "name": "web-1"})["changed"] is True
@@ -78,8 +79,9 @@ def test_leader_killed_between_two_tasks(cluster: Cluster) -> None:
     assert len(cluster.rows("Logical_Switch_Port")) == 1
 
 
+@pytest.mark.slow
 def test_leader_killed_while_modules_run(cluster: Cluster) -> None:
-    args = {"remotes": cluster.remotes, "timeout": 60}
+    args = {"remotes": cluster.remotes}
     run_module("logical_switch", {**args, **SWITCH})
     killer = threading.Timer(0.15, cluster.leader().daemon.kill)
     killer.start()
@@ -94,7 +96,7 @@ def test_leader_killed_while_modules_run(cluster: Cluster) -> None:
 
 def test_leader_whose_disk_is_full(cluster: Cluster) -> None:
     """The leader keeps its connections, but never replies to a write."""
-    args = {"remotes": cluster.remotes, "timeout": 60}
+    args = {"remotes": cluster.remotes}
     run_module("logical_switch", {**args, **SWITCH})
     cluster.leader().fill_disk()
     assert run_module("logical_switch_port", {**args, "switch": "web", "name": "web-1"})["changed"] is True
@@ -107,7 +109,9 @@ def test_no_majority(cluster: Cluster) -> None:
         if member is not leader:
             member.daemon.kill()
     # the remaining member may still consider itself the leader, but no change must be reported as done
-    result = run_module("logical_switch", {**SWITCH, "remotes": cluster.remotes, "timeout": 3}, fails=True)
+    result = run_module(
+        "logical_switch", {**SWITCH, "remotes": cluster.remotes, "timeout": EXPIRING_TIMEOUT}, fails="timeout"
+    )
     assert result["failure"]["code"] in ("timeout", "connect_failed", "not_leader", "connection_lost")
 
 
@@ -128,14 +132,14 @@ def test_lost_reply(nb: Ovsdb, reached: bool) -> None:
 
 def test_reply_lost_again_and_again(nb: Ovsdb) -> None:
     with Relay(nb.socket, cut_at=b'"op":"insert"', forward=False, times=1000) as relay:
-        fails({"remotes": [relay.remote], "timeout": 1}, "timeout", "web", "may have been made")
+        fails({"remotes": [relay.remote], "timeout": EXPIRING_TIMEOUT}, "timeout", "web", "may have been made")
         assert relay.cuts > 1
     assert nb.rows("Logical_Switch") == []
 
 
 def test_server_hangs_during_a_request(nb: Ovsdb) -> None:
     with Relay(nb.socket, cut_at=b'"op":"insert"', hang=True) as relay:
-        fails({"remotes": [relay.remote], "timeout": 1}, "timeout", "web", "may have been made")
+        fails({"remotes": [relay.remote], "timeout": EXPIRING_TIMEOUT}, "timeout", "web", "may have been made")
     assert len(nb.rows("Logical_Switch")) == 1
 
 
@@ -161,7 +165,7 @@ def test_connection_refused(directory: Path) -> None:
 def test_server_that_hangs(nb: Ovsdb) -> None:
     nb.daemon.pause()
     try:
-        fails({"remotes": nb.remotes, "timeout": 1}, "connect_failed", nb.remotes[0], "does not respond")
+        fails({"remotes": nb.remotes, "timeout": EXPIRING_TIMEOUT}, "connect_failed", nb.remotes[0], "does not respond")
     finally:
         nb.daemon.resume()
 
@@ -176,7 +180,7 @@ def test_no_route(monkeypatch: pytest.MonkeyPatch) -> None:
         for client in waiting:
             client.setblocking(False)
             client.connect_ex(full.getsockname())
-        fails({"remotes": [remote], "timeout": 1}, "connect_failed", remote, "in time")
+        fails({"remotes": [remote], "timeout": EXPIRING_TIMEOUT}, "connect_failed", remote, "in time")
         for client in waiting:
             client.close()
 
@@ -223,7 +227,7 @@ def test_wrong_authority(tls: Ovsdb, ca: CertificateAuthority, directory: Path) 
     # the server does not trust the module's certificate
     theirs = stranger.identity("operator").options()
     fails(
-        {"remotes": tls.remotes, **theirs, "ca_cert": ours["ca_cert"], "timeout": 20},
+        {"remotes": tls.remotes, **theirs, "ca_cert": ours["ca_cert"]},
         "tls_failed",
         tls.remotes[0],
         "certificate",
@@ -245,13 +249,13 @@ def test_missing_or_wrong_files(tls: Ovsdb, ca: CertificateAuthority) -> None:
 
 def test_plain_client_of_a_tls_server(tls: Ovsdb, ca: CertificateAuthority) -> None:
     plain = tls.remotes[0].replace("ssl:", "tcp:")
-    fails({"remotes": [plain], "timeout": 20}, "connect_failed", plain, "ssl:")
+    fails({"remotes": [plain]}, "connect_failed", plain, "ssl:")
 
 
 def test_tls_client_of_a_plain_server(directory: Path, ca: CertificateAuthority) -> None:
     server = Ovsdb(directory, schemas("ovn-nb")[0], port=free_port())
     try:
         remote = server.remotes[0].replace("tcp:", "ssl:")
-        fails({"remotes": [remote], **ca.identity("operator").options(), "timeout": 20}, "tls_failed", remote, "tcp:")
+        fails({"remotes": [remote], **ca.identity("operator").options()}, "tls_failed", remote, "tcp:")
     finally:
         server.stop()

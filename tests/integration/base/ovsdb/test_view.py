@@ -175,6 +175,7 @@ def described(row: Row) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("plan", PLANS)
+@pytest.mark.slow
 def test_view_equals_the_database_after_the_commit(
     network: Network, plan: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

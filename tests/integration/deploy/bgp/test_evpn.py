@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
+
+pytestmark = pytest.mark.also_on_sid
 
 DEVICES = {f"dynamic-routing-{name}-ifname": f"{name}-10" for name in ("bridge", "vxlan", "advertise")}
 WORDS = ('switch "web"', '"web-1"', "ovn-northd would crash", "MAC and IP address")

@@ -9,11 +9,14 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 
-@pytest.mark.parametrize(("release", "permitted"), [("23.03", None), ("25.03", False), ("26.03", True)])
-def test_learned_routes(directory: Path, release: str, permitted: bool | None) -> None:
+@pytest.mark.also_on_sid
+@pytest.mark.parametrize("release", suites())
+def test_learned_routes(directory: Path, release: str) -> None:
+    permitted = {"23.03": None, "25.03": False}.get(release, True)
     site = Site(directory, release)
     try:
         site.settle()

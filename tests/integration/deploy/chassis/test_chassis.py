@@ -44,6 +44,7 @@ def local(directory: Path) -> Iterator[Local]:
 KEYS = "set open_vswitch . "
 
 
+@pytest.mark.slow
 def test_lifecycle(local: Local) -> None:
     """Configure a chassis, change it and remove it. Keys of Open vSwitch itself remain."""
     first = {
@@ -184,6 +185,7 @@ def test_items_of_other_programs(local: Local) -> None:
         ({"bridges": [{"name": "br-a", "mac": "01:00:00:00:00:01"}]}, ("bridges", "01:00")),
     ],
 )
+@pytest.mark.slow
 def test_wrong_values(local: Local, args: dict[str, Any], words: tuple[str, ...]) -> None:
     """Values that ovn-controller would ignore are refused before anything is written."""
     local.refused("chassis", args, *words, code="invalid_value")
@@ -202,7 +204,7 @@ def test_warnings(local: Local) -> None:
 
 def test_no_database(directory: Path) -> None:
     """A host without Open vSwitch."""
-    result = run_module("chassis", {"db": f"unix:{directory}/none.sock", "system_id": "h1"}, fails=True)
+    result = run_module("chassis", {"db": f"unix:{directory}/none.sock", "system_id": "h1"}, fails="connect_failed")
     assert result["failure"]["code"] == "connect_failed"
     assert "none.sock" in result["msg"]
 
@@ -215,6 +217,7 @@ def chassis(directory: Path, sb: Ovsdb) -> Iterator[Chassis]:
     chassis.stop()
 
 
+@pytest.mark.slow
 def test_bridges(chassis: Chassis, sb: Ovsdb) -> None:
     """Bridges and keys are written in one transaction, and ovn-controller applies both."""
     ovs = chassis.ovs
@@ -242,7 +245,7 @@ def test_bridges(chassis: Chassis, sb: Ovsdb) -> None:
     assert not run_module("chassis", args)["changed"]
 
     args["bridges"] = [{"name": "br-other", "interfaces": ["p2"]}]
-    refused = run_module("chassis", args, fails=True)
+    refused = run_module("chassis", args, fails="conflict")
     assert refused["failure"]["code"] == "conflict"
     assert "p2 belongs to bridge br-ex" in refused["msg"]
     assert "br-other" not in ovs.ctl("list-br")
@@ -306,7 +309,9 @@ def test_bond(chassis: Chassis) -> None:
     ):
         assert (
             message
-            in run_module("chassis", {"db": ovs.unix, "bridges": [{**bridge, "interfaces": ["p3"]}]}, fails=True)["msg"]
+            in run_module("chassis", {"db": ovs.unix, "bridges": [{**bridge, "interfaces": ["p3"]}]}, fails="conflict")[
+                "msg"
+            ]
         )
     assert change(interfaces=["p3", "p4"], bond="lacp") == ["bond-br-ex", "other"]
 
@@ -318,13 +323,17 @@ def test_dpdk_devices(chassis: Chassis) -> None:
     for device in ("0000:01:00.0", "0000:02:00.0"):
         bridge["devices"] = {"dpdk0": device}
         run_module("chassis", args, check=True, fails=None)
-        assert "Open vSwitch cannot use dpdk0" in run_module("chassis", args, fails=True)["msg"]
+        assert "Open vSwitch cannot use dpdk0" in run_module("chassis", args, fails="ovsdb_error")["msg"]
         row = chassis.ovs.row("Interface", ["name", "==", "dpdk0"])
         assert (row["type"], row["options"]) == ("dpdk", ["map", [["dpdk-devargs", device]]])
     bridge["devices"] = {"dpdk1": "0000:01:00.0"}
-    assert '"dpdk1" has a device, but is not in the interfaces' in run_module("chassis", args, fails=True)["msg"]
+    assert (
+        '"dpdk1" has a device, but is not in the interfaces'
+        in run_module("chassis", args, fails="invalid_value")["msg"]
+    )
 
 
+@pytest.mark.slow
 def test_interfaces_of_a_bridge(directory: Path, sb: Ovsdb) -> None:
     """The module sets interfaces up, and fails with the reason if Open vSwitch cannot use one."""
     host = Sandbox(directory, sb, "h1")
@@ -347,7 +356,7 @@ def test_interfaces_of_a_bridge(directory: Path, sb: Ovsdb) -> None:
 
         args["bridges"][0]["interfaces"] = ["eth2", "eth9"]
         for dummy in range(2):  # also when the interface is already in the database
-            refused = host.module("chassis", args, fails=True)
+            refused = host.module("chassis", args, fails="ovsdb_error")
             assert (
                 refused["msg"]
                 == "bridges: Open vSwitch cannot use eth9: could not open network device eth9 (No such device)"
@@ -371,7 +380,7 @@ def test_renamed_interface(directory: Path, sb: Ovsdb) -> None:
         host.run("ip", "link", "set", "dev", "eth2", "name", "uplink0")
 
         for check in (True, False):
-            refused = host.module("chassis", {"bridges": [bridge]}, check=check, fails=True)
+            refused = host.module("chassis", {"bridges": [bridge]}, check=check, fails="not_found")
             assert refused["msg"].startswith("bridges: Open vSwitch cannot use eth2: ")
 
         assert host.module("chassis", {"bridges": [{**bridge, "interfaces": ["uplink0"]}]})["changed"]

@@ -45,7 +45,8 @@ def plug(site: Site) -> None:
     wait_for(lambda: {"web-1", "web_dnat", "web_snat"} <= zones(site).keys(), "the port and its switch have zones")
 
 
-@pytest.mark.parametrize("release", ["25.03", "26.03"])
+@pytest.mark.also_on_sid
+@pytest.mark.parametrize("release", [release for release in suites() if release >= "25.03"])
 def test_new_chassis(site: Site) -> None:
     assert configure(site, external_ids={"ct-zone-range": None}) is None
     assert configure(site, check=True) == DEFAULT_RANGE
@@ -58,7 +59,8 @@ def test_new_chassis(site: Site) -> None:
     assert configure(site) == "500-600"
 
 
-@pytest.mark.parametrize("release", ["25.03", "26.03"])
+@pytest.mark.also_on_sid
+@pytest.mark.parametrize("release", [release for release in suites() if release >= "25.03"])
 def test_chassis_with_ports_keeps_its_zones(site: Site) -> None:
     plug(site)
     assert sorted(zones(site).values()) == [1, 2, 3]
@@ -69,5 +71,7 @@ def test_chassis_with_ports_keeps_its_zones(site: Site) -> None:
 def test_release_without_the_key(site: Site) -> None:
     """The key would take effect with the next upgrade, and replace the zones of all ports."""
     assert configure(site) is None
-    refused = run_module("chassis", {"db": site.chassis["h1"].ovs.unix, "default_ct_zone_range": "9-1"}, fails=True)
+    refused = run_module(
+        "chassis", {"db": site.chassis["h1"].ovs.unix, "default_ct_zone_range": "9-1"}, fails="invalid_value"
+    )
     assert refused["msg"].startswith("default_ct_zone_range:")

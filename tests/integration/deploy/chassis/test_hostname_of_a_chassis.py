@@ -10,6 +10,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
@@ -54,6 +55,7 @@ def _verify(host: Sandbox, sb: Ovsdb) -> str:
     )
 
 
+@pytest.mark.slow
 def test_no_chassis_takes_the_hostname_of_another_one(directory: Path, sb: Ovsdb) -> None:
     host = Sandbox(directory, sb, "h1")
 

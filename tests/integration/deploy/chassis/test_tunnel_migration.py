@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
@@ -15,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import program
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 
 
+@pytest.mark.slow
 def test_plan_of_other_tunnels(directory: Path, sb: Ovsdb) -> None:
     host = Sandbox(directory, sb, "h1")
     role = {"name": "northbound.ovn.ovn_controller", "tasks_from": "encap"}

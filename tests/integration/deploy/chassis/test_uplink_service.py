@@ -36,8 +36,8 @@ START = """
 mount -t tmpfs tmpfs /run
 cd "$1"
 python=$2 program=$3 uplinks=$4 advertise=$5
-apply() { "$python" -B -c "$program" "$1" >/dev/null; }
-check() { "$python" -B -c "$program" "$uplinks" check; }
+apply() { "$python" -c "$program" "$1" >/dev/null; }
+check() { "$python" -c "$program" "$uplinks" check; }
 echo 0 | tee /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv6/conf/all/forwarding \
     /proc/sys/net/ipv6/conf/default/accept_dad >/dev/null
 ip link add name eth0 address f2:00:00:00:00:01 mtu 9000 type veth peer name wire
@@ -152,6 +152,7 @@ NFT = (
         ),
     ],
 )
+@pytest.mark.slow
 def test_packets_pass_a_firewall_that_drops_all_others(firewall: str) -> None:
     script = f"""
         {OUTSIDE}
@@ -208,6 +209,7 @@ THEN = f"iptables -A FORWARD {BLOCK} DROP; iptables -P FORWARD DROP"
         'apply "$uplinks"; nft add rule inet own forward ip daddr 192.0.2.32 drop',
     ],
 )
+@pytest.mark.slow
 def test_drop_rules_of_the_host_still_apply(firewall: str) -> None:
     script = f"""
         {OUTSIDE}
@@ -307,6 +309,7 @@ arrives() {{ # SENDER ADDRESS RECEIVER MATCH
 @pytest.mark.parametrize(
     ("outer", "inner", "length"), [("192.0.2.", "192.168.250.", 24), ("2001:db8::", "fd00:250::", 64)]
 )
+@pytest.mark.slow
 def test_udp_flows_follow_the_rules(outer: str, inner: str, length: int) -> None:
     """Each client keeps its source port."""
     ip, family = ("ip6", "socket.AF_INET6") if ":" in outer else ("ip", "socket.AF_INET")
@@ -336,6 +339,7 @@ def test_udp_flows_follow_the_rules(outer: str, inner: str, length: int) -> None
 
 
 @pytest.mark.parametrize(("limit", "largest"), [({}, "1500"), ({"workload_mtu": 1442}, "1436")])
+@pytest.mark.slow
 def test_host_fragments_what_is_too_large_for_workloads(limit: dict[str, int], largest: str) -> None:
     """The second run finds the route that the first has created."""
     script = f"""
@@ -356,6 +360,7 @@ def test_host_fragments_what_is_too_large_for_workloads(limit: dict[str, int], l
     assert isolated(script, mac="02:00:00:00:00:01", host=host, **limit) == [largest]
 
 
+@pytest.mark.slow
 def test_guest_behind_a_firewall_bridge_of_proxmox_reaches_a_forward() -> None:
     """Its packets pass connection tracking twice: in the zone of its firewall bridge, and then in the host's."""
     script = """
@@ -419,6 +424,7 @@ def test_new_interface_is_not_a_fault() -> None:
     ]
 
 
+@pytest.mark.nightly
 def test_multicast_passes_a_bridge_that_snoops() -> None:
     """With a querier, a bridge sends neighbor solicitations only to the ports that have joined their group.
 
@@ -526,6 +532,7 @@ def test_linux_bridge_that_leads_nowhere() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_routing_rules_that_lead_the_network_elsewhere() -> None:
     script = """
         ip link set dev eth0 up; apply "$uplinks"; check
@@ -596,6 +603,7 @@ print(json.dumps(translated(lambda command: (0, subprocess.check_output(command,
 @pytest.mark.parametrize(
     "flush", ["ip address flush dev veth-ex", "ip route flush dev veth-ex; ip -6 route flush dev veth-ex root fd00::/8"]
 )
+@pytest.mark.slow
 def test_flushed_addresses_and_routes_return(flush: str) -> None:
     script = f"""
         show() {{

@@ -9,10 +9,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, run_playbooks
 
 
+@pytest.mark.slow
 def test_copies(directory: Path) -> None:
     backup, temporary = directory / "OVN_Northbound-1.db.gz", directory / "temporary"
     temporary.mkdir()

@@ -14,6 +14,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.database_host import DB, DatabaseHost, cluster, standalone
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 SCHEMA = schemas("ovn-nb")[0]
 SCRIPT = ROOT / "roles/ovn_databases/files/ovn-backup.sh"
@@ -30,7 +31,9 @@ def back_up(host: DatabaseHost, keep: int = 7) -> subprocess.CompletedProcess[st
     """Run the script as its systemd unit does."""
     environment = {**os.environ, "OVN_RUNDIR": str(host.directory)}
     command = ["sh", str(SCRIPT), DB, str(host.directory / "kept"), str(keep)]
-    return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60, check=False)
+    return subprocess.run(
+        command, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+    )
 
 
 def files(host: DatabaseHost) -> list[Path]:

@@ -9,10 +9,12 @@ import os
 import subprocess
 from pathlib import Path
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.database_host import DB, DatabaseHost, standalone
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, schemas
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 
 def state(host: DatabaseHost) -> str:
@@ -29,10 +31,15 @@ def back_up(host: DatabaseHost) -> int:
     """Return the exit code of the backup script."""
     command = ["sh", str(ROOT / "roles/ovn_databases/files/ovn-backup.sh"), DB, str(host.directory / "kept"), "7"]
     return subprocess.run(
-        command, env={**os.environ, "OVN_RUNDIR": str(host.directory)}, capture_output=True, timeout=60, check=False
+        command,
+        env={**os.environ, "OVN_RUNDIR": str(host.directory)},
+        capture_output=True,
+        timeout=COMMAND_TIMEOUT,
+        check=False,
     ).returncode
 
 
+@pytest.mark.slow
 def test_backup_server(directory: Path) -> None:
     active, backup = (standalone(directory / name, schemas("ovn-nb")[0]) for name in ("c1", "c2"))
     try:

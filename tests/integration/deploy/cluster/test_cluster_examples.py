@@ -21,10 +21,11 @@ from ansible_collections.northbound.ovn.tests.support.database_host import DB, D
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 OLD, NEW = oldest_and_newest("ovn-nb")
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 NEWEST = json.loads(NEW.read_text())["version"]
 MODULES = [
     "ovsdb_cluster_info",
@@ -91,7 +92,7 @@ def test_examples(hosts: list[DatabaseHost], directory: Path, ca: CertificateAut
     environment = ansible(directory)
     command = [program("ansible-playbook"), "-i", "hosts", "play.yml"]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=600, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     assert done.returncode == 0, done.stdout + done.stderr
     assert "WARNING" not in done.stdout + done.stderr

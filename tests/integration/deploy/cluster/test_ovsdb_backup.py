@@ -57,6 +57,7 @@ def mode(path: Path | str) -> int:
     return stat.S_IMODE(os.stat(path).st_mode)
 
 
+@pytest.mark.slow
 def test_backup_is_created_after_changes(host: DatabaseHost) -> None:
     host.insert("web", "db")
     planned = back_up(host, check=True)
@@ -96,6 +97,7 @@ def test_backup_is_created_after_changes(host: DatabaseHost) -> None:
     assert len(files(host)) == 6
 
 
+@pytest.mark.slow
 def test_old_backups_are_removed(host: DatabaseHost) -> None:
     made = []
     for name in ("a", "b", "c"):
@@ -115,15 +117,15 @@ def test_old_backups_are_removed(host: DatabaseHost) -> None:
     assert files(host) == sorted(
         [*here, *(f"{name}.sha256" for name in here), "OVN_Southbound-20200101T000000Z.db.gz", "notes.txt"]
     )
-    assert "must not be negative" in back_up(host, keep=-1, fails=True)["msg"]
+    assert "must not be negative" in back_up(host, keep=-1, fails="invalid_value")["msg"]
 
 
 def test_damaged_backup_is_detected(host: DatabaseHost, other: DatabaseHost) -> None:
     host.insert("a")
     first = back_up(host)["file"]
     content = Path(first).read_bytes()
-    Path(first).write_bytes(content[:-20] + b"x" + content[-19:])
-    assert "is damaged: its checksum is" in restore(other, first, fails=True)["msg"]
+    Path(first).write_bytes(content[:-20] + b"#" + content[-19:])
+    restore(other, first, fails="is damaged: its checksum is")
     assert not other.file.exists()
 
     found = back_up(host, keep=1, warnings=True)
@@ -155,7 +157,7 @@ def test_invalid_backup_is_not_restored(host: DatabaseHost, other: DatabaseHost,
     given = other.directory / "given"
     given.write_bytes(damage(gzip.decompress(Path(back_up(host)["file"]).read_bytes())))
     for check in (True, False):
-        assert said in restore(other, str(given), fails=True, check=check)["msg"]
+        assert said in restore(other, str(given), fails="cluster_error", check=check)["msg"]
     assert os.listdir(other.directory) == ["given"]
 
 
@@ -176,6 +178,7 @@ def test_restore_as_a_standalone_database(host: DatabaseHost, other: DatabaseHos
     assert set(other.rows("Logical_Switch")) == {"web", "db", "dns"}
 
 
+@pytest.mark.slow
 def test_restore_from_a_member_to_a_new_cluster(directory: Path, other: DatabaseHost) -> None:
     hosts = cluster(directory, SCHEMA, 3)
     try:
@@ -188,7 +191,7 @@ def test_restore_from_a_member_to_a_new_cluster(directory: Path, other: Database
         hosts[0].stop()
         hosts[1].stop()
         wait_for(lambda: "disconnected from the cluster" in hosts[2].status(), "the last member has detected this")
-        assert "Make the backup on another member" in back_up(hosts[2], fails=True)["msg"]
+        assert "Make the backup on another member" in back_up(hosts[2], fails="cluster_error")["msg"]
         assert len(files(hosts[2])) == 2
     finally:
         for host in hosts:
@@ -210,21 +213,21 @@ def test_existing_database_remains(host: DatabaseHost, other: DatabaseHost) -> N
     assert restore(other, backup)["changed"] is False
     assert (
         "Move away the database that the new cluster should not use"
-        in restore(other, backup, address=other.raft, fails=True)["msg"]
+        in restore(other, backup, address=other.raft, fails="cluster_error")["msg"]
     )
     southbound = host.directory / "OVN_Southbound.gz"
     shutil.copy(backup, southbound)
     assert (
         "is a backup of OVN_Northbound, not of OVN_Southbound"
-        in restore(other, str(southbound), database="OVN_Southbound", fails=True)["msg"]
+        in restore(other, str(southbound), database="OVN_Southbound", fails="cluster_error")["msg"]
     )
 
 
 def test_no_server(host: DatabaseHost) -> None:
     host.socket.with_name("ovnsb_db.sock").symlink_to(host.socket)
-    assert "does not have this database" in back_up(host, database="OVN_Southbound", fails=True)["msg"]
+    assert "does not have this database" in back_up(host, database="OVN_Southbound", fails="cluster_error")["msg"]
     host.stop()
-    assert "does not respond" in back_up(host, fails=True)["msg"]
+    assert "does not respond" in back_up(host, fails="cluster_error")["msg"]
     assert files(host) == []
 
 
@@ -233,7 +236,7 @@ def test_failed_backup_leaves_no_files(host: DatabaseHost, room: int) -> None:
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (room, hard))
     try:
-        failed = back_up(host, fails=True)
+        failed = back_up(host, fails="cluster_error")
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
     assert "failed" in failed["msg"]

@@ -45,6 +45,7 @@ def settled(host: DatabaseHost, problems: int, **args: object) -> list[str]:
     return list(read(host, **args)["problems"])
 
 
+@pytest.mark.slow
 def test_healthy_cluster(hosts: list[DatabaseHost]) -> None:
     wait_for(
         lambda: all(server["alive"] for server in read(hosts[0])["cluster"]["status"]["servers"]),
@@ -84,12 +85,14 @@ def test_healthy_cluster(hosts: list[DatabaseHost]) -> None:
     assert {member["cid"] for member in members.values()} == {leader["cluster"]["cid"]}
 
 
+@pytest.mark.slow
 def test_number_of_clients(hosts: list[DatabaseHost]) -> None:
     before = read(hosts[1])["cluster"]["clients"]
     with socket.create_connection(("127.0.0.1", hosts[1].port)):
         wait_for(lambda: read(hosts[1])["cluster"]["clients"] == before + 1, "the new client is counted")
 
 
+@pytest.mark.slow
 def test_dead_servers(hosts: list[DatabaseHost]) -> None:
     dead = hosts[2].sid[:4]
     hosts[2].stop()
@@ -113,6 +116,7 @@ def test_dead_servers(hosts: list[DatabaseHost]) -> None:
     assert f"{hosts[0].remote} is disconnected from its cluster" in found["msg"]
 
 
+@pytest.mark.slow
 def test_leader_reports_a_hanging_server(hosts: list[DatabaseHost]) -> None:
     assert hosts[2].server
     hosts[2].server.pause()
@@ -121,6 +125,7 @@ def test_leader_reports_a_hanging_server(hosts: list[DatabaseHost]) -> None:
     assert settled(hosts[0], 0) == []
 
 
+@pytest.mark.slow
 def test_ghost(hosts: list[DatabaseHost]) -> None:
     old = hosts[2].sid[:4]
     hosts[2].stop()
@@ -136,6 +141,7 @@ def test_ghost(hosts: list[DatabaseHost]) -> None:
         assert alive[hosts[2].sid[:4]] is True
 
 
+@pytest.mark.slow
 def test_members_of_two_clusters(hosts: list[DatabaseHost], directory: Path) -> None:
     stranger = DatabaseHost(directory / "stranger")
     run(program("ovsdb-tool"), "create-cluster", stranger.file, SCHEMA, stranger.raft)
@@ -150,6 +156,7 @@ def test_members_of_two_clusters(hosts: list[DatabaseHost], directory: Path) -> 
         stranger.stop()
 
 
+@pytest.mark.slow
 def test_standalone_and_schema(directory: Path) -> None:
     old, new = oldest_and_newest("ovn-nb")
     host = standalone(directory / "c1", old)
@@ -172,7 +179,7 @@ def test_standalone_and_schema(directory: Path) -> None:
         )
         assert (
             "schema: the file /nowhere does not exist"
-            in host.module("ovsdb_cluster_info", schema="/nowhere", fails=True)["msg"]
+            in host.module("ovsdb_cluster_info", schema="/nowhere", fails="invalid_value")["msg"]
         )
     finally:
         host.stop()
@@ -195,6 +202,7 @@ def test_members_over_tls(directory: Path, ca: CertificateAuthority) -> None:
         server.stop()
 
 
+@pytest.mark.slow
 def test_member_with_inconsistent_data(hosts: list[DatabaseHost]) -> None:
     leader, follower = hosts[0], hosts[2]
     leader.insert("web")

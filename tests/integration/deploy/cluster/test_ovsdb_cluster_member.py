@@ -37,7 +37,7 @@ def _make(directory: Path) -> Iterator[Make]:
 
 
 def absent(host: DatabaseHost, **args: Any) -> Result:
-    return host.module("ovsdb_cluster_member", **{"data_directory": str(host.directory), "timeout": 10, **args})
+    return host.module("ovsdb_cluster_member", **{"data_directory": str(host.directory), **args})
 
 
 def servers(host: DatabaseHost) -> set[str]:
@@ -66,6 +66,7 @@ def rejoin_without_file(host: DatabaseHost, through: DatabaseHost) -> str:
     return old
 
 
+@pytest.mark.slow
 def test_follower_leaves(make: Make) -> None:
     hosts = make(3)
     everybody, gone = sids(*hosts), hosts[2].sid
@@ -85,6 +86,7 @@ def test_follower_leaves(make: Make) -> None:
     assert absent(hosts[2], leave=True)["changed"] is False
 
 
+@pytest.mark.slow
 def test_leader_leaves_but_last_member_does_not(make: Make) -> None:
     hosts = make(3)
     hosts[0].insert("web")
@@ -96,10 +98,11 @@ def test_leader_leaves_but_last_member_does_not(make: Make) -> None:
     wait_for(lambda: leader.leads and servers(leader) == sids(leader), "one server remains")
     assert set(leader.rows("Logical_Switch")) == {"web"}
     for check in (True, False):
-        assert "this is the only member" in absent(leader, leave=True, check=check, fails=True)["msg"]
+        assert "this is the only member" in absent(leader, leave=True, check=check, fails="cluster_error")["msg"]
     check_write(leader, "db")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("suite", suites().values())
 def test_leader_leaves_immediately(make: Make, suite: str) -> None:
     """A leader that leaves would repeat its request only after the election timer.
@@ -108,10 +111,11 @@ def test_leader_leaves_immediately(make: Make, suite: str) -> None:
     """
     hosts = make(3, suite)
     hosts[0].module("ovsdb_election_timer", election_timer=32000)
-    assert absent(hosts[0], leave=True, timeout=20)["action"] == "left"
+    assert absent(hosts[0], leave=True)["action"] == "left"
     check_write(hosts[1], "web")
 
 
+@pytest.mark.slow
 def test_two_members_leave_at_the_same_time(make: Make, directory: Path) -> None:
     hosts = make(5)
     options = {"database": DB, "leave": True, "run_directory": "{{ directory }}", "data_directory": "{{ directory }}"}
@@ -124,6 +128,7 @@ def test_two_members_leave_at_the_same_time(make: Make, directory: Path) -> None
         check_write(hosts[0], f"row{len(staying)}")
 
 
+@pytest.mark.slow
 def test_no_member_leaves_without_a_remaining_majority(make: Make) -> None:
     hosts = make(3)
     gone = hosts[2].sid[:4]
@@ -134,7 +139,7 @@ def test_no_member_leaves_without_a_remaining_majority(make: Make) -> None:
     )
     for host in hosts[:2]:
         for check in (True, False):
-            msg = absent(host, leave=True, check=check, fails=True)["msg"]
+            msg = absent(host, leave=True, check=check, fails="cluster_error")["msg"]
             assert "only 1 of the 2 remaining members are running" in msg
             assert f"Start or remove these first: {gone} at {hosts[2].raft}" in msg
     assert len(servers(hosts[0])) == 3
@@ -145,6 +150,7 @@ def test_no_member_leaves_without_a_remaining_majority(make: Make) -> None:
     check_write(hosts[0], "db")
 
 
+@pytest.mark.slow
 def test_no_member_leaves_while_another_one_hangs(make: Make) -> None:
     hosts = make(3)
     assert hosts[2].server
@@ -156,13 +162,15 @@ def test_no_member_leaves_while_another_one_hangs(make: Make) -> None:
 
     wait_for(lambda: silent() > 1000, "the member has been silent for longer than the election timer")
     assert (
-        "only 1 of the 2 remaining members are running" in absent(hosts[0], leave=True, check=True, fails=True)["msg"]
+        "only 1 of the 2 remaining members are running"
+        in absent(hosts[0], leave=True, check=True, fails="cluster_error")["msg"]
     )
     hosts[2].server.resume()
     wait_for(lambda: silent() < 1000, "the member responds again")
     assert absent(hosts[0], leave=True, check=True)["changed"] is True
 
 
+@pytest.mark.slow
 def test_two_of_five_dead_servers_are_removed(make: Make) -> None:
     hosts = make(5)
     first, second = hosts[3].sid, hosts[4].sid[:4]
@@ -189,9 +197,12 @@ def test_running_members_are_not_removed(make: Make) -> None:
     hosts = make(3)
     for given in ({"sid": hosts[1].sid}, {"sid": hosts[1].sid[:4].upper()}, {"address": hosts[1].raft}):
         for check in (True, False):
-            assert "is running: it was last heard from" in absent(hosts[0], check=check, fails=True, **given)["msg"]
-    assert "is the member on this host" in absent(hosts[0], sid=hosts[0].sid, fails=True)["msg"]
-    assert "is the member on this host" in absent(hosts[1], address=hosts[1].raft, fails=True)["msg"]
+            assert (
+                "is running: it was last heard from"
+                in absent(hosts[0], check=check, fails="cluster_error", **given)["msg"]
+            )
+    assert "is the member on this host" in absent(hosts[0], sid=hosts[0].sid, fails="cluster_error")["msg"]
+    assert "is the member on this host" in absent(hosts[1], address=hosts[1].raft, fails="cluster_error")["msg"]
     assert servers(hosts[0]) == sids(*hosts)
 
 
@@ -200,7 +211,7 @@ def test_follower_waits_and_names_the_leader(make: Make) -> None:
     gone = hosts[2].sid[:4]
     hosts[2].stop()
     assert absent(hosts[1], sid=gone, check=True)["changed"] is False
-    msg = absent(hosts[1], sid=gone, timeout=1, fails=True)["msg"]
+    msg = absent(hosts[1], sid=gone, timeout=1, fails="cluster_error")["msg"]
     assert (
         "is still in the cluster after 1 s. Only the leader can do this: run the task on all members, "
         f"or on the host of {hosts[0].raft}"
@@ -214,15 +225,18 @@ def test_only_the_ghost_is_removed(make: Make) -> None:
     living = sids(*hosts)
     wait_for(lambda: servers(hosts[0]) == living | {ghost}, "the ghost is listed")
     wait_for(
-        lambda: f"{ghost} at {hosts[2].raft} (dead)" in absent(hosts[0], address=hosts[2].raft, fails=True)["msg"],
+        lambda: (
+            f"{ghost} at {hosts[2].raft} (dead)"
+            in absent(hosts[0], address=hosts[2].raft, fails="cluster_error")["msg"]
+        ),
         "the ghost is reported as dead",
     )
-    msg = absent(hosts[0], address=hosts[2].raft, fails=True)["msg"]
+    msg = absent(hosts[0], address=hosts[2].raft, fails="cluster_error")["msg"]
     assert f"2 servers have the address {hosts[2].raft}" in msg
     assert f"{hosts[2].sid[:4]} at {hosts[2].raft} (running)" in msg
     assert "Set sid to the id of the server to remove" in msg
-    assert "2 servers have the address" in absent(hosts[1], address=hosts[2].raft, fails=True)["msg"]
-    assert "is running: it was last heard from" in absent(hosts[0], sid=hosts[2].sid, fails=True)["msg"]
+    assert "2 servers have the address" in absent(hosts[1], address=hosts[2].raft, fails="cluster_error")["msg"]
+    assert "is running: it was last heard from" in absent(hosts[0], sid=hosts[2].sid, fails="cluster_error")["msg"]
     assert absent(hosts[0], sid=ghost)["action"] == "removed"
     for host in hosts:
         wait_for(lambda host=host: servers(host) == living, "no member lists the ghost")
@@ -231,17 +245,17 @@ def test_only_the_ghost_is_removed(make: Make) -> None:
     assert absent(hosts[0], sid=ghost)["changed"] is False
 
 
+@pytest.mark.slow
 def test_ghost_is_detected_immediately(make: Make) -> None:
     """A newer server at the same address is enough; the election timer does not need to pass."""
     hosts = make(3)
     hosts[0].module("ovsdb_election_timer", election_timer=32000)
     ghost = rejoin_without_file(hosts[2], hosts[0])
-    assert absent(hosts[0], sid=ghost, timeout=20)["action"] == "removed"
-    assert (
-        "is running: it was last heard from" in absent(hosts[0], address=hosts[2].raft, timeout=20, fails=True)["msg"]
-    )
+    assert absent(hosts[0], sid=ghost)["action"] == "removed"
+    assert "is running: it was last heard from" in absent(hosts[0], address=hosts[2].raft, fails="cluster_error")["msg"]
 
 
+@pytest.mark.slow
 def test_no_removal_without_a_majority(make: Make) -> None:
     hosts = make(3)
     gone = hosts[2].sid[:4]
@@ -250,26 +264,26 @@ def test_no_removal_without_a_majority(make: Make) -> None:
     wait_for(lambda: not hosts[0].leads, "the leader has stepped down")
     assert (
         "The cluster has no leader: a majority of its 3 servers must be running"
-        in absent(hosts[0], sid=gone, timeout=1, fails=True)["msg"]
+        in absent(hosts[0], sid=gone, timeout=1, fails="cluster_error")["msg"]
     )
-    assert "this member has no leader" in absent(hosts[0], leave=True, fails=True)["msg"]
+    assert "this member has no leader" in absent(hosts[0], leave=True, fails="cluster_error")["msg"]
     assert len(servers(hosts[0])) == 3
 
 
 def test_host_without_a_member(directory: Path) -> None:
     host = standalone(directory / "c1", SCHEMA)
     assert absent(host, leave=True)["changed"] is False
-    assert "is not a member of a cluster" in absent(host, sid="abcd", fails=True)["msg"]
+    assert "is not a member of a cluster" in absent(host, sid="abcd", fails="cluster_error")["msg"]
     for wrong in ("abc", "abcde", "xyz1", "192.0.2.1"):
-        assert "is not a valid server id" in absent(host, sid=wrong, fails=True)["msg"]
-    assert "sid: must not be empty" in absent(host, sid="", fails=True)["msg"]
+        assert "is not a valid server id" in absent(host, sid=wrong, fails="invalid_value")["msg"]
+    assert "sid: must not be empty" in absent(host, sid="", fails="invalid_value")["msg"]
     host.stop()
 
 
 def test_stopped_member_cannot_leave(make: Make) -> None:
     hosts = make(3)
     hosts[2].stop()
-    assert "does not respond at" in absent(hosts[2], leave=True, fails=True)["msg"]
+    assert "does not respond at" in absent(hosts[2], leave=True, fails="cluster_error")["msg"]
 
 
 def test_member_leaves_only_on_request(make: Make) -> None:
@@ -281,7 +295,7 @@ def test_member_leaves_only_on_request(make: Make) -> None:
         ({"leave": True, "sid": hosts[1].sid}, "sid and leave: only one of them can be given"),
     ):
         for check in (True, False):
-            failed = absent(hosts[0], check=check, fails=True, **given)
+            failed = absent(hosts[0], check=check, fails="invalid_value", **given)
             assert failed["msg"].startswith(said)
             assert failed["failure"]["code"] == "invalid_value"
     assert servers(hosts[0]) == sids(*hosts)

@@ -14,6 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.database_host import DB, D
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.runner import Result
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 SCHEMA = schemas("ovn-nb")[0]
 
@@ -35,6 +36,7 @@ def has(host: DatabaseHost) -> int:
     return int(line.split()[2])
 
 
+@pytest.mark.slow
 def test_timer_increases_in_steps_and_decreases_at_once(hosts: list[DatabaseHost]) -> None:
     leader = hosts[0]
     planned = timer(leader, 9000, check=True)
@@ -54,11 +56,12 @@ def test_timer_increases_in_steps_and_decreases_at_once(hosts: list[DatabaseHost
 
 def test_follower_waits_and_names_the_leader(hosts: list[DatabaseHost]) -> None:
     assert timer(hosts[1], 4000, check=True)["changed"] is False
-    failed = timer(hosts[1], 4000, timeout=1, fails=True)
-    assert "still 1000 ms instead of 4000 ms after 1 s" in failed["msg"]
+    failed = timer(hosts[1], 4000, timeout=EXPIRING_TIMEOUT, fails="cluster_error")
+    assert f"still 1000 ms instead of 4000 ms after {EXPIRING_TIMEOUT} s" in failed["msg"]
     assert f"on the host of {hosts[0].raft}" in failed["msg"]
 
 
+@pytest.mark.slow
 def test_all_members_in_one_task(hosts: list[DatabaseHost], directory: Path) -> None:
     options = {"database": DB, "run_directory": "{{ directory }}", "election_timer": 6000}
     done = play(directory, hosts, {"northbound.ovn.ovsdb_election_timer": options})
@@ -66,20 +69,21 @@ def test_all_members_in_one_task(hosts: list[DatabaseHost], directory: Path) -> 
     assert [has(host) for host in hosts] == [6000] * 3
 
 
+@pytest.mark.slow
 def test_no_majority(hosts: list[DatabaseHost]) -> None:
     for host in hosts[1:]:
         host.stop()
     wait_for(lambda: not hosts[0].leads, "the leader has stepped down")
     assert (
         "The cluster has no leader: a majority of its 3 servers must be running"
-        in timer(hosts[0], 4000, timeout=1, fails=True)["msg"]
+        in timer(hosts[0], 4000, timeout=EXPIRING_TIMEOUT, fails="cluster_error")["msg"]
     )
 
 
 def test_wrong_input(directory: Path) -> None:
     host = standalone(directory / "c1", SCHEMA)
-    assert "is not a member of a cluster" in timer(host, 4000, fails=True)["msg"]
+    assert "is not a member of a cluster" in timer(host, 4000, fails="cluster_error")["msg"]
     for value in (99, 600001):
-        assert "must be between 100 and 600000 milliseconds" in timer(host, value, fails=True)["msg"]
+        assert "must be between 100 and 600000 milliseconds" in timer(host, value, fails="invalid_value")["msg"]
     host.stop()
-    assert "does not respond at" in timer(host, 4000, fails=True)["msg"]
+    assert "does not respond at" in timer(host, 4000, fails="cluster_error")["msg"]

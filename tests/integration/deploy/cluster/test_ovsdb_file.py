@@ -48,6 +48,7 @@ def databases(host: DatabaseHost) -> list[str]:
     )
 
 
+@pytest.mark.slow
 def test_data_of_the_last_member_is_kept(hosts: list[DatabaseHost]) -> None:
     last, *lost = hosts
     last.insert("web", "db")
@@ -76,6 +77,7 @@ def test_data_of_the_last_member_is_kept(hosts: list[DatabaseHost]) -> None:
         assert put(host)["changed"] is False
 
 
+@pytest.mark.slow
 def test_rolled_back_write_is_not_restored(hosts: list[DatabaseHost], other: DatabaseHost) -> None:
     first, *others = hosts
     first.insert("web")
@@ -106,13 +108,14 @@ def test_rolled_back_write_is_not_restored(hosts: list[DatabaseHost], other: Dat
     assert set(other.rows("Logical_Switch")) == {"web", "db"}
 
 
+@pytest.mark.slow
 def test_backup_replaces_a_cluster(hosts: list[DatabaseHost]) -> None:
     first = hosts[0]
     first.insert("web")
     backup = first.module("ovsdb_backup", directory=str(first.directory / "kept"))["file"]
     uuids = first.rows("Logical_Switch")
     first.insert("mistake")
-    assert "Set the option 'unit' to its systemd unit" in put(first, contents=backup, fails=True)["msg"]
+    assert "Set the option 'unit' to its systemd unit" in put(first, contents=backup, fails="cluster_error")["msg"]
     first.stop()
     assert put(first, contents=backup)["action"] == "replaced"
     (first.directory / ".replacing-killed").mkdir()
@@ -143,12 +146,12 @@ def test_invalid_files(hosts: list[DatabaseHost], other: DatabaseHost) -> None:
     member = str(hosts[0].file)
     assert (
         "is the file of a member of OVN_Northbound, not of OVN_Southbound"
-        in put(other, database="OVN_Southbound", contents=member, fails=True)["msg"]
+        in put(other, database="OVN_Southbound", contents=member, fails="cluster_error")["msg"]
     )
-    assert "No such file" in put(other, contents="/nowhere", fails=True)["msg"]
+    assert "No such file" in put(other, contents="/nowhere", fails="cluster_error")["msg"]
     given = other.directory / "given"
     given.write_text("nothing\n")
-    assert "is not a complete backup" in put(other, contents=str(given), fails=True)["msg"]
+    assert "is not a complete backup" in put(other, contents=str(given), fails="cluster_error")["msg"]
     run("gzip", given)
-    assert "is not a complete backup" in put(other, contents=f"{given}.gz", fails=True)["msg"]
+    assert "is not a complete backup" in put(other, contents=f"{given}.gz", fails="cluster_error")["msg"]
     assert databases(other) == []

@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 DB = "OVN_Northbound"
 
@@ -33,7 +34,7 @@ class Host:
         self.clients = f"ptcp:{free_port()}:127.0.0.1"
         self.server: Daemon | None = None
 
-    def __call__(self, *, check: bool = False, fails: bool = False, **args: Any) -> Result:
+    def __call__(self, *, check: bool = False, fails: str = "", **args: Any) -> Result:
         directories = {"data_directory": str(self.directory), "run_directory": str(self.directory)}
         listeners = [{"targets": [self.clients], "inactivity_probe": 30000}]
         schema = str(schemas("ovn-nb")[0])
@@ -91,6 +92,7 @@ def test_addresses_of_the_host(hosts: list[Host]) -> None:
     assert run_module("ovsdb_member_info", args)["foreign_addresses"] == ["192.0.2.99", "2001:db8::99"]
 
 
+@pytest.mark.slow
 def test_files_of_a_running_server(hosts: list[Host]) -> None:
     host = hosts[0]
     host(create=True)
@@ -109,6 +111,7 @@ def test_files_of_a_running_server(hosts: list[Host]) -> None:
     assert run_module("ovsdb_backup", {**server, "directory": str(host.directory / "backups")})["changed"]
 
 
+@pytest.mark.slow
 def test_standalone(hosts: list[Host]) -> None:
     host = hosts[0]
     assert host(create=True, check=True)["changed"] is True
@@ -125,10 +128,11 @@ def test_standalone(hosts: list[Host]) -> None:
 
 
 def test_nothing_is_created_without_request(hosts: list[Host]) -> None:
-    assert "would split the database" in hosts[0](address=hosts[0].raft, fails=True)["msg"]
+    assert "would split the database" in hosts[0](address=hosts[0].raft, fails="cluster_error")["msg"]
     assert not hosts[0].file.exists()
 
 
+@pytest.mark.slow
 def test_listeners_change_without_a_restart(hosts: list[Host]) -> None:
     host = hosts[0]
     host(create=True)
@@ -189,12 +193,13 @@ def test_clients_with_a_role_cannot_change_the_listeners(hosts: list[Host]) -> N
     assert host.listens(host.clients)
 
 
+@pytest.mark.slow
 def test_cluster(hosts: list[Host]) -> None:
     first, second = hosts
     made = first(create=True, address=first.raft, election_timer=2000)
     assert made["action"] == "created"
     first.start()
-    member = first.info(servers=1, timeout=20)
+    member = first.info(servers=1, timeout=EVENT_TIMEOUT)
     assert (member["storage"], member["address"]) == ("clustered", first.raft)
     assert (member["status"]["role"], member["status"]["election_timer"]) == ("leader", 2000)
 
@@ -211,23 +216,24 @@ def test_cluster(hosts: list[Host]) -> None:
     assert not second.file.exists()
     assert second(**joining)["action"] == "joined"
     second.start()
-    joined = second.info(servers=2, timeout=20)
+    joined = second.info(servers=2, timeout=EVENT_TIMEOUT)
     assert joined["cid"] == member["cid"]
     assert {server["address"] for server in joined["status"]["servers"]} == {first.raft, second.raft}
     assert second(**joining)["changed"] is False
     assert second(address=second.raft, election_timer=5000)["changed"] is False, "only the leader changes the timer"
 
     # the module does not turn a member into a standalone database
-    assert "it stays unchanged" in second(create=True, fails=True)["msg"]
+    assert "it stays unchanged" in second(create=True, fails="cluster_error")["msg"]
 
 
+@pytest.mark.slow
 def test_leaving(hosts: list[Host], monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     first, second = hosts
     first(create=True, address=first.raft)
     first.start()
     second(address=second.raft, join=[first.raft])
     second.start()
-    second.info(servers=2, timeout=20)
+    second.info(servers=2, timeout=EVENT_TIMEOUT)
     # On real hosts, systemd stops the server.
     systemctl = tmp_path / "systemctl"
     systemctl.write_text(f"#!/bin/sh\nexec {program('ovs-appctl')} -t {second.directory / 'ovnnb_db.ctl'} exit\n")
@@ -239,7 +245,9 @@ def test_leaving(hosts: list[Host], monkeypatch: pytest.MonkeyPatch, tmp_path: P
     assert Path(left["moved"]).exists()
     assert not second.file.exists()
     assert second(state="absent")["changed"] is False
-    assert [server["address"] for server in first.info(servers=1, timeout=20)["status"]["servers"]] == [first.raft]
+    assert [server["address"] for server in first.info(servers=1, timeout=EVENT_TIMEOUT)["status"]["servers"]] == [
+        first.raft
+    ]
 
     # the file of a former member is recognized
     Path(left["moved"]).rename(second.file)
@@ -247,9 +255,10 @@ def test_leaving(hosts: list[Host], monkeypatch: pytest.MonkeyPatch, tmp_path: P
     assert second.info()["storage"] == "left"
     second(address=second.raft, join=[first.raft])
     second.start()
-    assert second.info(servers=2, timeout=20)["status"]["quorate"]
+    assert second.info(servers=2, timeout=EVENT_TIMEOUT)["status"]["quorate"]
 
 
+@pytest.mark.slow
 def test_standalone_database_becomes_a_cluster(hosts: list[Host]) -> None:
     host = hosts[0]
     host(create=True)
@@ -257,14 +266,17 @@ def test_standalone_database_becomes_a_cluster(hosts: list[Host]) -> None:
     with Rpc(host.socket) as rpc:
         rpc.transact(DB, {"op": "insert", "table": "Logical_Switch", "row": {"name": "web"}})
     assert host.info()["content"] is True
-    assert "Set the option 'unit' to its systemd unit" in host(create=True, address=host.raft, fails=True)["msg"]
+    assert (
+        "Set the option 'unit' to its systemd unit"
+        in host(create=True, address=host.raft, fails="cluster_error")["msg"]
+    )
     host.stop()
     made = host(create=True, address=host.raft)
     assert made["action"] == "created"
     assert ".standalone-" in made["moved"]
     assert Path(made["moved"]).exists()
     host.start()
-    host.info(servers=1, timeout=20)
+    host.info(servers=1, timeout=EVENT_TIMEOUT)
     with Rpc(host.socket) as rpc:
         assert [row["name"] for row in rpc.select(DB, "Logical_Switch")] == ["web"]
 
@@ -274,7 +286,7 @@ def test_damaged_file_is_not_changed(hosts: list[Host]) -> None:
     found = hosts[0].info()
     assert found["storage"] == "broken"
     assert "unexpected file format" in found["detail"]
-    assert "it stays unchanged" in hosts[0](create=True, fails=True)["msg"]
+    assert "it stays unchanged" in hosts[0](create=True, fails="cluster_error")["msg"]
     assert hosts[0].file.read_text() == "nothing\n"
 
 
@@ -286,12 +298,13 @@ def log_of(records: Iterable[bytes]) -> bytes:
     )
 
 
+@pytest.mark.slow
 def test_log_with_a_gap_is_damaged(hosts: list[Host]) -> None:
     """After a full disk, the log can lack an entry, while the shorter record that commits it exists."""
     host = hosts[0]
     host(create=True, address=host.raft)
     host.start()
-    host.info(servers=1, timeout=20)
+    host.info(servers=1, timeout=EVENT_TIMEOUT)
     with Rpc(host.socket) as rpc:
         rpc.transact(DB, {"op": "insert", "table": "Logical_Switch", "row": {"name": "web"}})
     assert (host.info()["storage"], host.info()["failed"]) == ("clustered", False)
@@ -309,4 +322,4 @@ def test_log_with_a_gap_is_damaged(hosts: list[Host]) -> None:
     host.file.write_bytes(log_of(records) + b"OVSDB CLUSTER 500 ")
     assert host.info()["storage"] == "clustered"
     host.start()
-    assert host.info(servers=1, timeout=20)["status"]["quorate"]
+    assert host.info(servers=1, timeout=EVENT_TIMEOUT)["status"]["quorate"]

@@ -13,8 +13,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.database_host import DB, DatabaseHost, cluster, play, standalone
+from ansible_collections.northbound.ovn.tests.support.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program, schemas
+from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 
@@ -67,6 +68,7 @@ def before_ovsdb_client(script: str, directory: Path, monkeypatch: pytest.Monkey
     monkeypatch.setenv("PATH", f"{directory}:{os.environ['PATH']}")
 
 
+@pytest.mark.slow
 def test_upgrade_from_the_oldest_to_the_newest(host: DatabaseHost) -> None:
     host.insert("web", "db")
     uuids = host.rows("Logical_Switch")
@@ -96,21 +98,23 @@ def test_upgrade_from_the_oldest_to_the_newest(host: DatabaseHost) -> None:
     assert (has(host), host.rows("Logical_Switch")) == (version(NEW), uuids)
 
 
+@pytest.mark.slow
 def test_downgrade_only_on_request(host: DatabaseHost) -> None:
     convert(host)
     host.insert("web")
     for check in (True, False):
-        msg = convert(host, OLD, check=check, fails=True)["msg"]
+        msg = convert(host, OLD, check=check, fails="cluster_error")["msg"]
         assert f"the schema {version(OLD)} in {OLD} is older than the schema {version(NEW)} of the database" in msg
-        assert "Network_Function" in msg
+        assert "Sample_Collector" in msg
     assert has(host) == version(NEW)
     back = convert(host, OLD, downgrade=True)
     assert (back["changed"], has(host)) == (True, version(OLD))
-    assert "Network_Function" in back["lost"]
+    assert "Sample_Collector" in back["lost"]
     assert "Logical_Switch" not in back["lost"]
     assert set(host.rows("Logical_Switch")) == {"web"}
 
 
+@pytest.mark.slow
 def test_failed_conversion_of_a_copy(host: DatabaseHost, directory: Path) -> None:
     """The new schema forbids existing rows.
 
@@ -123,7 +127,7 @@ def test_failed_conversion_of_a_copy(host: DatabaseHost, directory: Path) -> Non
     strict = directory / "strict.ovsschema"
     strict.write_text(json.dumps(schema))
     for check in (True, False):
-        msg = convert(host, strict, check=check, fails=True)["msg"]
+        msg = convert(host, strict, check=check, fails="cluster_error")["msg"]
         assert "the conversion of a copy failed, so the database is unchanged" in msg
         assert "to have identical values (web) for index on column" in msg
         assert not servers()
@@ -133,8 +137,9 @@ def test_failed_conversion_of_a_copy(host: DatabaseHost, directory: Path) -> Non
     assert convert(host, strict)["changed"] is True
 
 
+@pytest.mark.slow
 def test_cluster_through_one_follower_or_all_members(directory: Path) -> None:
-    middle = next(path for path in schemas("ovn-nb") if version(path) not in (version(OLD), version(NEW)))
+    middle = schema_of("24.03", "ovn-nb", directory)
     hosts = cluster(directory, OLD, 3)
     try:
         hosts[0].insert("web")
@@ -157,14 +162,13 @@ def test_cluster_through_one_follower_or_all_members(directory: Path) -> None:
         hosts[0].stop()
         hosts[1].stop()
         wait_for(lambda: "disconnected from the cluster" in hosts[2].status(), "the last member has detected this")
-        assert (
-            "A conversion needs a majority of the members" in convert(hosts[2], OLD, downgrade=True, fails=True)["msg"]
-        )
+        convert(hosts[2], OLD, downgrade=True, fails="A conversion needs a majority of the members")
     finally:
         for host in hosts:
             host.stop()
 
 
+@pytest.mark.slow
 def test_interrupted_commands_are_repeated(
     host: DatabaseHost, directory: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -175,6 +179,7 @@ def test_interrupted_commands_are_repeated(
     assert host.module("ovsdb_backup", directory=str(directory / "backups"))["tables"]["Logical_Switch"]["rows"] == 1
 
 
+@pytest.mark.slow
 def test_other_member_converts_during_the_test_of_the_copy(
     host: DatabaseHost, directory: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -190,18 +195,18 @@ def test_other_member_converts_during_the_test_of_the_copy(
     wanted = directory / "wanted.ovsschema"
     for file, number in ((wanted, "98.0.0"), (other, "99.0.0")):
         file.write_text(json.dumps({**json.loads(NEW.read_text()), "version": number}))
-    assert "is older than the schema 99.0.0 of the database" in convert(host, wanted, fails=True)["msg"]
+    assert "is older than the schema 99.0.0 of the database" in convert(host, wanted, fails="cluster_error")["msg"]
     assert has(host) == "99.0.0"
 
 
 def test_wrong_input(host: DatabaseHost, directory: Path) -> None:
-    assert "schema: the file /nowhere does not exist" in convert(host, Path("/nowhere"), fails=True)["msg"]
+    assert "schema: the file /nowhere does not exist" in convert(host, Path("/nowhere"), fails="invalid_value")["msg"]
     assert (
         "is the schema of OVN_Southbound, not of OVN_Northbound"
-        in convert(host, oldest_and_newest("ovn-sb")[1], fails=True)["msg"]
+        in convert(host, oldest_and_newest("ovn-sb")[1], fails="invalid_value")["msg"]
     )
     for text in ("nothing", "[]", "{}"):
         (directory / "text").write_text(text)
-        assert "is not a valid database schema" in convert(host, directory / "text", fails=True)["msg"]
+        assert "is not a valid database schema" in convert(host, directory / "text", fails="invalid_value")["msg"]
     host.stop()
-    assert "does not respond" in convert(host, fails=True)["msg"]
+    assert "does not respond" in convert(host, fails="cluster_error")["msg"]

@@ -21,6 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 SETTINGS = {"system_id": "h1", "encap_ips": ["127.0.0.1"], "datapath": "netdev"}
 
 
+@pytest.mark.slow
 def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
     host = Sandbox(directory, sb, "h1")
     file = directory / "file"
@@ -72,6 +73,7 @@ def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
         host.stop()
 
 
+@pytest.mark.slow
 def test_refused_uplinks(directory: Path, sb: Ovsdb) -> None:
     """A new uplink must not join a port of others, nor replace one through which the host is reached."""
     host = Sandbox(directory, sb, "h1")
@@ -85,12 +87,10 @@ def test_refused_uplinks(directory: Path, sb: Ovsdb) -> None:
         host.module("chassis", {"bridges": [{"name": "br-ex", "interfaces": ["eth2"], "datapath_type": "netdev"}]})
         assert (
             "Remove the port (ovs-vsctl del-port br-ex eth2)"
-            in host.module("deployment_info", options, fails=True)["msg"]
+            in host.module("deployment_info", options, fails="br-ex has the port eth2")["msg"]
         )
         host.run("ip", "address", "add", "192.0.2.21/24", "dev", "br-ex")
-        assert (
-            "br-ex has this host's ovn_address 192.0.2.21" in host.module("deployment_info", options, fails=True)["msg"]
-        )
+        host.module("deployment_info", options, fails="br-ex has this host's ovn_address 192.0.2.21")
     finally:
         host.stop()
 
@@ -99,7 +99,9 @@ def test_refused_settings(directory: Path, sb: Ovsdb) -> None:
     host = Sandbox(directory, sb, "h1")
     wrong = {**SETTINGS, "sb_remotes": [sb.unix], "encap_ips": ["192.0.2.1"]}
     try:
-        message = host.module("deployment_info", {"db": host.ovs.unix, "settings": wrong}, fails=True)["msg"]
+        message = host.module(
+            "deployment_info", {"db": host.ovs.unix, "settings": wrong}, fails="ovn_controller_encap_ips"
+        )["msg"]
     finally:
         host.stop()
     assert "ovn_controller_encap_ips: no interface of this host has the address 192.0.2.1" in message

@@ -30,6 +30,7 @@ def found(control: Path) -> dict[str, Any]:
     return dict(row)
 
 
+@pytest.mark.slow
 def test_server(nb: Ovsdb) -> None:
     row = found(nb.control)
     assert (row["program"], row["database"], row["file"], row["address"]) == (
@@ -41,6 +42,7 @@ def test_server(nb: Ovsdb) -> None:
     assert re.fullmatch(r"\d+\.\d+\.\d+", row["release"])
 
 
+@pytest.mark.slow
 def test_volume(directory: Path) -> None:
     """The server knows its file by another path than the host."""
     volume, inside = directory / "volume", directory / "inside"
@@ -85,6 +87,7 @@ def test_database_without_its_row(directory: Path) -> None:
     server.stop()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("remotes", [["punix:/run/x.sock"], ["pfd:3", "db:Open_vSwitch,Open_vSwitch,manager_options"]])
 def test_keys(remotes: list[str], directory: Path) -> None:
     """systemd opens the socket of Open vSwitch 4, so the command line does not name it."""
@@ -99,6 +102,7 @@ def test_keys(remotes: list[str], directory: Path) -> None:
     server.stop()
 
 
+@pytest.mark.slow
 def test_names_and_files_of_other_users(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Each user can start a program with the name of a daemon.
 
@@ -133,7 +137,7 @@ def test_unreadable_database(directory: Path) -> None:
         (directory / "db").chmod(0)
     command = ["ovsdb-server", "--follow", "/dev/null", "--", str(directory / "link")]
     with subprocess.Popen(command, executable=shutil.which("tail"), stderr=subprocess.DEVNULL) as process:
-        result = run_module("process_info", {}, fails=True)
+        result = run_module("process_info", {}, fails="process_error")
         process.kill()
     assert result["msg"].startswith(f"ovsdb-server (process {process.pid}) cannot be examined")
 

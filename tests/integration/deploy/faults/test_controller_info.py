@@ -61,6 +61,7 @@ def recovered(host: Sandbox) -> Result:
     return done
 
 
+@pytest.mark.slow
 def test_healthy(host: Sandbox) -> None:
     """Without problems, the result is the state that the daemons report."""
     done = read(host)
@@ -85,6 +86,7 @@ def test_healthy(host: Sandbox) -> None:
     assert read(host)["chassis"] == host.module("controller_info", {}, check=True)["chassis"]
 
 
+@pytest.mark.slow
 def test_mapping_without_bridge(host: Sandbox) -> None:
     """A bridge mapping with a bridge that does not exist."""
     host.ovs.ctl("set", "open_vswitch", ".", "external_ids:ovn-bridge-mappings=physnet1:br-ex,physnet2:br-int")
@@ -98,6 +100,7 @@ def test_mapping_without_bridge(host: Sandbox) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_physical_interface(host: Sandbox) -> None:
     """An interface of a physical network is missing, down, or has no link."""
     host.run("ip", "link", "add", "eth2", "type", "veth", "peer", "name", "wire2")
@@ -133,6 +136,7 @@ def test_physical_interface(host: Sandbox) -> None:
     wait_for(lambda: read(host)["chassis"]["no_link"] == [], "eth2 has a link")
 
 
+@pytest.mark.slow
 def test_unreachable_southbound(host: Sandbox, sb: Ovsdb) -> None:
     """No server listens at the address of the Southbound."""
     nowhere = f"tcp:{ADDRESS}:6642"  # in the network namespace of the host
@@ -149,12 +153,14 @@ def test_unreachable_southbound(host: Sandbox, sb: Ovsdb) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_no_remote(host: Sandbox) -> None:
     """The address of the Southbound is not configured."""
     host.ovs.ctl("remove", "open_vswitch", ".", "external_ids", "ovn-remote")
     assert problem(host).startswith("ovn-controller is not connected to the Southbound (no ovn-remote), so")
 
 
+@pytest.mark.slow
 def test_controller_hangs(host: Sandbox) -> None:
     """ovn-controller hangs."""
     host.controller.pause()
@@ -167,6 +173,7 @@ def test_controller_hangs(host: Sandbox) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_controller_stopped(host: Sandbox) -> None:
     """ovn-controller is not running."""
     host.controller.kill()
@@ -175,6 +182,7 @@ def test_controller_stopped(host: Sandbox) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_not_registered(host: Sandbox, sb: Ovsdb) -> None:
     """Without a tunnel address, the chassis is not registered."""
     host.ovs.ctl("remove", "open_vswitch", ".", "external_ids", "ovn-encap-ip")
@@ -190,6 +198,7 @@ def test_not_registered(host: Sandbox, sb: Ovsdb) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_address_taken(host: Sandbox, sb: Ovsdb) -> None:
     """Another chassis has the tunnel address."""
     sb.ctl("chassis-del", "h1", "--", "chassis-add", "h9", "geneve", ADDRESS)
@@ -209,6 +218,7 @@ def test_changed_system_id(host: Sandbox) -> None:
     assert read(host)["chassis"]["registered"]
 
 
+@pytest.mark.slow
 def test_wrong_hostname(host: Sandbox) -> None:
     """The role corrects the hostname of this host's chassis, but not that of another host with the same system-id."""
     host.run("ovn-appctl", "-t", f"{host.directory}/ovn-controller.{host.controller.pid}.ctl", "debug/pause")
@@ -222,6 +232,7 @@ def test_wrong_hostname(host: Sandbox) -> None:
     assert done["msg"].startswith("ovn-controller uses the system-id h1, which another host has.")
 
 
+@pytest.mark.slow
 def test_one_tunnel_missing(host: Sandbox, sb: Ovsdb) -> None:
     """The chassis is registered, but another one has its second tunnel address."""
     sb.ctl("chassis-add", "h9", "geneve", "127.0.0.9")
@@ -234,6 +245,7 @@ def test_one_tunnel_missing(host: Sandbox, sb: Ovsdb) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_unknown_tunnel(host: Sandbox) -> None:
     """A tunnel type that this release of OVN does not support."""
     host.ovs.ctl("set", "open_vswitch", ".", 'external_ids:ovn-encap-type="geneve,gre"')
@@ -244,6 +256,7 @@ def test_unknown_tunnel(host: Sandbox) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_vswitchd_stopped(host: Sandbox) -> None:
     """ovs-vswitchd is not running, so packets without a datapath flow are lost."""
     host.vswitchd.kill()
@@ -253,6 +266,7 @@ def test_vswitchd_stopped(host: Sandbox) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_frozen_open_vswitch_and_deleted_flows(host: Sandbox) -> None:
     """Each fault is one finding, and nothing that depends on it counts as checked."""
     host.vswitchd.pause()
@@ -269,6 +283,7 @@ def test_frozen_open_vswitch_and_deleted_flows(host: Sandbox) -> None:
     assert codes(host) == ["no_flows"]
 
 
+@pytest.mark.slow
 def test_open_vswitch_waits_for_flows(host: Sandbox) -> None:
     """The key stops packets only after a restart, and the remedy needs none."""
     host.ovs.ctl("set", "open_vswitch", ".", "other_config:flow-restore-wait=true")
@@ -283,6 +298,7 @@ def test_open_vswitch_waits_for_flows(host: Sandbox) -> None:
     recovered(host)
 
 
+@pytest.mark.slow
 def test_what_a_packet_needs(host: Sandbox, sb: Ovsdb) -> None:
     """Ports, peers and networks are only missed if they are named."""
     sb.ctl("chassis-add", "h2", "geneve", "127.0.0.2")
@@ -308,6 +324,7 @@ def test_several_problems_with_wait(host: Sandbox) -> None:
     assert done["msg"] == " ".join(done["problems"])
 
 
+@pytest.mark.slow
 def test_links_of_workloads(host: Sandbox) -> None:
     """Open vSwitch calls each internal interface in a namespace down, so only the namespace tells."""
     links = f"""
@@ -331,6 +348,7 @@ def test_links_of_workloads(host: Sandbox) -> None:
     wait_for(lambda: down() == ["db", "web"], "both links are down")
 
 
+@pytest.mark.slow
 def test_renamed_devices(host: Sandbox) -> None:
     """Open vSwitch only calls them down, but the command that sets a device up would fail."""
     links = f"""
@@ -350,6 +368,7 @@ def test_renamed_devices(host: Sandbox) -> None:
     assert "cannot use eth1" in problem(host)
 
 
+@pytest.mark.slow
 def test_claims_without_registration(host: Sandbox, monkeypatch: pytest.MonkeyPatch) -> None:
     """With the system-id of another host, ovn-controller claims its ports again and again, but none of them moves."""
     now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.000Z")

@@ -11,7 +11,9 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 PLAY = """
 - hosts: h1
@@ -42,12 +44,19 @@ def _addresses(directory: Path, gathers: bool) -> str:
         f"-eansible_python_interpreter={sys.executable}",
     ]
     done = subprocess.run(
-        command, cwd=directory, env={**os.environ, **facts}, capture_output=True, text=True, timeout=900, check=False
+        command,
+        cwd=directory,
+        env={**os.environ, **facts},
+        capture_output=True,
+        text=True,
+        timeout=COMMAND_TIMEOUT,
+        check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 
 
+@pytest.mark.slow
 def test_old_facts_are_replaced(directory: Path) -> None:
     _addresses(directory, gathers=True)
     for path in (directory / "facts").iterdir():

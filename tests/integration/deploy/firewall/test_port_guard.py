@@ -18,6 +18,7 @@ import yaml
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 SERVER, SERVER6 = "192.0.2.1", "2001:db8::1"
 MEMBER, CHASSIS, CHASSIS6, CLIENT, STRANGER = "192.0.2.2", "192.0.2.11", "2001:db8::11", "192.0.2.12", "192.0.2.99"
@@ -141,7 +142,13 @@ class Host:
             *arguments,
         ]
         done = subprocess.run(
-            command, cwd=directory, env=ansible(directory), capture_output=True, text=True, timeout=180, check=False
+            command,
+            cwd=directory,
+            env=ansible(directory),
+            capture_output=True,
+            text=True,
+            timeout=COMMAND_TIMEOUT,
+            check=False,
         )
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
@@ -154,7 +161,13 @@ class Host:
         argv = [*self.enter, sys.executable, "-c", _RUN, module, str(self.file)]
         environment = {**os.environ, "PYTHONPATH": str(ROOT / ".cache")}
         done = subprocess.run(
-            argv, input=json.dumps(task), capture_output=True, text=True, env=environment, timeout=60, check=False
+            argv,
+            input=json.dumps(task),
+            capture_output=True,
+            text=True,
+            env=environment,
+            timeout=COMMAND_TIMEOUT,
+            check=False,
         )
         assert not done.returncode, done.stderr
         return dict(json.loads(done.stdout))
@@ -220,6 +233,7 @@ def _host(directory: Path) -> Iterator[Host]:
     host.stop()
 
 
+@pytest.mark.slow
 def test_who_reaches_a_port(host: Host) -> None:
     options: dict[str, Any] = {
         "ports": [
@@ -275,6 +289,7 @@ def test_who_reaches_a_port(host: Host) -> None:
     assert not host.file.exists()
 
 
+@pytest.mark.slow
 def test_changes_by_other_programs(host: Host) -> None:
     """The list of `nft` has another order than the file, and ranges for adjacent addresses."""
     refused = [
@@ -316,6 +331,7 @@ def test_host_without_the_right(host: Host) -> None:
     assert "Operation not permitted" in found["unsupported"]
 
 
+@pytest.mark.nightly
 def test_chassis_that_a_run_with_limit_adds(host: Host, directory: Path) -> None:
     """The central hosts outside the run refuse it at once, and keep their other rules."""
     central = {

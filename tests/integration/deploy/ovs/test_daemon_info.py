@@ -27,6 +27,7 @@ def _host(directory: Path, sb: Ovsdb) -> Iterator[Sandbox]:
     host.stop()
 
 
+@pytest.mark.slow
 def test_chassis(host: Sandbox, sb: Ovsdb) -> None:
     ahead = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(hours=1)
 
@@ -94,7 +95,7 @@ def test_replaced_program(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: py
 
 
 def test_invalid_time() -> None:
-    assert "write it as" in run_module("daemon_info", {"now": "noon"}, fails=True)["msg"]
+    assert "write it as" in run_module("daemon_info", {"now": "noon"}, fails="invalid_value")["msg"]
 
 
 def test_northd_without_its_northbound(directory: Path, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 
@@ -73,6 +74,7 @@ def play(directory: Path, facts: dict[str, str], **tasks: dict[str, Any]) -> dic
     return results
 
 
+@pytest.mark.slow
 def test_apt(directory: Path) -> None:
     results = play(
         directory,
@@ -100,6 +102,7 @@ def test_apt(directory: Path) -> None:
     assert results["removed"]["commands"][-1] == "dpkg --purge ovn-host"
 
 
+@pytest.mark.slow
 def test_dnf(directory: Path) -> None:
     results = play(
         directory,

@@ -14,11 +14,12 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 
 
-def run_role(directory: Path, fails: bool = False) -> str:
+def run_role(directory: Path, fails: str = "") -> str:
     variables = {
         "ansible_connection": "local",
         "ansible_python_interpreter": sys.executable,
@@ -36,9 +37,10 @@ def run_role(directory: Path, fails: bool = False) -> str:
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": paths, "ANSIBLE_NOCOLOR": "true"}
     command = [program("ansible-playbook"), "-i", "hosts.yml", "play.yml"]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
-    assert (done.returncode != 0) == fails, done.stdout + done.stderr
+    assert (done.returncode != 0) is bool(fails), done.stdout + done.stderr
+    assert fails in done.stdout, done.stdout + done.stderr
     return done.stdout
 
 
@@ -56,5 +58,5 @@ def test_writable_file_and_lost_ca(directory: Path) -> None:
     shutil.rmtree(directory / "pki")
     shutil.rmtree(directory / "c2")
     (directory / "c1/certificate.pem").chmod(0o666)
-    assert "but c1 already have certificates" in run_role(directory, fails=True)
+    run_role(directory, fails="but c1 already have certificates")
     assert not (directory / "pki").exists()

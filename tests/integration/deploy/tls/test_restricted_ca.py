@@ -13,8 +13,10 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("earlier", [False, True])
 def test_ca_host_is_unreachable(directory: Path, earlier: bool) -> None:
     silent = directory / "ssh"
@@ -44,7 +46,7 @@ def test_ca_host_is_unreachable(directory: Path, earlier: bool) -> None:
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": paths, "ANSIBLE_NOCOLOR": "true"}
     command = [program("ansible-playbook"), "-i", "hosts.yml", "play.yml"]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     assert ("would accept certificates of chassis" in done.stdout) != earlier, done.stdout + done.stderr
     assert (done.returncode == 0) == earlier

@@ -18,6 +18,7 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.process import LEASH, run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 pytestmark = pytest.mark.slow
@@ -69,7 +70,7 @@ sys.exit(playbook.returncode)
 """
 
 
-@pytest.mark.parametrize("leaked", [False, True])
+@pytest.mark.parametrize("leaked", [pytest.param(False, marks=pytest.mark.nightly), True])
 def test_ca_is_replaced_everywhere(directory: Path, leaked: bool) -> None:
     old = CertificateAuthority(directory, "old")
     for owner, name in OWNERS.items():
@@ -125,7 +126,7 @@ def test_ca_is_replaced_everywhere(directory: Path, leaked: bool) -> None:
     namespaces = ["unshare", "--user", "--map-root-user", "--net", "--mount"]
     command = [*namespaces, *LEASH, "sh", "-c", SITE, "sh", *(f"-e{option}" for option in options)]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=600, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     assert done.returncode == 0, done.stdout + done.stderr
 

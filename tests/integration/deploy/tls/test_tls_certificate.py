@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_p
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority, Identity
 
 
@@ -40,6 +41,7 @@ def described(certificate: Path) -> str:
     return str(run("openssl", "x509", "-in", certificate, "-noout", "-text", "-nameopt", "RFC2253"))
 
 
+@pytest.mark.slow
 def test_chassis_writes_only_its_own_row(directory: Path, issuer: dict[str, str]) -> None:
     """The Southbound compares the common name of the certificate with the name of the chassis."""
     owners: dict[str, Identity] = {}
@@ -81,7 +83,7 @@ def test_chassis_writes_only_its_own_row(directory: Path, issuer: dict[str, str]
             program("ovn-sbctl"),
             *owners[name].arguments(),
             f"--db=ssl:127.0.0.1:{port}",
-            "--timeout=20",
+            f"--timeout={EVENT_TIMEOUT}",
             "set",
             "Chassis",
             "h2",
@@ -95,6 +97,7 @@ def test_chassis_writes_only_its_own_row(directory: Path, issuer: dict[str, str]
     nb.stop()
 
 
+@pytest.mark.slow
 def test_task_decides_the_contents(directory: Path, issuer: dict[str, str]) -> None:
     key = key_pair(directory / "key.pem", "-algorithm", "RSA")
     options = {
@@ -113,6 +116,7 @@ def test_task_decides_the_contents(directory: Path, issuer: dict[str, str]) -> N
     assert "Server" not in text
 
 
+@pytest.mark.slow
 def test_certificate_of_a_chassis_cannot_pass_for_a_server(directory: Path, issuer: dict[str, str]) -> None:
     own = Identity(directory / "key.pem", directory / "cert.pem", Path(issuer["ca_cert"]))
     options = {**issuer, "public_key": key_pair(own.private_key), "common_name": "h1"}
@@ -131,6 +135,7 @@ def test_certificate_of_a_chassis_cannot_pass_for_a_server(directory: Path, issu
     assert trusted == {1: False, 2: True}
 
 
+@pytest.mark.slow
 def test_northbound_refuses_chassis(directory: Path, issuer: dict[str, str]) -> None:
     """A server with the restricted CA certificate refuses only certificates of chassis, also while the CA is being
     replaced.
@@ -203,18 +208,20 @@ def test_northbound_refuses_chassis(directory: Path, issuer: dict[str, str]) -> 
 )
 def test_invalid_options(directory: Path, issuer: dict[str, str], wrong: dict[str, Any], words: str) -> None:
     options = {**issuer, "public_key": key_pair(directory / "key.pem"), "common_name": "h1", **wrong}
-    assert words in run_module("tls_certificate", options, fails=True)["msg"]
+    assert words in run_module("tls_certificate", options, fails="invalid_value")["msg"]
 
 
 def test_wrong_keys(directory: Path, issuer: dict[str, str]) -> None:
     weak = key_pair(directory / "weak.pem", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:1024")
     assert (
         "RSA key of at least 2048 bits"
-        in run_module("tls_certificate", {**issuer, "public_key": weak, "common_name": "h1"}, fails=True)["msg"]
+        in run_module("tls_certificate", {**issuer, "public_key": weak, "common_name": "h1"}, fails="invalid_value")[
+            "msg"
+        ]
     )
     good = key_pair(directory / "key.pem")
     mixed = {**issuer, "ca_key": str(directory / "key.pem"), "public_key": good, "common_name": "h1"}
-    assert "or does not belong to" in run_module("tls_certificate", mixed, fails=True)["msg"]
+    assert "or does not belong to" in run_module("tls_certificate", mixed, fails="invalid_value")["msg"]
 
 
 # The Python of a host that answers a task with a request for the name of another host, and for the rights of a CA.
@@ -245,6 +252,7 @@ PLAY = """
 """
 
 
+@pytest.mark.nightly
 def test_host_cannot_choose_its_name_and_ca_survives_an_interrupted_replacement(directory: Path) -> None:
     rogue = directory / "python"
     rogue.write_text(ROGUE.format(python=sys.executable, directory=directory))
@@ -267,7 +275,7 @@ def test_host_cannot_choose_its_name_and_ca_survives_an_interrupted_replacement(
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": paths, "ANSIBLE_NOCOLOR": "true"}
     command = [program("ansible-playbook"), "-i", "hosts.yml", "play.yml"]
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=500, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     assert done.returncode == 0, done.stdout + done.stderr
 

@@ -41,10 +41,12 @@ def problems(identity: Identity, **args: Any) -> list[str]:
     return list(result["problems"])
 
 
+@pytest.mark.slow
 def test_server_presents_the_certificate(identity: Identity, endpoint: str) -> None:
     assert problems(identity, endpoints=[endpoint], common_name="c1") == []
 
 
+@pytest.mark.slow
 def test_renewed_certificate_is_loaded_after_a_touch_of_the_key(
     identity: Identity, endpoint: str, ca: CertificateAuthority
 ) -> None:
@@ -65,6 +67,7 @@ def test_renewed_certificate_is_loaded_after_a_touch_of_the_key(
     assert problems(identity, endpoints=[endpoint]) == []
 
 
+@pytest.mark.slow
 def test_no_server(identity: Identity) -> None:
     (problem,) = problems(identity, endpoints=[f"ssl:127.0.0.1:{free_port()}"], timeout=1)
     assert "no TLS connection with" in problem

@@ -15,6 +15,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority, Identity
 
 
@@ -63,6 +64,7 @@ def serves(identity: Identity, endpoint: str) -> bool:
     return not run_module("tls_info", {**identity.options(), "endpoints": [endpoint], "timeout": 3})["problems"]
 
 
+@pytest.mark.slow
 def test_ca_is_replaced(
     identity: Identity, endpoint: str, ca: CertificateAuthority, other: CertificateAuthority
 ) -> None:
@@ -89,6 +91,7 @@ def test_ca_is_replaced(
     assert not list(identity.ca_cert.parent.glob("*.new"))
 
 
+@pytest.mark.slow
 def test_rollback(identity: Identity, endpoint: str, ca: CertificateAuthority) -> None:
     before = identity.certificate.read_text()
     identity.private_key.chmod(0o640)
@@ -103,6 +106,7 @@ def test_rollback(identity: Identity, endpoint: str, ca: CertificateAuthority) -
     assert serves(identity, endpoint)
 
 
+@pytest.mark.slow
 def test_new_certificate_for_the_same_key(identity: Identity, endpoint: str, ca: CertificateAuthority) -> None:
     """The server loads the certificate, although its file may be older than that of the key."""
     new = ca.identity("c1")
@@ -113,6 +117,7 @@ def test_new_certificate_for_the_same_key(identity: Identity, endpoint: str, ca:
     assert serves(identity, endpoint)
 
 
+@pytest.mark.slow
 def test_certificate_replaced_in_place(identity: Identity, endpoint: str, ca: CertificateAuthority) -> None:
     new = ca.identity("c1")
     shutil.copy(new.private_key, identity.private_key)
@@ -123,6 +128,7 @@ def test_certificate_replaced_in_place(identity: Identity, endpoint: str, ca: Ce
     assert serves(identity, endpoint)
 
 
+@pytest.mark.slow
 def test_interruption_between_certificate_and_key(identity: Identity, endpoint: str, ca: CertificateAuthority) -> None:
     write_new_files(identity, ca.identity("c1"), "private_key", "certificate")
     os.replace(f"{identity.certificate}.new", identity.certificate)
@@ -138,12 +144,13 @@ def test_interruption_between_certificate_and_key(identity: Identity, endpoint: 
         ("distrust", ["ca_cert"], "is not trusted by the CA certificate"),
     ],
 )
+@pytest.mark.slow
 def test_invalid_steps_are_rejected(
     identity: Identity, other: CertificateAuthority, ca: CertificateAuthority, step: str, names: list[str], says: str
 ) -> None:
     write_new_files(identity, (ca if len(names) == 1 and step == "certificate" else other).identity("c1"), *names)
     before = {path: path.read_text() for path in identity.ca_cert.parent.glob("*.pem*")}
-    failure = run_module("tls_rotation", {**identity.options(), "step": step}, fails=True)
+    failure = run_module("tls_rotation", {**identity.options(), "step": step}, fails="invalid_value")
     assert failure["msg"].startswith("Nothing was changed.")
     assert says in failure["msg"]
     assert {path: path.read_text() for path in identity.ca_cert.parent.glob("*.pem*")} == before
@@ -151,12 +158,13 @@ def test_invalid_steps_are_rejected(
 
 @pytest.mark.parametrize("step", ["trust", "distrust"])
 @pytest.mark.parametrize("content", ["abc", "!!!!", "\u00e9"])
+@pytest.mark.slow
 def test_malformed_ca_certificate_is_rejected(identity: Identity, step: str, content: str) -> None:
     """With one in their file, daemons would accept no connection at all."""
     before = identity.ca_cert.read_text()
     new = Path(f"{identity.ca_cert}.new")
     new.write_text(f"-----BEGIN CERTIFICATE-----\n{content}\n-----END CERTIFICATE-----\n")
-    failure = run_module("tls_rotation", {**identity.options(), "step": step}, fails=True)
+    failure = run_module("tls_rotation", {**identity.options(), "step": step}, fails="invalid_value")
     assert failure["msg"].startswith(f"Nothing was changed. CA certificate {new} cannot be read as PEM")
     assert identity.ca_cert.read_text() == before
 
@@ -166,6 +174,7 @@ def install_options(identity: Identity, new: Identity) -> dict[str, str]:
     return {**identity.options(), **contents, "step": "install"}
 
 
+@pytest.mark.slow
 def test_install_replaces_writable_files(identity: Identity, endpoint: str, ca: CertificateAuthority) -> None:
     paths = list(vars(identity).values())
     for path in paths:
@@ -177,12 +186,12 @@ def test_install_replaces_writable_files(identity: Identity, endpoint: str, ca: 
     assert run_module("tls_rotation", install_options(identity, new)) == predicted
     assert [path.stat().st_mode & 0o777 for path in paths] == [0o600, 0o644, 0o644]
     assert not os.path.exists(f"{identity.private_key}.old")
-    wanted = {"common_name": "renewed", "writers": ["root"], "endpoints": [endpoint], "timeout": 120}
+    wanted = {"common_name": "renewed", "writers": ["root"], "endpoints": [endpoint], "timeout": TASK_TIMEOUT}
     assert run_module("tls_info", {**identity.options(), **wanted})["problems"] == []
 
 
 def test_install_refuses_the_certificate_of_another_key(identity: Identity, other: CertificateAuthority) -> None:
     before = [path.read_text() for path in vars(identity).values()]
-    refused = run_module("tls_rotation", install_options(identity, other.identity("c1")), fails=True)
+    refused = run_module("tls_rotation", install_options(identity, other.identity("c1")), fails="invalid_value")
     assert f"does not belong to the certificate for {identity.certificate}" in refused["msg"]
     assert [path.read_text() for path in vars(identity).values()] == before

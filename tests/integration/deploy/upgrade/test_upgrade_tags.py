@@ -8,11 +8,13 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, run_playbooks
 
 
+@pytest.mark.slow
 def test_vlan_tags(directory: Path, nb: Ovsdb) -> None:
     nb.ctl(
         "ls-add",

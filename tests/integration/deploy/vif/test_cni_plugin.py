@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn import marks a
 from ansible_collections.northbound.ovn.tests.support.container_host import ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 CONF = {"cniVersion": "1.1.0", "name": "ovn", "type": "northbound-ovn"}
 ANNOTATIONS = "io.kubernetes.cri.pod-annotations"
@@ -56,7 +57,7 @@ def call(
         env=environment,
         capture_output=True,
         text=True,
-        timeout=90,
+        timeout=COMMAND_TIMEOUT,
         check=False,
     )
     assert done.stderr == ""
@@ -81,6 +82,7 @@ def test_pod_of_a_cluster(host: ContainerHost, nb: Ovsdb) -> None:
         assert answer.result()[1]["ips"][0]["address"] == "10.1.0.99/24"
 
 
+@pytest.mark.slow
 def test_life_of_a_container(host: ContainerHost) -> None:
     """All commands of the specification, in the order in which runtimes send them."""
     assert call(host, "VERSION") == (
@@ -136,6 +138,7 @@ def test_recorded_settings(host: ContainerHost, nb: Ovsdb) -> None:
     assert " mtu 1342 " in host.run("ip", "-netns", "one", "link", "show", "eth0")
 
 
+@pytest.mark.slow
 def test_collected_containers(host: ContainerHost) -> None:
     """A runtime can lose containers without a DEL. Those of other networks stay."""
     for container, port, network in (("one", "web-1", "ovn"), ("two", "web-2", "ovn"), ("one", "web-3", "inner")):
@@ -148,6 +151,7 @@ def test_collected_containers(host: ContainerHost) -> None:
     assert host.connected() == {"web-3"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("conf", "variables"),
     [
@@ -170,6 +174,7 @@ def test_settings(host: ContainerHost) -> None:
     assert "mtu 1300" in host.run("ip", "-netns", "one", "link", "show", "eth0")
 
 
+@pytest.mark.slow
 def test_errors(host: ContainerHost, nb: Ovsdb) -> None:
     """They have the codes of the specification, and leave nothing behind."""
     assert code(call(host, "ADD", {"cniVersion": "9.0.0"})) == 1
@@ -197,6 +202,7 @@ def test_errors(host: ContainerHost, nb: Ovsdb) -> None:
     assert code(call(host, "STATUS")) == 50
 
 
+@pytest.mark.slow
 def test_port_of_another_host(host: ContainerHost, nb: Ovsdb, sb: Ovsdb) -> None:
     """Two hosts would take the port from each other, again and again. Only the Northbound moves it."""
     sb.ctl("chassis-add", "h2", "geneve", "127.0.0.2", "--", "lsp-bind", "web-1", "h2")
@@ -220,6 +226,7 @@ def rename(nb: Ovsdb, **names: str) -> None:
 @pytest.mark.parametrize(
     ("name", "annotations"), [("db-0", {}), ("a", {"port": "db-0"}), ("0", {"port": "db-$(POD_NAME)"})]
 )
+@pytest.mark.slow
 def test_port_of_a_pod(host: ContainerHost, nb: Ovsdb, name: str, annotations: dict[str, str]) -> None:
     """Users who create pods choose their names and annotations, but not their namespace."""
     rename(nb, web_1="shop_db-0", web_2="other_db-0")
@@ -246,6 +253,7 @@ def test_successor(host: ContainerHost, nb: Ovsdb) -> None:
     assert call(host, "CHECK", {"prevResult": made}, container="two") == (0, None)
 
 
+@pytest.mark.slow
 def test_pool(host: ContainerHost, nb: Ovsdb) -> None:
     """A pod gets a free port that only this host may bind."""
     for port, pool, chassis in (

@@ -58,7 +58,7 @@ def test_runtimes(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     runtimes = directory / "bin"
     runtimes.mkdir()
 
-    def ask(name: str = "web", fails: bool = False) -> dict[str, object]:
+    def ask(name: str = "web", fails: str = "") -> dict[str, object]:
         result = run_module("container_info", {"db": ovs.unix, "names": [name]}, fails=fails)
         return result if fails else result["containers"][0]
 
@@ -67,7 +67,7 @@ def test_runtimes(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     nothing = {"name": "web", "exists": False, "runtime": None, "id": None, "pid": None, "ports": []}
     assert ask() == nothing, "no runtime is installed"
     install(runtimes, podman=MISSING, docker=OFF)
-    assert ask(fails=True)["msg"] == "docker container inspect web: Cannot connect to the Docker daemon"
+    assert ask(fails="ovsdb_error")["msg"] == "docker container inspect web: Cannot connect to the Docker daemon"
     install(runtimes, docker=MISSING)
     assert ask() == nothing
     install(runtimes, podman=answer(os.getpid()), docker=OFF)
@@ -96,6 +96,6 @@ def test_runtimes(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         "ports": ["web-2"],
     }
     for name in ("--help", "web; id", "a/b", ""):
-        assert "is not a valid name of a container" in str(ask(name, fails=True)["msg"])
+        assert "is not a valid name of a container" in str(ask(name, fails="invalid_value")["msg"])
     monkeypatch.setenv("PATH", path)
     ovs.stop()

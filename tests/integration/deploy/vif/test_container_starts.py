@@ -24,6 +24,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 from ovn_chassis import chassis
 from ovn_chassis.databases import Database
@@ -86,7 +87,7 @@ def podman(host: DriverHost, container: str, port: str, action: str = "setup", *
 
 def error(driver: Process) -> str:
     """Wait for a driver, and return its answer if it has failed."""
-    answer = driver.communicate(timeout=120)[0]
+    answer = driver.communicate(timeout=COMMAND_TIMEOUT)[0]
     return (answer or f"exit status {driver.returncode}") if driver.returncode else ""
 
 
@@ -103,6 +104,7 @@ def pings(host: DriverHost, container: str) -> bool:
     return " 1 received" in host.run("ip", "netns", "exec", container, "ping", "-nc1", "-W10", "10.1.0.1")
 
 
+@pytest.mark.nightly
 def test_members_fail(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Any member can hang, also after it has answered. One without its cluster has old data."""
     cluster = Cluster(directory, schemas("ovn-sb")[0])
@@ -132,7 +134,7 @@ def test_lost_connection() -> None:
     one.
     """
     with socket.create_server(("127.0.0.1", 0)) as silent, ThreadPoolExecutor() as threads:
-        silent.settimeout(20)
+        silent.settimeout(EVENT_TIMEOUT)
         southbound = Database("OVN_Southbound", [f"tcp:127.0.0.1:{silent.getsockname()[1]}"], seconds=3)
         answer = threads.submit(southbound.call, "echo", [])
         with silent.accept()[0], silent.accept()[0]:
@@ -149,6 +151,7 @@ def refusal(remotes: list[str]) -> str:
     return ""
 
 
+@pytest.mark.nightly
 def test_tls(host: ContainerHost, nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
     """The drivers use the certificate of ovn-controller and its CA, also with a relay.
 
@@ -171,12 +174,13 @@ def test_tls(host: ContainerHost, nb: Ovsdb, sb: Ovsdb, directory: Path) -> None
         env=environment,
         capture_output=True,
         text=True,
-        timeout=90,
+        timeout=COMMAND_TIMEOUT,
         check=False,
     )
     assert "certificate verify failed" in done.stderr
 
 
+@pytest.mark.nightly
 def test_two_hosts(host: ContainerHost, sb: Ovsdb, directory: Path) -> None:
     """The host that has a port first keeps it."""
     host.ovs.ctl("set", "Open_vSwitch", ".", "external_ids:ovn-encap-ip=127.0.0.2")
@@ -238,6 +242,7 @@ def test_merged_changes(sb: Ovsdb, directory: Path, monkeypatch: pytest.MonkeyPa
         contest.wait_won()
 
 
+@pytest.mark.slow
 def test_killed_drivers(host: ContainerHost) -> None:
     """No teardown follows, and the network namespace of the container stays."""
     assert error(podman(host, "early", "web-1", PATH=before_ip(host, "netns", "kill -KILL $PPID; exit")))
@@ -255,6 +260,7 @@ def test_killed_drivers(host: ContainerHost) -> None:
     assert not host.run("find", "/run", "-name", "*.lock")
 
 
+@pytest.mark.slow
 def test_earlier_release(host: ContainerHost) -> None:
     """Its containers keep their ports, stop and start again.
 
@@ -295,6 +301,7 @@ def test_lock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert not [*tmp_path.iterdir()]
 
 
+@pytest.mark.nightly
 def test_many_pods(host: ContainerHost, nb: Ovsdb, sb: Ovsdb) -> None:
     """Pods that start at once fill a pool.
 
@@ -330,6 +337,7 @@ def test_many_pods(host: ContainerHost, nb: Ovsdb, sb: Ovsdb) -> None:
     assert (counts[0][0], len(host.connected())) == (1, 13)
 
 
+@pytest.mark.nightly
 def test_without_southbound(host: ContainerHost, sb: Ovsdb) -> None:
     """Containers keep their traffic and can stop. A start waits for the Southbound."""
     assert not error(cni(host, "one", "PORT=web-1"))
@@ -358,7 +366,7 @@ def test_mtu_of_tunnel_addresses() -> None:
         ip address add 192.0.2.2/24 dev large; ip address add fd00::1/64 dev large
         for n in $(seq 1000); do echo "address add fd00:1::$n/128 dev small"; done | ip -batch -
         cd "$1"
-        "$2" -B -c 'import sys; from ovn_chassis import devices; \\
+        "$2" -c 'import sys; from ovn_chassis import devices; \\
             print(*(devices.largest_mtu(ips.split(",")) for ips in sys.argv[1:]))' \\
             192.0.2.1 192.0.2.2 192.0.2.2,192.0.2.1 FD00:0::1 fd00:1::1 192.0.2.9 ""
     """

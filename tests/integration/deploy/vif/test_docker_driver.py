@@ -17,6 +17,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.tests.support.container_host import ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 INTERFACE = {"Address": "", "AddressIPv6": "", "MacAddress": ""}
 NULL = {"IPv4Data": [{"AddressSpace": "null", "Pool": "0.0.0.0/0"}], "IPv6Data": []}
@@ -40,9 +41,9 @@ class Driver:
 
     def ask(self, message: str, **given: Any) -> Any:
         """Send a message, and return the answer."""
-        connection = http.client.HTTPConnection("docker", timeout=90)
+        connection = http.client.HTTPConnection("docker", timeout=EVENT_TIMEOUT)
         connection.sock = socket.socket(socket.AF_UNIX)
-        connection.sock.settimeout(90)
+        connection.sock.settimeout(EVENT_TIMEOUT)
         connection.sock.connect(self._path)
         connection.request("POST", f"/{message}", json.dumps(given) if given else None)
         response = connection.getresponse()
@@ -65,7 +66,7 @@ class Driver:
     def stop(self) -> None:
         """Stop the driver as systemd does."""
         self.process.terminate()
-        assert self.process.wait(timeout=60) == 0
+        assert self.process.wait(timeout=EVENT_TIMEOUT) == 0
         self._socket.close()
 
 
@@ -166,8 +167,9 @@ def test_two_containers_at_once(driver: Driver) -> None:
     assert all("the port web-1 is in use by the interface pod" in error for error in refused)
 
 
+@pytest.mark.slow
 def test_idle_driver(driver: Driver) -> None:
     """It exits, and answers again when systemd has started it for the next message."""
-    assert driver.process.wait(timeout=60) == 0
+    assert driver.process.wait(timeout=EVENT_TIMEOUT) == 0
     driver.start()
     assert driver.ask("Plugin.Activate") == {"Implements": ["NetworkDriver"]}

@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import C
 from ansible_collections.northbound.ovn.tests.support.container_host import ENTRY_SCRIPTS, FILES, ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 HOST, HOST6, HOST_MAC = "10.1.0.200", "fe80::200", "02:00:00:00:99:01"
 ALL = {"ARP", "IPv4", "IPv6"}
@@ -90,6 +91,7 @@ def has_filter(host: ContainerHost) -> bool:
     return bool(host.run("tc", "filter", "show", "dev", "veth1", "ingress"))
 
 
+@pytest.mark.slow
 def test_vif(host: ContainerHost) -> None:
     """The task adds the filter to an existing interface, and it outlasts Open vSwitch."""
     add_device(host)
@@ -123,12 +125,13 @@ def test_driver(host: ContainerHost) -> None:
         env={**host.environment, **given},
         capture_output=True,
         text=True,
-        timeout=90,
+        timeout=COMMAND_TIMEOUT,
         check=True,
     )
     assert not reached(host, json.loads(made.stdout)["interfaces"][0]["name"])
 
 
+@pytest.mark.slow
 def test_service(host: ContainerHost) -> None:
     """Devices of other programs get the filter, also recreated ones. A port of the host keeps working."""
     host.module("vif", {"name": "own", "iface_id": "web-2", "mac": mac_of(2), "addresses": ["10.1.0.12/24"]})
@@ -148,7 +151,7 @@ def test_service(host: ContainerHost) -> None:
     host.controller.stop()  # it would restore the datapath
     for datapath, stays in (("netdev", True), ("system", False)):
         host.ovs.ctl("--no-wait", "set", "Bridge", "br-int", f"datapath_type={datapath}")
-        subprocess.run([*command, "clean"], env=host.environment, timeout=90, check=True)
+        subprocess.run([*command, "clean"], env=host.environment, timeout=COMMAND_TIMEOUT, check=True)
         assert has_filter(host) is stays
 
 
@@ -178,11 +181,12 @@ def test_service_restores_a_lost_filter(host: ContainerHost) -> None:
 def run_on(host: ContainerHost, command: list[str]) -> tuple[int, str, str]:
     environment = {**host.environment, "PYTHONPATH": str(FILES)}
     done = subprocess.run(
-        [*host.enter, *command], env=environment, capture_output=True, text=True, timeout=90, check=False
+        [*host.enter, *command], env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     return done.returncode, done.stdout, done.stderr
 
 
+@pytest.mark.slow
 def test_missing_filter_is_a_fault(host: ContainerHost, monkeypatch: pytest.MonkeyPatch) -> None:
     script = str(ENTRY_SCRIPTS / "ingress_filter.py.j2")
     monkeypatch.setattr(ingress_filter, "_PROGRAM", script)

@@ -13,6 +13,7 @@ from pathlib import Path
 from ansible_collections.northbound.ovn.tests.support.container_host import chassis_program
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ovn_chassis.drivers.attachments import device_of
 
 
@@ -50,7 +51,13 @@ def test_renamed_container(directory: Path, sb: Ovsdb) -> None:
         ]
         environment = {**os.environ, "OVS_RUNDIR": str(host.directory)}
         done = subprocess.run(
-            command, input=json.dumps(given), env=environment, capture_output=True, text=True, timeout=60, check=False
+            command,
+            input=json.dumps(given),
+            env=environment,
+            capture_output=True,
+            text=True,
+            timeout=COMMAND_TIMEOUT,
+            check=False,
         )
         assert (done.returncode, done.stdout) == (0, ""), done
         assert {*host.run("ovs-vsctl", f"--db={host.ovs.unix}", "list-ports", "br-int").split()} == {

@@ -85,6 +85,7 @@ def link(host: Sandbox, netns: str, name: str) -> dict[str, Any]:
     return dict(shown)
 
 
+@pytest.mark.slow
 def test_lifecycle(host: Sandbox) -> None:
     """Connect a workload, change all its options, and disconnect it."""
     done = step(host, ONE)
@@ -136,6 +137,7 @@ def test_lifecycle(host: Sandbox) -> None:
     assert host.run("ls", "/run/netns") == ""
 
 
+@pytest.mark.slow
 def test_two_workloads_reach_each_other(host: Sandbox) -> None:
     """The flows of the port are installed when the task ends: the first packet passes."""
     step(host, ONE)
@@ -153,6 +155,7 @@ def test_two_workloads_reach_each_other(host: Sandbox) -> None:
     assert " 0% packet loss" in host.run("ip", "netns", "exec", "vm1", "ping", "-n", "-c", "2", "-W", "2", "10.1.0.12")
 
 
+@pytest.mark.slow
 def test_reconnected_after_a_restart(host: Sandbox) -> None:
     """After a restart, the userspace datapath recreates all devices without configuration, and leaves the old ones
     behind.
@@ -167,6 +170,7 @@ def test_reconnected_after_a_restart(host: Sandbox) -> None:
     assert link(host, "vm1", "vm1")["address"] == MAC
 
 
+@pytest.mark.slow
 def test_lost_namespace(host: Sandbox) -> None:
     """A device ends with its network namespace, for instance when its container restarts.
 
@@ -178,6 +182,7 @@ def test_lost_namespace(host: Sandbox) -> None:
     assert link(host, "vm1", "vm1")["address"] == MAC
 
 
+@pytest.mark.slow
 def test_existing_device(host: Sandbox) -> None:
     """One end of a veth pair is connected unchanged, and remains when it is disconnected."""
     host.run("ip", "link", "add", "veth1", "type", "veth", "peer", "name", "eth1")
@@ -185,13 +190,14 @@ def test_existing_device(host: Sandbox) -> None:
     done = step(host, args)
     assert done["row"]["type"] == "system"
     assert done["row"]["external_ids"]["ovn-installed"] == "true"
-    refused = host.module("vif", {"name": "veth1", "iface_id": "web-1"}, fails=True)
+    refused = host.module("vif", {"name": "veth1", "iface_id": "web-1"}, fails="conflict")
     assert refused["failure"]["code"] == "conflict"
     assert "remove it first" in refused["msg"]
     step(host, {"name": "veth1", "type": "system", "state": "absent"})
     assert "veth1" in host.run("ip", "link", "show", "dev", "veth1")
 
 
+@pytest.mark.slow
 def test_recreated_device(host: Sandbox) -> None:
     """The userspace datapath continues to read a deleted device.
 
@@ -291,7 +297,7 @@ def test_settings_of_a_port(host: Sandbox, nb: Ovsdb) -> None:
 
     missing = {"port": "a name that no interface can have", "timeout": 2}
     assert host.module("vif", missing, check=True, warnings=True)["row"]["name"].startswith("vif")
-    assert host.module("vif", missing, fails=True)["failure"]["code"] == "not_found"
+    assert host.module("vif", missing, fails="not_found")["failure"]["code"] == "not_found"
 
 
 FREE = {**ONE, "iface_id": "web-2"}  # no interface has this port
@@ -334,7 +340,7 @@ def test_refused(host: Sandbox) -> None:
     rows = host.ovs.rows("Port")
     for args, code, parts in REFUSED:
         for check in (True, False):
-            result = host.module("vif", args, check=check, fails=True)
+            result = host.module("vif", args, check=check, fails=code)
             assert result["failure"]["code"] == code, result
             for part in parts:
                 assert part in result["msg"], result["msg"]
@@ -342,9 +348,10 @@ def test_refused(host: Sandbox) -> None:
     assert host.run("ls", "/run/netns") == ""
 
 
+@pytest.mark.slow
 def test_missing_port(host: Sandbox) -> None:
     """If the flows are never installed, the task ends with an error."""
-    result = host.module("vif", {**ONE, "iface_id": "nobody", "timeout": 6}, fails=True)
+    result = host.module("vif", {**ONE, "iface_id": "nobody", "timeout": 6}, fails="timeout")
     assert result["failure"]["code"] == "timeout"
     assert "nobody" in result["msg"]
     assert "logical switch port" in result["msg"]

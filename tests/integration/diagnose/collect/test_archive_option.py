@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl
 
 NB, SB = "databases/OVN_Northbound.db", "databases/OVN_Southbound.db"
@@ -64,7 +64,7 @@ def packed(directory: Path, members: Members, compression: int = zipfile.ZIP_DEF
     return str(directory / "site.zip")
 
 
-def expect(archive: str | None, port: int, verdict: str, fails: bool = False, **options: Any) -> dict[str, Any]:
+def expect(archive: str | None, port: int, verdict: str, fails: str = "", **options: Any) -> dict[str, Any]:
     """Return the result of reachability for web-1 and web-2."""
     one = {
         "from": {"ports": ["web-1"]},
@@ -78,10 +78,11 @@ def expect(archive: str | None, port: int, verdict: str, fails: bool = False, **
     )
 
 
+@pytest.mark.slow
 def test_southbound_as_it_was(members: Members, directory: Path) -> None:
     archive = packed(directory, {**members, "../outside": b"x", f"{directory}/absolute": b"x"})
     expect(archive, 81, "allow")
-    failed = expect(archive, 22, "allow", fails=True)
+    failed = expect(archive, 22, "allow", fails=UNMET)
     assert "no-ssh" in failed["msg"]
     assert "northbound.ovn.explain" not in failed["msg"]
     question = {"archive": archive, "from": "web-1", "destination_port": 80, "answer_by": "simulation"}
@@ -91,9 +92,10 @@ def test_southbound_as_it_was(members: Members, directory: Path) -> None:
     assert [path.name for path in directory.iterdir()] == ["site.zip"]
 
 
+@pytest.mark.nightly
 def test_packets_and_changes(members: Members, directory: Path) -> None:
     archive = packed(directory, members)
-    assert expect(archive, 80, "allow", answer_by="packets", timeout=120)["answered_by"] == "packets"
+    assert expect(archive, 80, "allow", answer_by="packets")["answered_by"] == "packets"
     closed = {
         "logical_switches": [
             {
@@ -102,7 +104,7 @@ def test_packets_and_changes(members: Members, directory: Path) -> None:
             }
         ]
     }
-    expect(archive, 80, "deny", timeout=120, **{"with": closed})
+    expect(archive, 80, "deny", **{"with": closed})
 
 
 def record(value: object) -> bytes:
@@ -126,19 +128,20 @@ def test_refused(members: Members, directory: Path) -> None:
         ({SB: record({"name": "OVN_Southbound"}) + record({})}, "empty or damaged"),
         ({SB: bytes(33 << 20)}, "would unpack to"),
     ):
-        assert words in expect(packed(directory, {**members, **changes}), 80, "allow", fails=True)["msg"]
+        assert words in expect(packed(directory, {**members, **changes}), 80, "allow", fails="invalid_value")["msg"]
     assert (
         "has no files named contents.json"
-        in expect(packed(directory, {NB: members[NB]}), 80, "allow", fails=True)["msg"]
+        in expect(packed(directory, {NB: members[NB]}), 80, "allow", fails="invalid_value")["msg"]
     )
     assert (
-        "unknown compression" in expect(packed(directory, members, zipfile.ZIP_BZIP2), 80, "allow", fails=True)["msg"]
+        "unknown compression"
+        in expect(packed(directory, members, zipfile.ZIP_BZIP2), 80, "allow", fails="invalid_value")["msg"]
     )
     archive = packed(directory, members)
-    assert "archive: replaces src" in expect(archive, 80, "allow", fails=True, src=archive)["msg"]
-    assert "use the option archive" in expect(None, 80, "allow", fails=True, src=archive)["msg"]
+    assert "archive: replaces src" in expect(archive, 80, "allow", fails="invalid_value", src=archive)["msg"]
+    assert "use the option archive" in expect(None, 80, "allow", fails="invalid_value", src=archive)["msg"]
     whole = Path(archive).read_bytes()
     for content in (b"", whole[:-30], whole[:500] + bytes(20) + whole[520:]):
         Path(archive).write_bytes(content)
-        assert "is damaged" in expect(archive, 80, "allow", fails=True)["msg"]
-    assert "No such file" in expect(f"{directory}/none.zip", 80, "allow", fails=True)["msg"]
+        assert "is damaged" in expect(archive, 80, "allow", fails="invalid_value")["msg"]
+    assert "No such file" in expect(f"{directory}/none.zip", 80, "allow", fails="invalid_value")["msg"]

@@ -99,7 +99,7 @@ class Lab(NamedTuple):
     sb: Ovsdb
     host: ContainerHost
 
-    def point(self, name: str, fails: bool = False) -> dict[str, Any]:
+    def point(self, name: str, fails: str = "") -> dict[str, Any]:
         """Return the result of capture_point_info."""
         return run_module(
             "capture_point_info", {"port": name, "remotes": self.sb.remotes, "nb_remotes": self.nb.remotes}, fails=fails
@@ -172,7 +172,7 @@ def test_names(lab: Lab) -> None:
         ("public-net", "has the type localnet"),
         ("internet", "is not a workload"),
     ):
-        message = lab.point(name, fails=True)["msg"]
+        message = lab.point(name, fails=words)["msg"]
         assert message.startswith("port: ")
         assert words in message
 
@@ -184,6 +184,7 @@ def test_veth_pair_and_filter(lab: Lab) -> None:
     assert all("> 10.1.0.12.53:" in packet for packet in packets), packets
 
 
+@pytest.mark.nightly
 def test_other_devices(lab: Lab) -> None:
     with lab.sending("10.1.0.12"):
         assert "> 10.1.0.12.54:" in lab.capture("web-2", filter="udp port 54", packets=1)[1][0]
@@ -194,6 +195,7 @@ def test_other_devices(lab: Lab) -> None:
     assert all("10.1.0.11.1042:" in packet for packet in packets), packets
 
 
+@pytest.mark.nightly
 def test_gateway(lab: Lab) -> None:
     """The gateway asks for its neighbor in VLAN 7. The untagged packets in this physical network belong to others."""
     lab.host.run("ip", "address", "add", "198.51.100.1/24", "dev", "ext1")
@@ -214,6 +216,7 @@ def test_other_hosts_of_a_physical_network(lab: Lab) -> None:
     assert all("vlan 7" in packet for packet in packets)
 
 
+@pytest.mark.nightly
 def test_gateway_router_without_a_vlan(lab: Lab) -> None:
     """The host also uses the bridge. Frames with a tag belong to others."""
     lab.host.run("ip", "link", "set", "br-ex", "up")
@@ -225,6 +228,7 @@ def test_gateway_router_without_a_vlan(lab: Lab) -> None:
     assert not any("vlan" in packet for packet in packets)
 
 
+@pytest.mark.nightly
 def test_without_quorum(lab: Lab, directory: Path) -> None:
     cluster = Cluster(directory, schemas("ovn-sb")[0], 2)
     try:
@@ -266,6 +270,7 @@ def test_without_quorum(lab: Lab, directory: Path) -> None:
         cluster.stop()
 
 
+@pytest.mark.nightly
 def test_limits(lab: Lab) -> None:
     with lab.sending("10.1.0.12", 30000):
         result = lab.capture("web-1", size=1)[0]
@@ -275,6 +280,7 @@ def test_limits(lab: Lab) -> None:
     assert (result["ended_by"], result["packets"]) == ("seconds", 0)
 
 
+@pytest.mark.nightly
 def test_refusals(lab: Lab) -> None:
     lab.host.ovs.ctl(
         "add-port",
@@ -296,14 +302,10 @@ def test_refusals(lab: Lab) -> None:
         ({"filter": f"-w {lab.directory}/written"}, "filter: tcpdump refuses"),
         ({"seconds": 601}, "seconds: 601 must be a whole number between 1 and 600"),
     ):
-        assert (
-            words
-            in lab.host.module("packet_capture", {"place": {"port": "web-1"}, "dest": "unused", **options}, fails=True)[
-                "msg"
-            ]
-        )
+        lab.host.module("packet_capture", {"place": {"port": "web-1"}, "dest": "unused", **options}, fails=words)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("how", ["disconnected", "unplugged"])
 def test_interrupted(lab: Lab, how: str) -> None:
     lab.host.run("ip", "link", "add", how, "up", "type", "veth")
@@ -330,6 +332,7 @@ def test_interrupted(lab: Lab, how: str) -> None:
         module.wait(60)
 
 
+@pytest.mark.nightly
 def test_playbook(lab: Lab) -> None:
     """The first central host and all other chassis are unreachable."""
     directory, away = lab.directory, unreachable_host(lab.directory)
@@ -370,6 +373,7 @@ def test_playbook(lab: Lab) -> None:
         assert words in answer_of(output), output
 
 
+@pytest.mark.nightly
 def test_job_of_awx(lab: Lab, directory: Path) -> None:
     """The directory of c1 is not private, so c2 keeps the file. Without c2, the job fails."""
     central = {name: local_host(directory / name) for name in ("c1", "c2")}
@@ -385,7 +389,7 @@ def test_job_of_awx(lab: Lab, directory: Path) -> None:
     with lab.sending("10.1.0.12"):
         output, artifacts = project.play("playbooks/capture.yml", **survey)
         (project.directory / "env/cmdline").write_text(f"{options} --limit c1")
-        failure, no_artifacts = project.play("playbooks/capture.yml", fails=True, **survey)
+        failure, no_artifacts = project.play("playbooks/capture.yml", fails="is not a directory of root", **survey)
     (file,) = directory.glob("**/*.pcap")
     assert file.parent == directory / "c2/kept"
     assert len(read(file)) == 4

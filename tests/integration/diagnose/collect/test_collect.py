@@ -47,6 +47,7 @@ def _stack(directory: Path) -> Iterator[ExitStack]:
         yield stack
 
 
+@pytest.mark.nightly
 def test_playbook(directory: Path, nb: Ovsdb, sb: Ovsdb, stack: ExitStack) -> None:
     """c1 and h3 are unreachable, h2 is frozen, and the Northbound server is stopped."""
     stack.callback(northd(directory, nb, sb).stop)
@@ -165,12 +166,14 @@ def test_playbook(directory: Path, nb: Ovsdb, sb: Ovsdb, stack: ExitStack) -> No
     found = run_module("path_info", {"archive": str(file), **question}, warnings=True)
     assert "from c2; read from the file" in warning_texts(found)[0]
     assert (found["cause"], [one["name"] for one in found["chassis"]]) == (None, ["h1", "h2"])
-    assert (
-        "no central host of the run could be read"
-        in run_module("path_info", {"archive": str(directory / "nothing.zip"), **question}, fails=True)["msg"]
+    run_module(
+        "path_info",
+        {"archive": str(directory / "nothing.zip"), **question},
+        fails="no central host of the run could be read",
     )
 
 
+@pytest.mark.slow
 def test_large_load_balancer(directory: Path, stack: ExitStack, monkeypatch: pytest.MonkeyPatch) -> None:
     """ovs-vswitchd aborts if it describes another group after one of more than 64 KB.
 
@@ -195,6 +198,7 @@ def test_large_load_balancer(directory: Path, stack: ExitStack, monkeypatch: pyt
     assert b"bucket999:" in zlib.decompress(base64.b64decode(files["openvswitch/dump-group-stats.txt"]))
 
 
+@pytest.mark.nightly
 def test_without_quorum(directory: Path, stack: ExitStack, monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster(directory, schemas("ovn-nb")[0])
     stack.callback(cluster.stop)

@@ -33,7 +33,9 @@ def test_oldest_file_makes_room(directory: Path, count: int, mib: int) -> None:
 
 def test_refusals(directory: Path) -> None:
     options = {"src": NAME.format(1), "directory": str(directory / "kept")}
-    assert "MiB free, and needs" in run_module("evidence_keep", {**options, "size": 1 << 50}, fails=True)["msg"]
+    assert (
+        "MiB free, and needs" in run_module("evidence_keep", {**options, "size": 1 << 50}, fails="invalid_value")["msg"]
+    )
     (directory / "link").symlink_to("kept")
-    linked = run_module("evidence_keep", {**options, "directory": str(directory / "link")}, fails=True)
+    linked = run_module("evidence_keep", {**options, "directory": str(directory / "link")}, fails="invalid_value")
     assert "is not a directory of root" in linked["msg"]

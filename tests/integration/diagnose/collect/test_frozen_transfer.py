@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.local_hosts import unreachable_host, write_inventory
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
@@ -25,6 +26,7 @@ TASKS = {
 }
 
 
+@pytest.mark.nightly
 def test_no_command_follows_a_timeout(directory: Path) -> None:
     hosts = {}
     for module, options in TASKS.items():

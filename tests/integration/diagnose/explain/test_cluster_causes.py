@@ -25,7 +25,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, ovn_trace
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 RUNNING = [pod("shop/web", "h1"), *(pod(f"shop/{name}", "h2") for name in ("client", "other", "quiet", "banned"))]
 DENY = {"action": "Deny", "to": [{"networks": ["10.1.0.0/24"]}]}
 SUBJECT = {"pods": {"namespaceSelector": {}, "podSelector": {"matchLabels": {"app": "banned"}}}}
@@ -86,9 +86,7 @@ def _site() -> Iterator[Site]:
     shutil.rmtree(site.directory)
 
 
-def explain(
-    site: Site, start: str, end: str, number: int | None, fails: bool = False, **options: Any
-) -> dict[str, Any]:
+def explain(site: Site, start: str, end: str, number: int | None, fails: str = "", **options: Any) -> dict[str, Any]:
     databases = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(site.release)}
     result = run_module(
         "path_info",
@@ -169,7 +167,7 @@ def test_causes(site: Site, start: str, end: str, number: int, code: str, words:
     ],
 )
 def test_no_verdict_about_what_ovn_does_not_see(site: Site, start: str, end: str, words: str) -> None:
-    assert words in explain(site, start, end, 30080, fails=True)["msg"]
+    explain(site, start, end, 30080, fails=words)
 
 
 def test_healthy_paths(site: Site) -> None:

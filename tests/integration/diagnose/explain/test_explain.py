@@ -140,18 +140,21 @@ def check(site: Site, to: str, *words: str) -> None:
     assert all(word in output for word in words), output
 
 
+@pytest.mark.nightly
 def test_physical_network_without_a_link(site: Site) -> None:
     set_state(site, "gw1", "eth1", "down")
     check(site, OUTSIDE, "Cause    gw1: Bridge br-ex: eth1 is down.")
     set_state(site, "gw1", "eth1", "up")
 
 
+@pytest.mark.nightly
 def test_interface_of_a_workload_that_is_down(site: Site) -> None:
     set_state(site, "hv2", "db-1", "down")
     check(site, "db-1", "Cause    hv2: The interface db-1 of db-1 does not work: it is down.")
     set_state(site, "hv2", "db-1", "up")
 
 
+@pytest.mark.nightly
 def test_workload_without_an_interface(site: Site) -> None:
     chassis = site.chassis["hv2"]
     chassis.controller.pause()
@@ -162,6 +165,7 @@ def test_workload_without_an_interface(site: Site) -> None:
     site.until("db-1", "up", True)
 
 
+@pytest.mark.nightly
 def test_tunnel_that_is_cut(site: Site) -> None:
     ovs = site.chassis["hv1"].ovs
     # to gw1
@@ -192,6 +196,7 @@ def test_tunnel_that_is_cut(site: Site) -> None:
     wait("up")
 
 
+@pytest.mark.nightly
 def test_chassis_without_ovn_controller(site: Site) -> None:
     controller = site.chassis["hv2"].controller
     controller.kill()
@@ -220,6 +225,7 @@ def test_unreachable_hosts(site: Site) -> None:
     inventory.write_text(before)
 
 
+@pytest.mark.nightly
 def test_frozen_host_is_named_and_awaited_once(site: Site) -> None:
     """hv2 has a container of the question, and is the first central host."""
     hosts = yaml.safe_load((site.directory / "hosts.yml").read_text())
@@ -242,6 +248,7 @@ def test_frozen_host_is_named_and_awaited_once(site: Site) -> None:
         assert calls.read_text() == "\n"
 
 
+@pytest.mark.nightly
 def test_limit_without_a_chassis(site: Site) -> None:
     assert "the state of hv1, hv2, which this run does not include" in answer_of(explain(site, "db-1", "--limit=c1"))
 

@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
 from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 
 
 def write_archive(directory: Path, release: str) -> None:

@@ -84,7 +84,7 @@ def ask(
     end: str,
     port: int | None = None,
     by: str = "simulation",
-    fails: bool = False,
+    fails: str = "",
     **args: object,
 ) -> Result:
     """The result of the module."""
@@ -98,6 +98,7 @@ def ask(
     )
 
 
+@pytest.mark.slow
 def test_healthy(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
     for end, port in (
@@ -114,6 +115,7 @@ def test_healthy(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
             assert (result["cause"], result["connects"]) == (None, connects), result["summary"]
 
 
+@pytest.mark.slow
 def test_forwarded_ports_of_a_host(site: Site) -> None:
     def publish(*forward: dict[str, object]) -> None:
         text = ",".join(inside_host.options([{"network": "public", "host": {"forward": forward}}] if forward else []))
@@ -141,8 +143,8 @@ def test_forwarded_ports_of_a_host(site: Site) -> None:
     assert code("internet", address["hv1"], 8080) == "forward_elsewhere"
     assert [code("internet", "web-1", port) for port in (80, 22, None)] == [None, "no_forward", "no_forward"]
     assert code("192.0.2.254", "web-1", 22) is None, "the host itself"
-    assert "is the host gw1 itself" in ask(site, "internet", address["gw1"], 22, fails=True)["msg"]
-    assert "192.0.2.20, tcp 80" in ask(site, "internet", "203.0.113.21", 8080, fails=True)["msg"]
+    assert "is the host gw1 itself" in ask(site, "internet", address["gw1"], 22, fails="invalid_value")["msg"]
+    assert "192.0.2.20, tcp 80" in ask(site, "internet", "203.0.113.21", 8080, fails="invalid_value")["msg"]
     assert code("internet", "203.0.113.21", 22) == "not_found"
     nbctl(site, "lr-nat-del edge dnat_and_snat 192.0.2.20")
     cause = ask(site, "internet", address["gw1"], 8080)["cause"]
@@ -154,6 +156,7 @@ def test_forwarded_ports_of_a_host(site: Site) -> None:
     publish()
 
 
+@pytest.mark.slow
 def test_exits(site: Site) -> None:
     """The next hop has not answered yet, so OVN sends no packet there."""
     gateway, own = "192.0.2.254", "192.0.2.99"
@@ -219,6 +222,7 @@ lrp-set-gateway-chassis edge-transit gw1 20
 """
 
 
+@pytest.mark.nightly
 def test_senders_outside(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
     nbctl(
@@ -280,7 +284,7 @@ def test_senders_outside(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
         assert "from=ADDRESS" in ask(site, "internet", end, 80)["cause"]["remedy"]
     nbctl(site, "lr-route-add edge 0.0.0.0/0 192.0.2.254")
     site.settle("hv")
-    message = ask(site, "internet", "db-1", 80, fails=True)["msg"]
+    message = ask(site, "internet", "db-1", 80, fails="ambiguous")["msg"]
     assert "public (through edge-public), transit (through edge-transit); set gateway" in message
     for by, connects in (("packets", True), ("simulation", None)):
         result = ask(site, "internet", "db-1", 80, by, gateway="edge-public")
@@ -458,6 +462,7 @@ FAULTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FAULTS)
 def test_fault_in_the_northbound(site: Site, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
@@ -482,6 +487,7 @@ def test_fault_in_the_northbound(site: Site, name: str, monkeypatch: pytest.Monk
     assert ask(site, "web-1", "db-1", 80)["cause"] is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -511,6 +517,7 @@ def test_cause_does_not_depend_on_the_words_of_the_trace(
     assert (after["cause"]["text"], after["cause"]["remedy"]) == (before["cause"]["text"], before["cause"]["remedy"])
 
 
+@pytest.mark.nightly
 def test_commands_repair_the_northbound(site: Site) -> None:
     for damage, end in (
         ("lsp-set-enabled db-1 disabled", "db-1"),
@@ -528,6 +535,7 @@ def test_commands_repair_the_northbound(site: Site) -> None:
         assert ask(site, "web-1", end, 80)["cause"] is None, damage
 
 
+@pytest.mark.slow
 def test_route_past_the_receiver(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
     nbctl(site, "lr-route-add edge 10.2.0.11 192.0.2.254")
@@ -541,6 +549,7 @@ def test_route_past_the_receiver(site: Site, monkeypatch: pytest.MonkeyPatch) ->
     assert "via 192.0.2.254 of edge sends the packet to 192.0.2.254 instead of db-1" in result["cause"]["text"]
 
 
+@pytest.mark.slow
 def test_vlan_behind_a_router(site: Site) -> None:
     """Only hosts of the VLAN itself reach its workloads without the router."""
     vlan = (
@@ -564,6 +573,7 @@ def test_vlan_behind_a_router(site: Site) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_hosts_of_neutron_and_incus(site: Site) -> None:
     nbctl(
         site,
@@ -626,6 +636,7 @@ def check(
         assert all(word in text for word in words), text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("port", "chassis"), [("web-1", "hv1"), ("db-1", "hv2")])
 def test_workload_that_is_off(site: Site, port: str, chassis: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
@@ -653,6 +664,7 @@ def test_gateway_without_the_physical_network(site: Site, monkeypatch: pytest.Mo
     wait_for(is_mapped, "gw1 has the physical network")
 
 
+@pytest.mark.slow
 def test_chassis_that_installs_no_change(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
     controller = site.chassis["hv2"].controller
@@ -667,6 +679,7 @@ def test_chassis_that_installs_no_change(site: Site, monkeypatch: pytest.MonkeyP
     )
 
 
+@pytest.mark.slow
 def test_northd_that_copies_no_changes(site: Site) -> None:
     site.northd.pause()
     site.nb.ctl("lsp-add", "web", "web-9")
@@ -682,6 +695,7 @@ def test_northd_that_copies_no_changes(site: Site) -> None:
     assert ask(site, "web-1", "db-1")["cause"] is None
 
 
+@pytest.mark.slow
 def test_load_balancer_without_backends(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
     nbctl(
@@ -710,6 +724,7 @@ def test_load_balancer_without_backends(site: Site, monkeypatch: pytest.MonkeyPa
     nbctl(site, "lb-del shop")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["10.3.0.80", "192.0.2.30"])
 def test_load_balancer_of_a_router_with_a_gateway(site: Site, address: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """It only works on the chassis of the gateway, so clients inside need it on their switch as well."""
@@ -753,12 +768,13 @@ def test_load_balancer_of_a_router_with_a_gateway(site: Site, address: str, monk
     nbctl(site, "lb-del shop")
 
 
+@pytest.mark.slow
 def test_addresses_that_ovn_does_not_know(site: Site) -> None:
     """They are no faults of the network."""
     nbctl(site, "lsp-set-addresses web-2 unknown")
-    assert "source" in ask(site, "web-2", "db-1", fails=True)["msg"]
+    assert "source" in ask(site, "web-2", "db-1", fails="invalid_value")["msg"]
     assert (
-        ask(site, "web-1", "web-2", fails=True)["msg"]
+        ask(site, "web-1", "web-2", fails="invalid_value")["msg"]
         == "to: OVN does not know the address of web-2; use its IP address instead"
     )
     for start, end, address in (("web-2", "db-1", "10.1.0.12"), ("public-net", "192.0.2.1", "192.0.2.99")):

@@ -86,6 +86,7 @@ def codes(result: Result) -> list[str | None]:
     return [result["cause"] and result["cause"]["code"], *(fault["code"] for fault in result["faults"])]
 
 
+@pytest.mark.nightly
 def test_receivers(site: Site) -> None:
     for start, end, port, address, faults in (
         ("six", "db-2", "db-2", "fd00:2::12", []),
@@ -104,6 +105,7 @@ def test_receivers(site: Site) -> None:
     assert ask(site, "web-1", "10.1.0.1")["receivers"] == []
 
 
+@pytest.mark.nightly
 def test_hosts(site: Site) -> None:
     router = {"network": "10.1.0.0/24", "gateway": "10.1.0.1", "gateway_mac": "02:00:00:00:10:01", "dhcp": False}
     assert ask(site, "web-1", "nested")["hosts"] == {
@@ -125,6 +127,7 @@ def test_hosts(site: Site) -> None:
     ],
     ids=["subnet", "route"],
 )
+@pytest.mark.slow
 def test_internet_is_no_address_of_the_site(site: Site, do: str, undo: str) -> None:
     with changed(site, do, undo):
         inbound = ask(site, "internet", "db-1", 80)
@@ -133,6 +136,7 @@ def test_internet_is_no_address_of_the_site(site: Site, do: str, undo: str) -> N
     assert (inbound["to_internet"], outbound["to_internet"]) == (False, True)
 
 
+@pytest.mark.nightly
 def test_virtual_port(site: Site) -> None:
     assert "keepalived" in ask(site, "web-1", "vip")["cause"]["remedy"]
     claimed = {"virtual_parent": "db-2", "chassis": site.uuid("gw1"), "up": True}
@@ -148,6 +152,7 @@ def test_virtual_port(site: Site) -> None:
     )
 
 
+@pytest.mark.nightly
 def test_backends(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     install(site.release, monkeypatch)
     for by in ("simulation", "packets"):
@@ -162,6 +167,7 @@ def test_backends(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     assert {place["name"]: place["interfaces"] for place in result["chassis"]} == {"gw1": ["db-2"], "hv2": ["db-1"]}
 
 
+@pytest.mark.nightly
 def test_physical_networks(site: Site) -> None:
     with changed(
         site,
@@ -189,6 +195,7 @@ def test_physical_networks(site: Site) -> None:
         )
 
 
+@pytest.mark.nightly
 def test_appliances(site: Site) -> None:
     with changed(site, "lr-policy-add edge 501 'ip4.dst == 10.2.0.11' reroute 10.2.0.12", "lr-policy-del edge"):
         result = ask(site, "web-1", "db-1", 80, "auto")
@@ -202,6 +209,7 @@ def test_appliances(site: Site) -> None:
     assert ({one["port"] for one in result["via"]}, codes(result)[1:]) == ({"db-1", "db-2", "off"}, ["next_hop_down"])
 
 
+@pytest.mark.nightly
 def test_qos(site: Site) -> None:
     limit = """qos-add db from-lport 100 'inport == "db-1"' rate=1 burst=2"""
     mark = """qos-add web to-lport 9 'outport == "web-1"' dscp=3"""
@@ -320,6 +328,7 @@ CAUSES = (
 )
 
 
+@pytest.mark.nightly
 def test_causes(site: Site) -> None:
     for change, start, end, code, words in CAUSES:
         with changed(site, *change):
@@ -330,6 +339,7 @@ def test_causes(site: Site) -> None:
         assert [fault["text"].split()[3] for fault in ask(site, "web-1", "10.2.0.11", 80)["faults"]] == ["taken"]
 
 
+@pytest.mark.nightly
 def test_outdated_rules(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """ovn-northd has stopped, and no task has waited for it."""
     install(site.release, monkeypatch)

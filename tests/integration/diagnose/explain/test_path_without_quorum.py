@@ -12,12 +12,14 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Rpc
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 NETWORK = """
 ls-add web
@@ -34,6 +36,7 @@ def has_quorum(cluster: Cluster) -> bool:
         return bool(rpc.select("_Server", "Database", ["name", "==", cluster.database])[0]["connected"])
 
 
+@pytest.mark.nightly
 def test_members_fail(directory: Path) -> None:
     with ExitStack() as stack:
         clusters = []
@@ -44,7 +47,7 @@ def test_members_fail(directory: Path) -> None:
         nb, sb = clusters
         daemon = northd(directory, nb, sb)
         stack.callback(daemon.stop)
-        nbctl = [program("ovn-nbctl"), f"--db={nb.unix}", "--timeout=60"]
+        nbctl = [program("ovn-nbctl"), f"--db={nb.unix}", f"--timeout={EVENT_TIMEOUT}"]
         chassis = Chassis(directory, sb, "hv1")
         stack.callback(chassis.stop)
         run(*nbctl, "--wait=hv", *shlex.split(NETWORK))
@@ -54,13 +57,12 @@ def test_members_fail(directory: Path) -> None:
         daemon.stop()
         run(*nbctl, "set", "NB_Global", ".", "nb_cfg=9")
 
-        def ask(port: int, fails: bool = False, **options: Any) -> dict[str, Any]:
+        def ask(port: int, fails: str = "", **options: Any) -> dict[str, Any]:
             question = {
                 "from": "web-1",
                 "to": "web-2",
                 "destination_port": port,
                 "without_quorum": True,
-                "timeout": 120,
             }
             return run_module(
                 "path_info", {"remotes": sb.remotes, "nb_remotes": nb.remotes, **question, **options}, fails=fails
@@ -83,5 +85,5 @@ def test_members_fail(directory: Path) -> None:
             )
             assert "recover_quorum" in result["faults"][0]["remedy"]
             assert result["answered_by"] == "simulation"
-        assert "no suitable server" in ask(80, fails=True, without_quorum=False, timeout=1)["msg"]
-        assert "cannot connect" in ask(80, fails=True, remotes=[sb.members[1].remote])["msg"]
+        ask(80, fails="no suitable server", without_quorum=False, timeout=1)
+        ask(80, fails="cannot connect", remotes=[sb.members[1].remote])

@@ -128,6 +128,7 @@ def test_router_with_one_gateway(site: Site) -> None:
     repair(site, "only the gateway gw1, although gw2")
 
 
+@pytest.mark.nightly
 def test_frozen_host_is_waited_for_once(directory: Path) -> None:
     """Its Python starts, and then waits for a pipe."""
     os.mkfifo(directory / "thaw")
@@ -145,6 +146,7 @@ def test_frozen_host_is_waited_for_once(directory: Path) -> None:
     assert (directory / "calls").read_text().count("started") <= 1  # a busy machine reaches the limit before the start
 
 
+@pytest.mark.nightly
 def test_peers_are_no_problem(site: Site) -> None:
     """Neither while one waits for the other, nor afterwards."""
     groups = {"db": [{"direction": "ingress", "from": [{"group": "crm/app"}]}]}
@@ -174,6 +176,7 @@ def test_peers_are_no_problem(site: Site) -> None:
     assert findings(site) == []
 
 
+@pytest.mark.nightly
 def test_archive_needs_no_inventory(directory: Path) -> None:
     problem = {"about": "hosts", "where": ["h1"], "text": "{{ 6 * 7 }}"}
     report = {"healthy": False, "problems": [problem], "warnings": [], "state": [], "unknown": [], "lines": []}

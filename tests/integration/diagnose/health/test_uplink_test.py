@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, HopReply
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 MAC = "02:00:00:00:00:fe"
 LINKS = f"""
@@ -39,7 +40,7 @@ def _host(directory: Path, sb: Ovsdb) -> Iterator[Sandbox]:
 
 
 def configure(host: Sandbox, command: str) -> None:
-    host.run("ovs-vsctl", f"--db={host.ovs.unix}", "--timeout=60", *command.split())
+    host.run("ovs-vsctl", f"--db={host.ovs.unix}", f"--timeout={EVENT_TIMEOUT}", *command.split())
 
 
 def ask(host: Sandbox, *queries: HopQuery) -> list[HopReply]:
@@ -48,6 +49,7 @@ def ask(host: Sandbox, *queries: HopQuery) -> list[HopReply]:
     return [HopReply(**result["replies"][query.key]) for query in queries]
 
 
+@pytest.mark.nightly
 def test_vlans(host: Sandbox) -> None:
     configure(host, BRIDGES)
     ipv4, ipv6 = HopQuery("public", 7, "192.0.2.254"), HopQuery("public", 7, "2001:db8::254")

@@ -414,7 +414,7 @@ def test_empty_northbound_and_wrong_input(nb: Ovsdb) -> None:
     assert "0 workloads" in overview(result, "markdown")
     assert overview(result, "text").startswith("The Northbound has no switch.")
     nb.ctl("ls-add", "web")
-    failed = run_module("network_info", {"remotes": nb.remotes, "sb_remotes": [], "network": "wbe"}, fails=True)
+    failed = run_module("network_info", {"remotes": nb.remotes, "sb_remotes": [], "network": "wbe"}, fails="not_found")
     assert (
         failed["msg"]
         == 'network: no network, owner, router or switch is named "wbe"; check the spelling; the Northbound has web'

@@ -81,7 +81,7 @@ def test_connection_and_check_mode(host, path):
     assert [(place["observed"], place["packets"], place["neighbors"]) for place in heard["places"]] == [
         (True, [], {})
     ] * 2
-    assert "step=listen first" in host.module("packet_test", {**options, "step": "report"}, fails=True)["msg"], (
+    assert "step=listen first" in host.module("packet_test", {**options, "step": "report"}, fails="not_found")["msg"], (
         "the process has ended"
     )
 
@@ -102,6 +102,7 @@ def test_handshake_is_no_reply_of_the_application(host, path):
         assert answer["connects"] is connects
 
 
+@pytest.mark.nightly
 def test_faults(host, path):
     flow = "ovs-ofctl {} unix:" + f"{host.directory}/br-int.mgmt " + "table=0,tcp,tp_dst=80"
     for damage, repair, code, words in (

@@ -70,6 +70,7 @@ def _shop(bench: Bench) -> None:
 
 
 @pytest.mark.parametrize("name", [*CASES["wrong"], *CASES["right"]])
+@pytest.mark.slow
 def test_all_modules_agree(bench: Bench, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     case = CASES["wrong"].get(name) or CASES["right"][name]
     _shop(bench)

@@ -211,6 +211,7 @@ def test_open_vswitch(other: Callable[..., Other]) -> None:
     )
 
 
+@pytest.mark.slow
 def test_rows_identified_by_their_parent(other: Callable[..., Other]) -> None:
     bench = other("vswitch")
     bench.both(

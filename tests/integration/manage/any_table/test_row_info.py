@@ -111,10 +111,10 @@ def test_wrong_input(sb: Ovsdb) -> None:
         ),
         ({"Port_Binding": {"conditions": [["tunnel_key", "<", "many"]]}}, "invalid_value", "'many' is not an integer"),
     ):
-        result = run_module(MODULE, {"database": "OVN_Southbound", "remotes": sb.remotes, "tables": tables}, fails=True)
+        result = run_module(MODULE, {"database": "OVN_Southbound", "remotes": sb.remotes, "tables": tables}, fails=code)
         assert result["failure"]["code"] == code
         assert words in result["msg"]
     result = run_module(
-        MODULE, {"database": "Open_vSwitch", "remotes": sb.remotes, "tables": {"Bridge": {}}}, fails=True
+        MODULE, {"database": "Open_vSwitch", "remotes": sb.remotes, "tables": {"Bridge": {}}}, fails="connect_failed"
     )
     assert "has no database Open_vSwitch" in result["msg"]

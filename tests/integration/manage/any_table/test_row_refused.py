@@ -14,6 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 MODULE = "row"
 WEB = {"table": "Logical_Switch", "where": {"name": "web"}}
@@ -53,6 +54,7 @@ RUNS = 20
         ("QoS", "action", {"dscp": -1}, ("action: {'dscp': -1}", "range")),
     ],
 )
+@pytest.mark.slow
 def test_wrong_values(bench: Bench, table: str, column: str, value: Any, words: tuple[str, ...]) -> None:
     bench.both("ls-add web", "lsp-add web web-1")
     valid = {
@@ -146,7 +148,7 @@ def test_southbound_is_refused_without_a_connection(sb: Ovsdb, directory: Path) 
     }
     stamp = sb.stamp()
     for remotes in (sb.remotes, [f"unix:{directory}/absent.sock"]):
-        result = run_module(MODULE, {**task, "remotes": remotes}, fails=True)
+        result = run_module(MODULE, {**task, "remotes": remotes}, fails="invalid_value")
         assert "ovn-northd and ovn-controller write the rows" in result["msg"]
         assert "overrule_daemons" in result["msg"]
     assert sb.stamp() == stamp
@@ -157,8 +159,8 @@ def test_southbound_is_refused_without_a_connection(sb: Ovsdb, directory: Path) 
 
 def test_waiting(bench: Bench, sb: Ovsdb) -> None:
     """Without an ovn-northd, waiting for a change times out, and a task without changes does not wait."""
-    task = {**WEB, "wait": "sb", "timeout": 1}
-    result = bench.module(MODULE, task, fails=True)
+    task = {**WEB, "wait": "sb", "timeout": EXPIRING_TIMEOUT}
+    result = bench.module(MODULE, task, fails="timeout")
     assert result["failure"]["code"] == "timeout"
     assert bench.module(MODULE, task)["changed"] is False
     other = {
@@ -168,7 +170,7 @@ def test_waiting(bench: Bench, sb: Ovsdb) -> None:
         "overrule_daemons": True,
         "wait": "sb",
     }
-    assert "wait: is not supported for OVN_Southbound" in run_module(MODULE, other, fails=True)["msg"]
+    assert "wait: is not supported for OVN_Southbound" in run_module(MODULE, other, fails="invalid_value")["msg"]
 
 
 def test_remotes_by_database(monkeypatch: pytest.MonkeyPatch, bench: Bench, sb: Ovsdb, directory: Path) -> None:
@@ -188,10 +190,11 @@ def test_remotes_by_database(monkeypatch: pytest.MonkeyPatch, bench: Bench, sb: 
         assert default == f"unix:/var/run/{path}.sock"
         absent = f"unix:{directory}/{database}.sock"  # this test leaves the databases of the machine alone
         monkeypatch.setitem(module.LOCAL, database, (absent, variable))
-        result = run_module("row_info", {"database": database, "tables": {"SSL": {}}}, fails=True)
+        result = run_module("row_info", {"database": database, "tables": {"SSL": {}}}, fails="connect_failed")
         assert result["failure"]["remote"] == absent
 
 
+@pytest.mark.slow
 def test_twenty_runs_create_one_row(bench: Bench) -> None:
     remotes = {"remotes": bench.db.remotes}
     rule = {"table": "ACL", "where": {"external_ids": {"rule": 1}}, "parent": WEB}
@@ -221,6 +224,7 @@ def test_twenty_runs_create_one_row(bench: Bench) -> None:
     } == dict.fromkeys(("Logical_Switch", "ACL", "SSL", "Meter", "Meter_Band"), 1)
 
 
+@pytest.mark.slow
 def test_twenty_runs_set_a_key_each(bench: Bench) -> None:
     bench.db.ctl("ls-add", "web")
     run_concurrently(

@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound imp
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import build
 
 Args = dict[str, Any]
@@ -101,7 +102,9 @@ def test_jump_to_an_empty_chain(site: Site) -> None:
     jump = {"router": "edge", "priority": 9, "match": "ip6", "action": "jump", "jump_chain": "guests"}
     if site.release == "23.03":
         given = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
-        assert "needs OVN 25.03" in run_module("logical_router_policy", {**given, **jump}, fails=True)["msg"]
+        assert (
+            "needs OVN 25.03" in run_module("logical_router_policy", {**given, **jump}, fails="schema_mismatch")["msg"]
+        )
         return
     missing, effect = run(site, "logical_router_policy", jump)
     assert 'Logical_Router_Policy with chain "guests" does not exist' in missing
@@ -194,12 +197,12 @@ def test_warnings_before_a_timeout(site: Site) -> None:
         "remotes": site.nb.remotes,
         "sb_remotes": site.sb.remotes,
         "wait": "hv",
-        "timeout": 1,
+        "timeout": EXPIRING_TIMEOUT,
         "name": "web-9",
         "parent_name": "web-0",
         "tag_request": 5,
     }
-    result = run_module("logical_switch_port", {**args, "switch": "web"}, fails=True, warnings=True)
+    result = run_module("logical_switch_port", {**args, "switch": "web"}, fails="timeout", warnings=True)
     assert result["failure"]["code"] == "timeout"
     assert "does not exist, so OVN ignores this value" in str(warning_texts(result))
     site.sb.transact(

@@ -46,6 +46,8 @@ from ansible_collections.northbound.ovn.tests.support.two_gateways import (
     two_gateways,
 )
 
+pytestmark = pytest.mark.needs_sid
+
 NEWEST = list(suites())[-1]
 WEBSITE = {
     "expect": "allow",

@@ -108,6 +108,7 @@ def events(api: ApiServer) -> list[str]:
     ]
 
 
+@pytest.mark.nightly
 def test_objects_take_effect(api: ApiServer, directory: Path, start: Start, ca: CertificateAuthority) -> None:
     identity = ca.identity("central")
     nb = Ovsdb(directory, schemas("ovn-nb")[0], port=free_port(), identity=identity)
@@ -140,6 +141,7 @@ def test_objects_take_effect(api: ApiServer, directory: Path, start: Start, ca: 
         nb.stop()
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("library", ["kubernetes==12.0.1", "kubernetes==22.6.0", "kubernetes==36.*", "kubernetes>=37"])
 def test_other_releases_of_the_library(library: str, api: ApiServer, nb: Ovsdb, start: Start, directory: Path) -> None:
     """Those of Ubuntu 22.04 and Debian 12, and the newest ones.
@@ -166,6 +168,7 @@ def test_other_releases_of_the_library(library: str, api: ApiServer, nb: Ovsdb, 
     start(nb.remotes, "401 Unauthorized; check ovn_kubernetes_kubeconfig", {"kubeconfig": wrong}, python)
 
 
+@pytest.mark.nightly
 def test_pods_are_isolated_from_the_start(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     """No transaction has the port of a pod without the policy that was created just before it."""
     start(with_site(nb.remotes))
@@ -188,6 +191,7 @@ def test_pods_are_isolated_from_the_start(api: ApiServer, nb: Ovsdb, start: Star
     assert all(uuid in str(record.get("Port_Group")) for uuid, record in ports)
 
 
+@pytest.mark.nightly
 def test_address_is_reused_when_all_chassis_have_forgotten_it(api: ApiServer, directory: Path, start: Start) -> None:
     site = Site(directory, list(suites())[-1])
     try:
@@ -209,6 +213,7 @@ def test_address_is_reused_when_all_chassis_have_forgotten_it(api: ApiServer, di
         site.stop()
 
 
+@pytest.mark.nightly
 def test_standby_takes_over(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     first, second = start(with_site(nb.remotes)), start(nb.remotes, "standby")
     api.create(pod("shop/a", "h1"))
@@ -219,6 +224,7 @@ def test_standby_takes_over(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     wait_for(lambda: pods(nb) == {"a": "10.244.0.4", "b": "10.244.0.5"}, "the second pod has a port")
 
 
+@pytest.mark.nightly
 def test_loss_of_the_active_host(api: ApiServer, directory: Path, start: Start) -> None:
     """The controller beside the leader is active. Both stop without closing their connections, and later return."""
     cluster = Cluster(directory, schemas("ovn-nb")[0])
@@ -249,6 +255,7 @@ def test_loss_of_the_active_host(api: ApiServer, directory: Path, start: Start) 
         cluster.stop()
 
 
+@pytest.mark.nightly
 def test_nothing_is_removed_without_the_api_server(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     first = start(with_site(nb.remotes))
     api.create(pod("shop/a", "h1"))
@@ -266,6 +273,7 @@ def test_nothing_is_removed_without_the_api_server(api: ApiServer, nb: Ovsdb, st
     wait_for(lambda: len(pods(nb)) == 2, "the second pod has a port")
 
 
+@pytest.mark.nightly
 def test_restored_northbound(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     """Running pods get their own addresses again, and a recreated port of the site gets its policy."""
     start(with_site(nb.remotes))
@@ -287,6 +295,7 @@ def test_restored_northbound(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     wait_for(lambda: pods(nb) == {"b": "10.244.0.5"}, "the pod has its port again")
 
 
+@pytest.mark.nightly
 def test_upgraded_schema(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     """The controller continues after the conversion of the playbook upgrade, and pods keep their ports."""
     start(with_site(nb.remotes))
@@ -301,6 +310,7 @@ def test_upgraded_schema(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     assert nb.ctl(*port) == before
 
 
+@pytest.mark.nightly
 def test_recreated_workload_gets_its_policy(api: ApiServer, nb: Ovsdb, start: Start) -> None:
     def is_isolated() -> bool:
         return nb.row("Logical_Switch_Port", ["name", "==", "vm-2"])["_uuid"][1] in str(nb.rows("Port_Group"))
@@ -312,9 +322,10 @@ def test_recreated_workload_gets_its_policy(api: ApiServer, nb: Ovsdb, start: St
     api.create(pod("shop/a", "h1"))
     wait_for(lambda: pods(nb), "pods start without the port")
     with_site(nb.remotes)
-    wait_for(is_isolated, "the policy applies again", 30)
+    wait_for(is_isolated, "the policy applies again")
 
 
+@pytest.mark.nightly
 def test_wrong_kubeconfig(api: ApiServer, nb: Ovsdb, start: Start, directory: Path) -> None:
     path = directory / "wrong"
     path.write_text(api.kubeconfig.read_text().replace('"token": "', '"token": "secret'))

@@ -107,6 +107,7 @@ def egress_ip(name: str, *addresses: Any) -> Object:
     )
 
 
+@pytest.mark.slow
 def test_packets(site: Site) -> None:
     web, client, other = pod("shop/web", "h1"), pod("shop/client", "h2"), pod("shop/other", "h2")
     objects = [web, client, other, policy("shop/web", "web", "client"), policy("vms/db", "db")]
@@ -195,6 +196,7 @@ def test_unusual_services_keep_their_addresses(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("release", [min(RELEASES), "22.06", max(RELEASES)])
+@pytest.mark.needs_sid
 def test_each_kind_on_other_releases(release: str, directory: Path) -> None:
     """NAT rules have a gateway port since 22.06."""
     sticky = service(
@@ -272,6 +274,7 @@ def test_only_differences_are_written(cluster: Cluster) -> None:
     assert cluster.counts["created"] == {"Port_Group": 1, "ACL": 2}
 
 
+@pytest.mark.slow
 def test_random_changes_equal_a_whole_comparison(cluster: Cluster) -> None:
     dice, apps = random.Random(1), ["a", "b", "c", "db"]
     admin = {

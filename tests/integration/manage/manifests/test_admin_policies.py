@@ -118,11 +118,13 @@ def _release(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) ->
     install(request.param, monkeypatch)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("kind", ["AdminNetworkPolicy", "ClusterNetworkPolicy"])
 def test_conformance(kind: str) -> None:
     assert differences([case(table, policies_of(table, kind == "AdminNetworkPolicy")) for table in TABLES]) == []
 
 
+@pytest.mark.slow
 def test_other_cases() -> None:
     """Priorities keep their order, also between the versions of the API.
 

@@ -80,6 +80,7 @@ def shown(fabric: Fabric, sender: str, to: str, port: int, protocol: str = "tcp"
     return seen
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     ("sender", "address", "more"), [("rack-db-1", "10.96.0.10", {}), ("street-provider", "192.0.2.80", PROVIDER)]
 )
@@ -95,6 +96,7 @@ def test_service(fabric: Fabric, sender: str, address: str, more: dict[str, str]
 @pytest.mark.parametrize(
     ("sender", "source"), [("rack-web-1", "192.0.2.33"), ("rack-web-2", "192.0.2.33"), ("rack-db-1", "10.6.0.21")]
 )
+@pytest.mark.slow
 def test_egress_ip(fabric: Fabric, sender: str, source: str) -> None:
     assert shown(fabric, sender, "198.51.100.9", 443) == {("street-provider", f"{source} > 198.51.100.9:443")}
 
@@ -148,6 +150,7 @@ def test_changed_service(fabric: Fabric) -> None:
     assert row["options"] == ["map", [["reject", "true"]]]
 
 
+@pytest.mark.slow
 def test_egress_policy_is_about_backends(fabric: Fabric) -> None:
     """A workload that may only connect to the web servers also reaches them through their service."""
     spec = {
@@ -167,6 +170,7 @@ def test_egress_policy_is_about_backends(fabric: Fabric) -> None:
         assert seen in [{(f"rack-web-{number}", f"10.6.0.21 > 10.6.0.1{number}:8080")} for number in (1, 2)]
 
 
+@pytest.mark.slow
 def test_workload_reaches_itself_through_its_service(fabric: Fabric) -> None:
     """No policy can forbid this. Other workloads stay out."""
     workloads = [{"port": "rack-db-1", "addresses": "10.6.0.21", "labels": {"app": "db"}}, {"port": "rack-web-1"}]
@@ -191,6 +195,7 @@ def test_workload_reaches_itself_through_its_service(fabric: Fabric) -> None:
             ]
 
 
+@pytest.mark.slow
 def test_egress_firewall(fabric: Fabric) -> None:
     """Its first matching rule decides about addresses outside, and policies must allow the connection too."""
     rules = """[{type: Allow, to: {cidrSelector: 198.51.100.0/24},
@@ -224,6 +229,7 @@ def test_egress_firewall(fabric: Fabric) -> None:
             assert shown(fabric, "rack-web-2", "10.96.0.78", 5432) == {("rack-db-1", "10.6.0.12 > 10.6.0.21:5432")}
 
 
+@pytest.mark.slow
 def test_source_ranges_and_marks(fabric: Fabric) -> None:
     """Only some clients reach the address of a load balancer, from outside and inside.
 
@@ -267,6 +273,7 @@ def test_source_ranges_and_marks(fabric: Fabric) -> None:
             assert {frame[15] >> 2 for frame in fabric.wire.seen("rack-web-1", sizes["rack-web-1"])} == {10}
 
 
+@pytest.mark.slow
 def test_egress_service(fabric: Fabric) -> None:
     """A workload has the address of its load balancer outside, at which clients still reach it."""
     spec = {"type": "LoadBalancer", "loadBalancerIP": "192.0.2.81", "selector": {"app": "db"}, "ports": [{"port": 80}]}
@@ -425,6 +432,7 @@ port_groups:
 """
 
 
+@pytest.mark.slow
 def test_policies_of_an_earlier_release(fabric: Fabric) -> None:
     """Its port groups are replaced while packets flow: none is lost, and none gets in."""
 
@@ -475,6 +483,7 @@ def test_policies_of_an_earlier_release(fabric: Fabric) -> None:
     apply({})
 
 
+@pytest.mark.slow
 def test_gateway_fails_over(fabric: Fabric) -> None:
     """This test is the last one, since it stops a chassis."""
     outside = {("street-provider", "192.0.2.33 > 198.51.100.9:443")}
@@ -487,7 +496,6 @@ def test_gateway_fails_over(fabric: Fabric) -> None:
             == fabric.site.uuid("gw2")
         ),
         "gw2 takes over",
-        90,
     )
     fabric.site.nb.ctl("sync")
     wait_for(
@@ -499,6 +507,7 @@ def test_gateway_fails_over(fabric: Fabric) -> None:
     )
 
 
+@pytest.mark.nightly
 def test_example(nb: Ovsdb, tmp_path: Path) -> None:
     variables = {"northbound": {"remotes": nb.remotes}, "ansible_python_interpreter": sys.executable}
     for changes in (2, 0):
@@ -507,6 +516,7 @@ def test_example(nb: Ovsdb, tmp_path: Path) -> None:
         assert f"changed={changes}" in output
 
 
+@pytest.mark.slow
 def test_notices_are_warnings_of_the_task(tmp_path: Path) -> None:
     filtered = "{{ [{'kind': 'Deployment'}] | northbound.ovn.kubernetes_objects(workloads=[]) }}"
     (tmp_path / "play.yml").write_text(

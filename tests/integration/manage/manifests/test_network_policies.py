@@ -373,6 +373,7 @@ def _site() -> Iterator[Site]:
     shutil.rmtree(directory)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("case", CASES)
 def test_meaning(site: Site, case: str) -> None:
     check(site, *CASES[case])
@@ -390,6 +391,7 @@ DENY = "{ingress: [{action: Deny, from: [{namespaces: {}}]}]}"
         [cluster(DENY, "Admin"), policy("{podSelector: {}}")],
     ],
 )
+@pytest.mark.slow
 def test_probes(site: Site, policies: list[dict[str, Any]]) -> None:
     """No policy blocks the node, which is here in the place of a pod."""
     check(
@@ -416,7 +418,7 @@ def test_replies_pass_policies_that_only_deny(site: Site, monkeypatch: pytest.Mo
         "destination_ports": [80],
         "expect": "allow",
     }
-    arguments = {"src": str(site.nb.file), "executable": ovn_trace(site.release), "answer_by": "packets", "timeout": 60}
+    arguments = {"src": str(site.nb.file), "executable": ovn_trace(site.release), "answer_by": "packets"}
     assert run_module("reachability", {**arguments, "expectations": [expectation]})["total"] == 2
 
 

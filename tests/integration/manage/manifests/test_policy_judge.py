@@ -67,7 +67,9 @@ FAULTS: dict[str, tuple[Any, str, Any, int]] = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize(
+    "fault", [pytest.param(fault, marks=() if fault == "protocol" else pytest.mark.nightly) for fault in FAULTS]
+)
 def test_judge_finds_a_broken_translation(fault: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     install(RELEASE, monkeypatch)
     owner, name, broken, seed = FAULTS[fault]

@@ -105,8 +105,9 @@ def check_renewal(guest: Guest) -> None:
     guest.until(is_extended, "renews its lease")
 
 
-@pytest.mark.parametrize("versions", [1, 2], ids=["ipv4", "both"])
-@pytest.mark.parametrize("network", [first_network, shop])
+@pytest.mark.slow
+@pytest.mark.parametrize("versions", [pytest.param(1, marks=pytest.mark.nightly), 2], ids=["ipv4", "both"])
+@pytest.mark.parametrize("network", [pytest.param(first_network, marks=pytest.mark.nightly), shop])
 def test_guests(network: Any, versions: int, lab: Lab) -> None:
     renew_soon = {"dhcp_options": [{"name": "shop-web-ipv4", "options": {"T1": "5"}}]}
     made = lab.apply({**network(versions, [*SYSTEMS]), "document": renew_soon})
@@ -164,6 +165,7 @@ def test_quick_start(lab: Lab) -> None:
     assert not warning_texts(lab.apply(first_network(1, ["web-1"]))), "a run without changes is quiet"
 
 
+@pytest.mark.slow
 def test_link_local_addresses_can_be_restricted(lab: Lab) -> None:
     chosen = "fe80::8d2c:51aa:3e07:9b41"
     network = first_network(2, ["vm"])
@@ -190,6 +192,7 @@ def test_link_local_addresses_can_be_restricted(lab: Lab) -> None:
     assert not is_answered()
 
 
+@pytest.mark.slow
 def test_ipv6_only_guest_gets_its_domain(lab: Lab) -> None:
     """OVN's DHCPv6 would send shop.internal as one label, so router advertisements have it."""
     made = lab.apply({**first_network(1, ["vm"]), "subnets": {"web": {"cidr": WEB[1]}}})
@@ -249,7 +252,7 @@ def test_guest_that_may_reach_no_private_address(lab: Lab) -> None:
     check_name(guest, "mirror", workloads["web-2"]["addresses"])
     check_download(guest, "website")
     wait_for(
-        lambda: [row["status"] for row in lab.site.sb.rows("Service_Monitor")] == ["online"] * 2, "the checks pass", 120
+        lambda: [row["status"] for row in lab.site.sb.rows("Service_Monitor")] == ["online"] * 2, "the checks pass"
     )
     assert glibc_lookup(guest, OUTSIDE_NAME) == []
     for address in WORLD:

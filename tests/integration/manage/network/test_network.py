@@ -338,7 +338,7 @@ def test_messages_have_the_keys_of_the_network(site: Networks) -> None:
     site.apply(
         shop(), warns="by-hand in Logical_Switch shop-db; remove them, or list their column in managed_elsewhere"
     )
-    message = run_module("network", {**site.remotes, "name": "shop", "state": "absent"}, fails=True)["msg"]
+    message = run_module("network", {**site.remotes, "name": "shop", "state": "absent"}, fails="invalid_value")["msg"]
     assert message == "subnets.db still has ports that do not belong to shop (by-hand); remove them first"
 
 
@@ -579,7 +579,7 @@ def test_all_mistakes_in_one_run(site: Networks) -> None:
             ]
         },
     )
-    first, *lines = run_module("network", {**site.remotes, **options}, fails=True)["msg"].splitlines()
+    first, *lines = run_module("network", {**site.remotes, **options}, fails="invalid_value")["msg"].splitlines()
     assert first == "13 errors:"
     assert [line.partition(":")[0] for line in lines] == [
         *("uplink.vlan", "uplink.mtu", "subnets.x.mut", "subnets.x.isolated"),
@@ -613,7 +613,7 @@ def test_values_as_people_type_them(site: Networks) -> None:
 
 def test_wrong_host(directory: Path) -> None:
     sockets = {"remotes": [f"unix:{directory}/nb.sock"], "sb_remotes": [f"unix:{directory}/sb.sock"]}
-    assert run_module("network", {**sockets, **shop()}, fails=True)["msg"].startswith(
+    assert run_module("network", {**sockets, **shop()}, fails="connect_failed")["msg"].startswith(
         "run the task on a host of ovn_central"
     )
 
@@ -629,6 +629,7 @@ def test_unmatched_has_rate_limits_and_leaves_nothing(site: Networks) -> None:
     site.apply(shop(unmatched={"action": "reject", "log": True, "rate": 5}))
     assert [acl["meter"] for acl in site.nb.rows("ACL", ["action", "==", "reject"])] == ["shop-log"] * 2
     assert sorted(band["rate"] for band in site.nb.rows("Meter_Band")) == [5, 1000]
+    assert site.nb.row("Meter", ["name", "==", "shop-log"])["fair"] is True, "one flood hides no other rule"
     assert site.nb.row("Logical_Switch", ["name", "==", "shop-web"])["copp"] == site.nb.row("Copp")["_uuid"]
     site.apply(shop())
     assert {**site.nb.canonical(), "NB_Global": None} == {**rows, "NB_Global": None}
@@ -652,3 +653,33 @@ def test_undo_warns_only_of_a_refusal_that_goes(site: Networks) -> None:
     site.apply(shop(security_groups=groups, workloads={"web-2": {"subnet": "web", "groups": ["web"]}}))
     site.apply(shop(security_groups=groups))
     assert not warning_texts(site.undo("shop"))
+
+
+@pytest.mark.parametrize(("router", "preference"), [(True, None), (False, "LOW")])
+def test_ipv6_router_preference(site: Networks, router: bool, preference: str | None) -> None:
+    subnet = {"cidr": ["10.1.0.0/24", "fd00:1::/64"], "dhcp": {"router": router}}
+    site.apply({"name": "shop", "subnets": {"web": subnet}})
+    assert dict(site.nb.row("Logical_Router_Port")["ipv6_ra_configs"][1]).get("router_preference") == preference
+
+
+def test_backends_on_another_port(site: Networks) -> None:
+    result = site.apply(shop(load_balancers={"website": {"port": 80, "to": {"group": "web", "port": 22}}}))
+    vip, backend = result["load_balancers"]["website"]["address"], result["workloads"]["web-1"]["addresses"][0]
+    assert site.nb.row("Load_Balancer")["vips"][1] == [[f"{vip}:80", f"{backend}:22"]]
+
+
+def test_address_taken_by_hand_meanwhile(site: Networks, monkeypatch: pytest.MonkeyPatch) -> None:
+    network = {"name": "shop", "subnets": {"web": {"cidr": "10.1.0.0/24"}}}
+    site.apply(network)
+    site.nb.ctl("lsp-add", "shop-web", "manual")
+    task = {**site.remotes, **network, "workloads": {"web-1": {}}}
+    wanted = run_module("network", task, check=True, warnings=True)["workloads"]["web-1"]["addresses"][0]
+    compile_network = apply.compile_network
+
+    def interrupted(*arguments: Any) -> Any:
+        monkeypatch.undo()
+        site.nb.ctl("lsp-set-addresses", "manual", f"02:00:00:00:00:99 {wanted}")
+        return compile_network(*arguments)
+
+    monkeypatch.setattr(apply, "compile_network", interrupted)
+    assert run_module("network", task, warnings=True)["workloads"]["web-1"]["addresses"][0] != wanted

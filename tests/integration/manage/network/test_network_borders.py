@@ -63,7 +63,7 @@ class Created:
 
     def __init__(self, site: Site, options: Row) -> None:
         remotes = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
-        self.result = run_module("network", {**options, **remotes, "wait": "sb", "timeout": 300}, warnings=True)
+        self.result = run_module("network", {**options, **remotes, "wait": "sb"}, warnings=True)
         self.options = options
         self.name = options["name"]
         self.workloads = options["workloads"]
@@ -331,6 +331,7 @@ def _is_named(
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.slow
 def test_refusals_hold_on_every_way(site: Site, seed: int) -> None:
     hub = Created(site, HUB)
     network = Created(site, random_lab(random.Random(seed)))
@@ -349,6 +350,7 @@ def guarded_lab() -> Row:
     return lab(groups, {"a2": ["red"], "b1": ["blue"]}, "nat", uses_sql=False)
 
 
+@pytest.mark.nightly
 def test_refusals_need_their_guards(site: Site) -> None:
     hub = Created(site, HUB)
     network = Created(site, guarded_lab())
@@ -368,6 +370,7 @@ def test_refusals_need_their_guards(site: Site) -> None:
     assert 'receives inport == "a2"' in by_ipv4
 
 
+@pytest.mark.slow
 def test_refusals_with_real_packets(site: Site) -> None:
     """The workload a2 runs on the gateway, where the router of the hub applies its load balancer."""
     Created(site, HUB)
@@ -381,7 +384,7 @@ def test_refusals_with_real_packets(site: Site) -> None:
         for sender, to, more in questions:
             ssh = {"protocol": "tcp", "destination_ports": [22], "ip_version": 4, "expect": "deny"}
             expectations.append({"from": {"workloads": [sender]}, "to": to, **ssh, **more})
-        task = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "answer_by": "packets", "timeout": 600}
+        task = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "answer_by": "packets"}
         checks = run_module("reachability", {**task, "expectations": expectations}, fails=None, warnings=True)["checks"]
         assert {check["verdict"] for check in checks} <= {"delivered", "dropped", "rejected"}, checks
         return [check["verdict"] == "delivered" for check in checks]
@@ -497,6 +500,7 @@ def listed_packets(networks: list[Created]) -> Iterator[Packets]:
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.slow
 def test_peers_reach_only_what_both_list(site: Site, seed: int) -> None:
     """The network mid has two peers. Sometimes, east also waits for west."""
     chance = random.Random(seed)
@@ -515,6 +519,7 @@ def test_peers_reach_only_what_both_list(site: Site, seed: int) -> None:
     assert lost(arrivals, listed_packets(networks)) == ""
 
 
+@pytest.mark.nightly
 def test_peers_need_their_guards(site: Site) -> None:
     everything = {"cidr": ["10.0.0.0/8", "100.64.0.0/10"], "subnets": ["one"]}
     of_east = {"mid": {**everything, "load_balancers": []}}
@@ -575,6 +580,7 @@ def packets_to_floating_ips(networks: list[Created]) -> Iterator[Packets]:
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.slow
 def test_strangers_meet_only_at_outside_addresses(site: Site, seed: int) -> None:
     chance = random.Random(seed)
     networks = []
@@ -586,6 +592,7 @@ def test_strangers_meet_only_at_outside_addresses(site: Site, seed: int) -> None
     assert lost(arrivals, packets_to_floating_ips(networks)) == ""
 
 
+@pytest.mark.nightly
 def test_strangers_need_their_guard(site: Site) -> None:
     networks = [Created(site, stranger("red", 1, "nat")), Created(site, stranger("blue", 2, "nat"))]
     remove_acls(site, "blue_uplink", "")

@@ -338,6 +338,7 @@ def _words_of_changes(lines: list[str]) -> Counter[str]:
     return Counter(re.findall(r"[\w.-]+", " ".join(changed).replace("without", "with")))
 
 
+@pytest.mark.slow
 def test_edits_and_their_rollbacks(site: Networks) -> None:
     run(site, BANK)
     wrong = []
@@ -349,6 +350,7 @@ def test_edits_and_their_rollbacks(site: Networks) -> None:
     assert not wrong, "\n".join(map(str, wrong))
 
 
+@pytest.mark.slow
 def test_edits_of_refusals_routes_and_peers(site: Networks) -> None:
     guarded = edited(BANK, GUARDED)
     run(site, HUB)
@@ -373,6 +375,7 @@ def test_rules_of_document_in_a_new_network(site: Networks) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_manual_changes(site: Networks) -> None:
     """They stay visible beside a change of the options that writes the same rows."""
     run(site, BANK)
@@ -435,6 +438,7 @@ def test_many_workloads_share_a_line(site: Networks) -> None:
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", range(int(os.environ.get("NETWORK_SEEDS", "1"))))
+@pytest.mark.slow
 def test_random_changes(site: Networks, seed: int) -> None:
     chance = random.Random(seed)
     network = network_changes.first_network("a")

@@ -52,6 +52,7 @@ def lab(directory: Path) -> Iterator[guest_lab.Lab]:
     ("release", "threshold"),
     [("ovn 22.03", None), ("ovn 24.03", None), ("ovn 25.09", None), ("ovn 26.03", "300"), ("ovn 26.09", "300")],
 )
+@pytest.mark.needs_sid
 def test_mac_aging(release: str, threshold: str | None, sb: Ovsdb, directory: Path) -> None:
     add_site(sb)
     nb = Ovsdb(directory, schema_of(release.removeprefix("ovn "), "ovn-nb", directory))
@@ -155,6 +156,7 @@ class Conversation:
         )
 
 
+@pytest.mark.slow
 def test_next_run_corrects_an_earlier_network(lab: guest_lab.Lab) -> None:
     restore(lab.site.nb, EARLIER_ROWS)
     lab.site.settle("hv")

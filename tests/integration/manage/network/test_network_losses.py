@@ -72,6 +72,7 @@ def losses(result: dict[str, Any]) -> str:
     return "".join(filter(LOSSES.match, warning_texts(result)))
 
 
+@pytest.mark.slow
 def test_losses_are_named_and_undone(site: Networks) -> None:
     site.apply(BANK)
     before = site.export()
@@ -244,7 +245,8 @@ def test_backup_that_cannot_be_written(site: Networks, directory: Path, monkeypa
     assert "No space left on device; the change has no backup" in str(warning_texts(site.undo("shop", **where)))
     assert site.export() == before
     assert (
-        "nothing was changed" in run_module("network", {**site.remotes, **smaller, "backup": True}, fails=True)["msg"]
+        "nothing was changed"
+        in run_module("network", {**site.remotes, **smaller, "backup": True}, fails="invalid_value")["msg"]
     )
     assert "undo it" not in losses(site.apply(smaller, warns="the change has no backup, and cannot be undone"))
     site.apply(shop(state="absent", backup=False, **where))
@@ -311,7 +313,7 @@ def test_failure_after_the_change(site: Networks, monkeypatch: pytest.MonkeyPatc
     site.apply(shop())
     monkeypatch.setattr(ineffective, "wait_for_effect", lost)
     task = {**site.remotes, **shop(workloads={"db-1": None}), "wait": "sb"}
-    result = run_module("network", task, fails=True, warnings=True)
+    result = run_module("network", task, fails="connection_lost", warnings=True)
     assert (result["changed"], result["msg"]) == (
         True,
         "the change was written, but then the task failed: the connection broke",
@@ -396,6 +398,7 @@ def with_a_slip(options: dict[str, Any], other: str, chance: random.Random) -> d
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", range(int(os.environ.get("NETWORK_SEEDS", "1"))))
+@pytest.mark.slow
 def test_random_slips(site: Networks, seed: int) -> None:
     chance = random.Random(seed)
     teams = {name: random_team(name, number, chance) for number, name in enumerate(("pay", "web", "lab"))}
@@ -427,3 +430,9 @@ def test_refusal_in_other_words_is_no_loss(nb: Ovsdb, sb: Ovsdb) -> None:
     for end in ({"workload": "db-1"}, {"subnet": "db"}):
         assert not warning_texts(site.apply(refusing(end)))
     assert "narrows" in warning_texts(site.apply(refusing({"group": "db"})))[0]
+
+
+def test_few_workloads_go_without_a_limit(site: Networks) -> None:
+    network = {"name": "pay", "subnets": {"main": {"cidr": "10.1.0.0/24"}}}
+    site.apply({**network, "workloads": {f"pay-{number}": {} for number in range(10)}})
+    assert site.apply({**network, "workloads": {}})["workloads"] == {}

@@ -81,6 +81,7 @@ ORDERS = pytest.mark.parametrize("sides", [(crm(), store()), (store(), crm())], 
 
 
 @ORDERS
+@pytest.mark.slow
 def test_either_side_comes_first_and_goes_alone(site: Networks, sides: tuple[Options, Options]) -> None:
     link(site, *sides)
     for side, other in (sides, reversed(sides)):
@@ -176,6 +177,7 @@ def test_consent_is_only_for_the_link(site: Networks) -> None:
     )
 
 
+@pytest.mark.also_on_sid
 def test_warning_about_the_bug_with_several_balancers(site: Networks) -> None:
     with_two = crm()
     with_two["load_balancers"]["replica"] = {"port": 5433, "subnet": "data", "to": {"group": "pg"}}

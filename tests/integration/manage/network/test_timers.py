@@ -27,8 +27,8 @@ from ansible_collections.northbound.ovn.tests.support.two_gateways import (
     two_gateways,
 )
 
-# In 25.03.0, a standby gateway refreshes MAC bindings. With a bare number, --part would leave this release out of CI.
-RELEASES = pytest.mark.parametrize("version", ["v25.03", f"v{list(suites())[-1]}"])
+# In 25.03.0, a standby gateway refreshes MAC bindings.
+RELEASES = pytest.mark.parametrize("release", [release for release in suites() if release >= "25.03"])
 AGING = "mac_binding_age_threshold"
 ROUND = 0.2  # seconds between two requests to an address
 SPEED = 60  # of the shortened timers: an hour passes in a minute
@@ -177,14 +177,14 @@ def outlast_timers(directory: Path, release: str, is_shortened: bool) -> None:
 
 @pytest.mark.real_timers
 @RELEASES
-def test_real_timers(directory: Path, version: str) -> None:
-    outlast_timers(directory, version.removeprefix("v"), is_shortened=False)
+def test_real_timers(directory: Path, release: str) -> None:
+    outlast_timers(directory, release, is_shortened=False)
 
 
 @pytest.mark.slow
 @RELEASES
-def test_shortened_timers(directory: Path, version: str) -> None:
-    outlast_timers(directory, version.removeprefix("v"), is_shortened=True)
+def test_shortened_timers(directory: Path, release: str) -> None:
+    outlast_timers(directory, release, is_shortened=True)
 
 
 @pytest.mark.slow

@@ -42,7 +42,7 @@ def _site(request: pytest.FixtureRequest, directory: Path, monkeypatch: pytest.M
 def create(site: Site, options: Row) -> None:
     run_module(
         "network",
-        {**options, "remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "wait": "sb", "timeout": 300},
+        {**options, "remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "wait": "sb"},
         warnings=True,
     )
 
@@ -51,7 +51,6 @@ def verdicts(site: Site, expectations: list[Row], **options: Any) -> list[str]:
     task = {
         "remotes": site.sb.remotes,
         "nb_remotes": site.nb.remotes,
-        "timeout": 600,
         "expectations": expectations,
         **options,
     }
@@ -96,6 +95,7 @@ def random_network(chance: random.Random) -> tuple[Row, dict[str, list[str]], li
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", range(int(os.environ.get("NETWORK_SEEDS", "1"))))
+@pytest.mark.slow
 def test_proof_for_random_networks(site: Site, seed: int) -> None:
     """ACLs of the test drop all packets with a true source. Then nothing may pass the uplink, in either direction."""
     network, behind, of_peer = random_network(random.Random(seed))

@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 CHASSIS = ("hv1", "hv2", "hv3")
 RELEASES = [*suites()]
@@ -68,7 +69,7 @@ def _site(running: Site) -> Site:
     return running
 
 
-def pool(site: Site, check: bool = False, fails: bool = False, **changes: Any) -> Result:
+def pool(site: Site, check: bool = False, fails: str = "", **changes: Any) -> Result:
     """Run the module once."""
     args = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "wait": "sb", **POOL, **changes}
     return run_module("port_pool", args, check=check, fails=fails)
@@ -186,7 +187,7 @@ def test_other_chassis(site: Site) -> None:
     start(site, "hv3", f"{KEY}-10.1.0.104")
     before = state(site)
     for check in (True, False):
-        message = pool(site, check=check, fails=True, **full)["msg"]
+        message = pool(site, check=check, fails="invalid_value", **full)["msg"]
         assert "the pool needs 3 for each of 2 chassis, and 1 more that workloads still use" in message
     assert state(site) == before
     other = apply(site, addresses="10.1.0.105-10.1.0.120")
@@ -250,7 +251,7 @@ def test_wait_for_workloads(site: Site) -> None:
 def test_workloads_that_do_not_stop(site: Site) -> None:
     apply(site)
     start(site, "hv2", f"{KEY}-10.1.0.104")
-    message = pool(site, state="absent", wait_for_workloads=True, timeout=2, fails=True)["msg"]
+    message = pool(site, state="absent", wait_for_workloads=True, timeout=EXPIRING_TIMEOUT, fails="timeout")["msg"]
     assert f"workloads still use {KEY}-10.1.0.104; stop them, or increase the timeout" in message
     assert apply(site, changed=False, state="absent")["draining"] == [f"{KEY}-10.1.0.104"]
 

@@ -19,6 +19,7 @@ def _switch(bench: Bench) -> None:
     bench.both("ls-add web", "ls-add app", "pg-add web_group")
 
 
+@pytest.mark.slow
 def test_acl_lifecycle(bench: Bench) -> None:
     acl = {"switch": "web", **ACL}
     bench.run(

@@ -46,6 +46,7 @@ def samples(bench: Bench) -> dict[int, list[str]]:
     return found
 
 
+@pytest.mark.slow
 @newest
 def test_sample_lifecycle(sampled: Bench) -> None:
     sampled.run(
@@ -142,6 +143,7 @@ def test_both_columns_share_one_new_sample(sampled: Bench, exists: bool) -> None
     assert list(samples(sampled)) == [7]
 
 
+@pytest.mark.slow
 @newest
 def test_sample_of_another_acl(sampled: Bench) -> None:
     """An existing sample is reused, unchanged or with other collectors. It is removed with its last ACL."""

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 MODULE, ROUTE = "bfd", "logical_router_static_route"
@@ -81,6 +82,7 @@ def test_session_of_ovn_nbctl(bench: Bench) -> None:
     bench.run(ROUTE, [Step({**route, "bfd": "edge-wan 192.0.2.1"}, changed=False, row={"bfd": "edge-wan 192.0.2.1"})])
 
 
+@pytest.mark.slow
 def test_route_with_a_session(bench: Bench) -> None:
     bench.both(
         *WAN,

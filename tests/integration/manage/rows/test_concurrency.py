@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.steps import Bench
 RUNS = 20
 
 
+@pytest.mark.slow
 def test_twenty_runs_create_the_same_network(bench: Bench) -> None:
     remotes = {"remotes": bench.db.remotes}
     acl = {"switch": "web", "direction": "to-lport", "action": "drop"}
@@ -51,6 +52,7 @@ def test_twenty_runs_create_the_same_network(bench: Bench) -> None:
     assert {table: len(bench.db.rows(table)) for table in tables} == tables
 
 
+@pytest.mark.slow
 def test_twenty_runs_add_to_one_switch(bench: Bench) -> None:
     bench.db.ctl("ls-add", "web")
     remotes = {"remotes": bench.db.remotes}
@@ -102,6 +104,7 @@ def _create_change_and_remove(number: int, remotes: dict[str, Any]) -> list[tupl
     ]
 
 
+@pytest.mark.slow
 def test_twenty_runs_change_children_of_one_switch(bench: Bench) -> None:
     bench.db.ctl("ls-add", "web")
     results = run_concurrently(
@@ -131,6 +134,7 @@ def test_twenty_runs_change_children_of_one_switch(bench: Bench) -> None:
     }
 
 
+@pytest.mark.slow
 def test_contradictory_runs(bench: Bench) -> None:
     """If two switches claim a port, one of them gets it, and the other runs fail with its location."""
     for number in range(RUNS):
@@ -146,10 +150,11 @@ def test_contradictory_runs(bench: Bench) -> None:
         assert result in made or (result["failure"]["code"] == "conflict" and "is already in switch s" in result["msg"])
 
 
+@pytest.mark.slow
 def test_leader_killed_during_two_hundred_writes(directory: Path) -> None:
     cluster = Cluster(directory, schemas("ovn-nb")[0])
     try:
-        common = {"remotes": cluster.remotes, "timeout": 60}
+        common = {"remotes": cluster.remotes}
         tasks = []
         for number in range(4):
             names = [f"w{number}-{index}" for index in range(25)]

@@ -9,6 +9,7 @@ import socket
 import struct
 from pathlib import Path
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
@@ -21,6 +22,7 @@ NAME = '"northbound.ovn:name"'
 OLD = "7.0.0"  # the schema of OVN 23.03
 
 
+@pytest.mark.slow
 def test_records_lifecycle(bench: Bench) -> None:
     bench.both("ls-add web", "ls-add app")
     row = "{DNS}"

@@ -23,6 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT, prog
 from ansible_collections.northbound.ovn.tests.support.referenced_rows import NAMES, build
 from ansible_collections.northbound.ovn.tests.support.runner import Result, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 Options = dict[str, Any]
 
@@ -103,6 +104,7 @@ def _known(bench: Bench, entity: Entity, place: str) -> bool:
 
 
 @pytest.mark.parametrize(("entity", "place", "table", "name", "value"), REFERENCES)
+@pytest.mark.slow
 def test_missing_row(bench: Bench, entity: Entity, place: str, table: str, name: str, value: Any) -> None:
     """On an empty database, check mode predicts the result that the task has after the rows were created."""
     module, arguments = entity.table.lower(), _arguments(bench, entity, place, value)
@@ -113,7 +115,7 @@ def test_missing_row(bench: Bench, entity: Entity, place: str, table: str, name:
     predicted = bench.module(module, arguments, check=True, warnings=True)
     assert f"{place}: no {table} named '{name}'; {EXPECTED}" in _warnings(predicted)
     assert all(EXPECTED in warning or "OVN ignores this value" in warning for warning in _warnings(predicted))
-    assert bench.module(module, arguments, fails=True)["failure"]["code"] == "not_found"
+    assert bench.module(module, arguments, fails="not_found")["failure"]["code"] == "not_found"
     assert bench.db.stamp() == stamp
     build(bench.db)
     done = bench.module(module, arguments)
@@ -133,7 +135,7 @@ def test_wrong_name(bench: Bench, entity: Entity, place: str, table: str, name: 
     for other in wrong:
         changed = json.loads(json.dumps(arguments[option]).replace(json.dumps(name), json.dumps(other)))
         failed = bench.module(
-            entity.table.lower(), {**arguments, option: changed}, check=True, fails=True, warnings=True
+            entity.table.lower(), {**arguments, option: changed}, check=True, fails=place.split(": ")[-1], warnings=True
         )
         assert place.split(": ")[-1] in failed["msg"]
         assert other in failed["msg"]
@@ -187,7 +189,7 @@ def test_row(bench: Bench, arguments: Options) -> None:
     predicted = bench.module("row", arguments, check=True, warnings=True)
     assert predicted["changed"] is True
     assert [EXPECTED in warning for warning in _warnings(predicted)] == [True]
-    assert bench.module("row", arguments, fails=True)["failure"]["code"] == "not_found"
+    assert bench.module("row", arguments, fails="not_found")["failure"]["code"] == "not_found"
 
 
 def test_topology(bench: Bench) -> None:
@@ -201,7 +203,7 @@ def test_topology(bench: Bench) -> None:
     predicted: Result = bench.module("topology", arguments, check=True, warnings=True)
     assert len(predicted["warnings"]) == 2
     assert all(EXPECTED in warning for warning in _warnings(predicted))
-    bench.module("topology", arguments, fails=True)
+    bench.module("topology", arguments, fails="invalid_value")
     build(bench.db)
     assert bench.module("topology", arguments)["diff"] == predicted["diff"]
 
@@ -222,6 +224,7 @@ NETWORK = """
 """
 
 
+@pytest.mark.slow
 def test_playbook(nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
     """The first network of the README, and one of single tasks, with --check on an empty database."""
     (example,) = re.findall(r"```yaml\n# network\.yml\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
@@ -238,7 +241,7 @@ def test_playbook(nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
     command = [program("ansible-playbook"), "-i", "hosts.yml", "network.yml", "--check", "--diff"]
     stamp = nb.stamp()
     done = subprocess.run(
-        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=900, check=False
+        command, cwd=directory, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
     output = done.stdout + done.stderr
     assert done.returncode == 0, output

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 MODULE = "forwarding_group"
@@ -15,6 +16,7 @@ PORTS = ("ls-add web", "lsp-add web gw-1", "lsp-add web gw-2", "lsp-add web gw-3
 ADD = f"fwd-group-add gw web 10.1.0.1 {VMAC} gw-1 gw-2"
 
 
+@pytest.mark.slow
 def test_group_lifecycle(bench: Bench) -> None:
     bench.both(*PORTS)
     bench.run(

@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program_of
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 NORTH = {"name": "tr1-north", "mac": "02:00:00:00:06:01", "networks": ["192.0.2.1/30"], "chassis": "north-gw1"}
 SOUTH = {"name": "tr1-south", "mac": "02:00:00:00:06:02"}
@@ -97,13 +98,14 @@ def test_transit_switch_lifecycle(ic_bench: Bench) -> None:
     )
     ic_bench.refused("transit_switch", {}, "name", "needed", code="invalid_value")
     ic_bench.refused("transit_switch", {"name": ""}, "name", "must not be empty", code="invalid_value")
-    ic_bench.refused(
-        "transit_switch",
-        {"name": "ts1", "ports": [{"name": "p"}]},
-        "ports",
-        "needs OVN 26.09 or newer",
-        code="schema_mismatch",
-    )
+    if not ic_bench.has("26.09"):
+        ic_bench.refused(
+            "transit_switch",
+            {"name": "ts1", "ports": [{"name": "p"}]},
+            "ports",
+            "needs OVN 26.09 or newer",
+            code="schema_mismatch",
+        )
 
 
 def test_transit_routers_need_a_newer_release(ic_bench: Bench) -> None:
@@ -111,7 +113,11 @@ def test_transit_routers_need_a_newer_release(ic_bench: Bench) -> None:
         assert ic_bench.module("transit_router", {"name": "tr1"})["changed"] is True
         return
     for options in ({}, {"ports": [NORTH]}, {"state": "absent"}):
-        words = ("Transit_Router", "needs OVN 26.03 or newer (schema 1.3.0)", "this server has 1.0.0")
+        words = (
+            "Transit_Router",
+            "needs OVN 26.03 or newer (schema 1.3.0)",
+            f"this server has {ic_bench.db.schema['version']}",
+        )
         ic_bench.refused("transit_router", {"name": "tr1", **options}, *words, code="schema_mismatch")
 
 
@@ -125,6 +131,7 @@ def _newest(directory: Path) -> Iterator[Bench]:
         server.stop()
 
 
+@pytest.mark.needs_sid
 def test_transit_router_lifecycle(newest: Bench) -> None:
     newest.both("tr-add other", "trp-add other other-p1 02:00:00:00:06:09 192.0.2.9/30 chassis=gw9")
     newest.run(
@@ -193,6 +200,7 @@ def test_transit_router_lifecycle(newest: Bench) -> None:
     assert [row["name"] for row in newest.db.rows("Transit_Router_Port")] == ["other-p1"]
 
 
+@pytest.mark.needs_sid
 def test_ports_refer_to_their_router(newest: Bench) -> None:
     newest.module("transit_router", {"name": "tr1", "ports": [NORTH]})
     newest.module("transit_router", {"name": "tr1", "ports": [{"name": "tr1-north", "mac": NORTH["mac"]}, SOUTH]})
@@ -210,10 +218,12 @@ def test_ports_refer_to_their_router(newest: Bench) -> None:
         ([{**SOUTH, "name": ""}], ["ports[0].name", "must not be empty"]),
     ],
 )
+@pytest.mark.needs_sid
 def test_invalid_transit_router_ports(newest: Bench, ports: list[dict[str, Any]], words: list[str]) -> None:
     newest.refused("transit_router", {"name": "tr1", "ports": ports}, *words)
 
 
+@pytest.mark.needs_sid
 def test_a_port_belongs_to_one_router(newest: Bench) -> None:
     newest.module("transit_router", {"name": "tr1", "ports": [NORTH]})
     newest.refused(
@@ -234,6 +244,7 @@ def _next_release(directory: Path) -> Iterator[Bench]:
     server.stop()
 
 
+@pytest.mark.needs_sid
 def test_transit_switch_port_lifecycle(next_release: Bench) -> None:
     blank = {"type": "", "addresses": [], "peer": "", "chassis": "", "other_config": {}, "external_ids": {}}
     web = {"name": "ts1-web", "addresses": ["02:00:00:00:05:01 192.0.2.11/24"], "chassis": "gw1"}
@@ -280,6 +291,7 @@ def test_transit_switch_port_lifecycle(next_release: Bench) -> None:
         ({"type": "localnet"}, ["type", "localnet"]),
     ],
 )
+@pytest.mark.needs_sid
 def test_invalid_transit_switch_ports(next_release: Bench, port: dict[str, Any], words: list[str]) -> None:
     next_release.refused("transit_switch", {"name": "ts1", "ports": [{"name": "p1", **port}]}, *words)
 
@@ -312,6 +324,7 @@ def _deployment(directory: Path) -> Iterator[tuple[Bench, Ovsdb]]:
         server.stop()
 
 
+@pytest.mark.needs_sid
 def test_ovn_ic_creates_the_requested_ports(deployment: tuple[Bench, Ovsdb]) -> None:
     here, nb = deployment
     here.module("transit_switch", {"name": "ts1", "wait": "sb"})
@@ -332,13 +345,13 @@ def test_ovn_ic_creates_the_requested_ports(deployment: tuple[Bench, Ovsdb]) -> 
 
 
 def test_wait_without_ovn_ic(ic_bench: Bench) -> None:
-    options = {"name": "ts1", "wait": "sb", "timeout": 1}
+    options = {"name": "ts1", "wait": "sb", "timeout": EXPIRING_TIMEOUT}
     if "nb_ic_cfg" not in ic_bench.db.schema["tables"]["IC_NB_Global"]["columns"]:
         ic_bench.refused(
             "transit_switch", options, "wait: needs OVN 24.03 or newer (schema 1.1.0)", code="schema_mismatch"
         )
         return
-    result = ic_bench.module("transit_switch", options, fails=True)
+    result = ic_bench.module("transit_switch", options, fails="timeout")
     assert "some ovn-ic daemons did not apply the configuration in time (nb_ic_cfg 1)" in result["msg"]
     assert (result["failure"]["code"], result["failure"]["column"]) == ("timeout", "sb_ic_cfg")
     assert ic_bench.db.row("Transit_Switch")["name"] == "ts1"

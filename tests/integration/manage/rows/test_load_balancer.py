@@ -17,6 +17,7 @@ def _network(bench: Bench) -> None:
     bench.both("ls-add web", "ls-add app", "lr-add edge", "lr-add core")
 
 
+@pytest.mark.slow
 def test_load_balancer_lifecycle(bench: Bench) -> None:
     www = {"name": "www"}
     bench.run(
@@ -57,6 +58,7 @@ def test_load_balancer_lifecycle(bench: Bench) -> None:
     )
 
 
+@pytest.mark.slow
 def test_attachments(bench: Bench) -> None:
     bench.both(f"lb-add www {VIP} {BACKENDS}", f"lb-add other {VIP} {BACKENDS}", "ls-lb-add app other")
     www = {"name": "www"}
@@ -174,6 +176,7 @@ def test_duplicate_name(bench: Bench) -> None:
     bench.refused(MODULE, {"name": "www", "vips": {VIP: ""}}, *uuids, code="ambiguous")
 
 
+@pytest.mark.slow
 def test_wrong_input(bench: Bench) -> None:
     for vip in ("10.9.0.1:0", "10.9.0.1:70000", "10.9.0.300:80", "www:80", "[2001:db8::1:80", "10.9.0.1:80:80"):
         bench.refused(MODULE, {"name": "www", "vips": {vip: ""}}, "vips", vip.removesuffix(":80"), code="invalid_value")

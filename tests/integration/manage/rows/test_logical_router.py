@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 ROUTER, PORT = "logical_router", "logical_router_port"
@@ -57,6 +58,7 @@ def test_duplicate_name(bench: Bench) -> None:
     bench.run(PORT, [Step({"router": uuids[0], "name": "p", "mac": MAC, "networks": ["10.1.0.1/24"]})])
 
 
+@pytest.mark.slow
 def test_router_port_lifecycle(bench: Bench) -> None:
     bench.both("lr-add edge")
     port = {"router": "edge", "name": "edge-web"}
@@ -98,6 +100,7 @@ def test_router_port_lifecycle(bench: Bench) -> None:
     )
 
 
+@pytest.mark.slow
 def test_gateway_chassis(bench: Bench) -> None:
     bench.both("lr-add edge")
     port = {"router": "edge", "name": "edge-out"}

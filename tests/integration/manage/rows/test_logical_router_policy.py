@@ -19,6 +19,7 @@ def _router(bench: Bench) -> None:
     bench.both("lr-add edge", "lr-add core", "lrp-add edge edge-wan 02:00:00:00:01:01 192.0.2.254/24 2001:db8::fe/64")
 
 
+@pytest.mark.slow
 def test_policy_lifecycle(bench: Bench) -> None:
     mark = {"options": {"pkt_mark": 7}}
     bench.run(
@@ -151,6 +152,7 @@ def test_duplicate_policy(bench: Bench) -> None:
     bench.run(MODULE, [Step({"uuid": uuids[0], "priority": 2}, row={"priority": 2})])
 
 
+@pytest.mark.slow
 def test_chains(bench: Bench) -> None:
     jump = {
         "router": "edge",
@@ -262,9 +264,10 @@ def test_bfd_sessions(bench: Bench) -> None:
     bench.refused(MODULE, unknown, "bfd_sessions", "edge-wan 192.0.2.9", code="not_found")
 
 
+@pytest.mark.also_on_sid
 def test_output_port(bench: Bench) -> None:
     args = {**POLICY, "action": "reroute", "nexthops": ["192.0.2.9"], "output_port": "edge-wan"}
-    if bench.db.schema["version"] == OLDEST:
+    if not bench.has("26.03"):
         bench.refused(MODULE, args, "output_port: needs OVN 26.03 or newer", code="schema_mismatch")
         return
     bench.run(

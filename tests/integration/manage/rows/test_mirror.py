@@ -5,7 +5,10 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
+
+pytestmark = pytest.mark.also_on_sid
 
 MODULE = "mirror"
 TAP = {"name": "tap"}
@@ -82,6 +85,10 @@ def test_without_a_tunnel(bench: Bench) -> None:
         bench.refused(MODULE, {**NEW, "filter": "both"}, f"filter: both {needs}", code="schema_mismatch")
         bench.refused(MODULE, LPORT, "needs OVN 2", "this server has 7.0.0", code="schema_mismatch")
         return
+    if not bench.has("25.09"):
+        bench.run(MODULE, [Step(local, "mirror-add tap local both tap-id", row={"index": -1})])
+        bench.refused(MODULE, LPORT, "needs OVN 25.09", code="schema_mismatch")
+        return
     bench.both("ls-add web -- lsp-add web web-2")
     bench.run(
         MODULE,
@@ -106,9 +113,10 @@ def test_without_a_tunnel(bench: Bench) -> None:
     bench.refused(MODULE, {**local, "sink": ""}, "sink", "must not be empty", code="invalid_value")
 
 
+@pytest.mark.slow
 def test_rules(bench: Bench) -> None:
     https = {"priority": 10, "match": "tcp.dst == 443", "action": "skip"}
-    if bench.db.schema["version"] == OLDEST:
+    if not bench.has("25.09"):
         bench.refused(
             MODULE, {**NEW, "mirror_rules": [https]}, "mirror_rules", "needs OVN 25.09 or newer", code="schema_mismatch"
         )

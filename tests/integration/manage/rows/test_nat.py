@@ -38,6 +38,7 @@ def test_source_nat_lifecycle(bench: Bench) -> None:
     )
 
 
+@pytest.mark.slow
 def test_floating_ip_lifecycle(bench: Bench) -> None:
     mac = "02:00:00:00:02:11"
     bench.both("ls-add web", "lsp-add web web-1")
@@ -78,6 +79,7 @@ def test_ovn_nbctl_can_read_the_rows(bench: Bench, options: dict[str, str | None
         bench.db.ctl("--may-exist", "lr-nat-add", "edge", "dnat_and_snat", "192.0.2.11", "10.1.0.11")
 
 
+@pytest.mark.slow
 def test_rules_with_one_difference(bench: Bench) -> None:
     bench.both(
         "lrp-add edge out1 02:00:00:00:01:01 192.0.2.254/24", "lrp-add edge out2 02:00:00:00:01:02 198.51.100.254/24"
@@ -231,4 +233,4 @@ def test_snat_of_one_subnet_at_each_gateway_port(bench: Bench) -> None:
     assert run_module("topology", document([4], "172.16.4.1"))["changed"]
     for address in ("172.16.2.2", "172.16.5.1"):  # at a port with a rule, and at one that is no gateway
         bench.refused(MODULE, {"router": "multi", **snat(address)}, "already has snat", code="conflict")
-        assert "cannot distinguish" in run_module("topology", document([], address), fails=True)["msg"]
+        assert "cannot distinguish" in run_module("topology", document([], address), fails="invalid_value")["msg"]

@@ -12,7 +12,9 @@ from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 MODULE = "network_function"
 OLDEST, NEWEST = oldest_and_newest("ovn-nb")
 oldest = pytest.mark.parametrize("_pair", [OLDEST], indirect=True, ids=["oldest"])
-newest = pytest.mark.parametrize("_pair", [NEWEST], indirect=True, ids=["newest"])
+newest = pytest.mark.parametrize(
+    "_pair", [pytest.param(NEWEST, marks=pytest.mark.needs_sid)], indirect=True, ids=["newest"]
+)
 FW = {"name": "fw", "id": 1, "inport": "fw-in", "outport": "fw-out"}
 CHECK = "{Network_Function_Health_Check}"
 
@@ -23,6 +25,7 @@ def _ports(bench: Bench) -> Bench:
     return bench
 
 
+@pytest.mark.slow
 @newest
 def test_function_lifecycle(ports: Bench) -> None:
     ports.run(
@@ -52,6 +55,7 @@ def test_function_lifecycle(ports: Bench) -> None:
     assert len(ports.db.rows("Logical_Switch_Port")) == 3
 
 
+@pytest.mark.slow
 @newest
 def test_health_check(ports: Bench) -> None:
     made = (
@@ -219,15 +223,17 @@ def test_wrong_input(ports: Bench) -> None:
         "create it first",
         code="not_found",
     )
-    ports.refused(MODULE, {**FW, "outport": ""}, "outport: an empty value needs OVN 26.09", code="schema_mismatch")
+    if not ports.has("26.09"):
+        ports.refused(MODULE, {**FW, "outport": ""}, "outport: an empty value needs OVN 26.09", code="schema_mismatch")
     ports.refused(MODULE, {**FW, "name": ""}, "name: must not be empty", code="invalid_value")
     ports.refused(
         MODULE, {**FW, "health_check": {"name": ""}}, "health_check", "name", "must not be empty", code="invalid_value"
     )
     ports.both("nf-add fw 1 fw-in fw-out")
-    ports.refused(
-        MODULE, {"name": "fw", "outport": ""}, "outport: an empty value needs OVN 26.09", code="schema_mismatch"
-    )
+    if not ports.has("26.09"):
+        ports.refused(
+            MODULE, {"name": "fw", "outport": ""}, "outport: an empty value needs OVN 26.09", code="schema_mismatch"
+        )
 
 
 @oldest

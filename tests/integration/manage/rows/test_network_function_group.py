@@ -12,7 +12,9 @@ from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 MODULE = "network_function_group"
 OLDEST, NEWEST = oldest_and_newest("ovn-nb")
 oldest = pytest.mark.parametrize("_pair", [OLDEST], indirect=True, ids=["oldest"])
-newest = pytest.mark.parametrize("_pair", [NEWEST], indirect=True, ids=["newest"])
+newest = pytest.mark.parametrize(
+    "_pair", [pytest.param(NEWEST, marks=pytest.mark.needs_sid)], indirect=True, ids=["newest"]
+)
 GROUP = {"name": "fws", "id": 1, "mode": "inline"}
 ACL = {"switch": "web", "direction": "from-lport", "priority": 5, "match": "ip4", "action": "allow-related"}
 SET = "set Network_Function_Group {Network_Function_Group}"
@@ -24,6 +26,7 @@ def _functions(bench: Bench) -> Bench:
     return bench
 
 
+@pytest.mark.slow
 @newest
 def test_group_lifecycle(functions: Bench) -> None:
     functions.run(
@@ -63,6 +66,7 @@ def test_group_lifecycle(functions: Bench) -> None:
     )
 
 
+@pytest.mark.slow
 @newest
 def test_values_of_northd_remain(functions: Bench) -> None:
     functions.both("nfg-add fws 1 inline fw1 fw2", f"{SET} network_function_active={{Network_Function name=fw1}}")
@@ -77,6 +81,7 @@ def test_values_of_northd_remain(functions: Bench) -> None:
     functions.refused(MODULE, {"name": "fws", "network_function_active": "fw1"}, "network_function_active")
 
 
+@pytest.mark.slow
 @newest
 def test_group_of_an_acl(functions: Bench) -> None:
     functions.both("nfg-add fws 1 inline fw1", "nfg-add others 2 inline fw2")
@@ -154,12 +159,13 @@ def test_wrong_input(functions: Bench) -> None:
         code="not_found",
     )
     functions.refused(MODULE, {**GROUP, "fallback": "open"}, "fallback", "open", "fail-close")
-    functions.refused(
-        MODULE,
-        {**GROUP, "mode": "vtap"},
-        "mode: vtap needs OVN 26.09 or newer (schema 7.19.0); this server has 7.18.0",
-        code="schema_mismatch",
-    )
+    if not functions.has("26.09"):
+        functions.refused(
+            MODULE,
+            {**GROUP, "mode": "vtap"},
+            "mode: vtap needs OVN 26.09 or newer (schema 7.19.0)",
+            code="schema_mismatch",
+        )
     functions.both("nfg-add fws 1 inline")
     functions.refused(
         MODULE, {**GROUP, "name": "fws2"}, "'fws2'", "(1) for index", code="constraint_violation", check=False

@@ -12,7 +12,9 @@ from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 MODULE = "logical_switch_port"
 OLDEST, NEWEST = oldest_and_newest("ovn-nb")
 oldest = pytest.mark.parametrize("_pair", [OLDEST], indirect=True, ids=["oldest"])
-newest = pytest.mark.parametrize("_pair", [NEWEST], indirect=True, ids=["newest"])
+newest = pytest.mark.parametrize(
+    "_pair", [pytest.param(NEWEST, marks=pytest.mark.needs_sid)], indirect=True, ids=["newest"]
+)
 PORT = {"name": "web-1"}
 ADDRESSES = "02:00:00:00:00:01 10.1.0.11 2001:db8::11"
 TCP = {"protocol": "tcp", "src_ip": "10.1.0.2", "port": 80, "address": "10.1.0.11"}
@@ -26,6 +28,7 @@ def _port(bench: Bench) -> Bench:
     return bench
 
 
+@pytest.mark.slow
 @newest
 def test_health_checks_lifecycle(port: Bench) -> None:
     port.run(

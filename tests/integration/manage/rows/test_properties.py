@@ -76,11 +76,13 @@ def _apply(db: Ovsdb, client: Client, entity: Entity, arguments: dict[str, Any])
     return True
 
 
+@pytest.mark.slow
 @each_entity
 def test_random_values_round_trip(bench: Bench, entity: Entity) -> None:
     _round_trip(bench.db, entity)
 
 
+@pytest.mark.slow
 @each_ic_entity
 def test_random_values_round_trip_in_the_interconnection(ic_bench: Bench, entity: Entity) -> None:
     _round_trip(ic_bench.db, entity)
@@ -127,6 +129,7 @@ GARBAGE = st.recursive(
 )
 
 
+@pytest.mark.slow
 @each_entity
 def test_invalid_values_are_rejected_with_a_message(bench: Bench, entity: Entity) -> None:
     _garbage(bench, entity, {})

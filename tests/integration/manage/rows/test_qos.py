@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 MODULE = "qos"
@@ -14,6 +15,7 @@ ADD = f"qos-add web from-lport 100 '{MATCH}'"
 OLD = "7.0.0"  # the schema of OVN 23.03
 
 
+@pytest.mark.slow
 def test_rule_lifecycle(bench: Bench) -> None:
     bench.both("ls-add web")
     bench.run(
@@ -49,6 +51,7 @@ def test_rule_lifecycle(bench: Bench) -> None:
     )
 
 
+@pytest.mark.slow
 def test_identity_of_rules(bench: Bench) -> None:
     bench.both("ls-add web", "ls-add app")
     rules = [

@@ -117,6 +117,7 @@ def test_source_of_health_checks(bench: Bench, last: str) -> None:
     )
 
 
+@pytest.mark.also_on_sid
 def test_source_of_health_checks_of_a_router(bench: Bench) -> None:
     """Since OVN 26.03, a load balancer can use the address of a router that has it, too."""
     bench.both(
@@ -138,9 +139,10 @@ def test_source_of_health_checks_of_a_router(bench: Bench) -> None:
         "load_balancers": [{"name": "new", **balancer}],
         "logical_routers": [{"name": "edge", "load_balancer": ["new"]}],
     }
-    assert len(_warnings(bench, "topology", {"document": document})) == (bench.db.schema["version"] == "7.0.0")
+    assert len(_warnings(bench, "topology", {"document": document})) == (not bench.has("26.03"))
 
 
+@pytest.mark.also_on_sid
 def test_health_checks_of_ports(bench: Bench) -> None:
     bench.both("ls-add web")
     bench.module(
@@ -148,7 +150,7 @@ def test_health_checks_of_ports(bench: Bench) -> None:
     )
     checks = [{"protocol": "icmp", "src_ip": "10.1.0.2", "address": "10.1.0.3"}]
     port = {"switch": "web", "name": "web-1", "addresses": ["02:00:00:00:00:03 10.1.0.3"], "health_checks": checks}
-    if bench.db.schema["version"] == "7.0.0":
+    if not bench.has("26.03"):
         bench.refused("logical_switch_port", port, "needs OVN 26.03")
     else:
         (warning,) = _warnings(bench, "logical_switch_port", port)

@@ -157,6 +157,7 @@ def _accepts_itself(bench: Bench) -> list[str]:
     return [text for result in results for text in warning_texts(result)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", TEXTS)
 def test_strange_values_remain(bench: Bench, text: str) -> None:
     _fill(bench.db, text)
@@ -194,6 +195,8 @@ def test_any_row_remains(bench: Bench) -> None:
     assert result["row"]["dst_ip"] == "192.0.2.7"
 
 
+@pytest.mark.slow
+@pytest.mark.also_on_sid
 def test_refused_rows_remain(bench: Bench) -> None:
     """Each refused document is accepted if the database already contains its rows."""
     refused = []
@@ -214,7 +217,7 @@ def test_refused_rows_remain(bench: Bench) -> None:
             assert result["changed"] is False, (document, result["diff"])
             if name == "topology" and not any(words in refused[-1] for words in KEPT):
                 assert "already" in str(warning_texts(result)), (document, result)
-    if bench.db.schema["version"] != OLD:
+    if bench.has("26.03"):  # older releases lack the columns of some rules
         text = "\n".join(refused)
         missing = [f"{place}: {pattern.pattern}" for place, pattern in rules() if not pattern.search(text)]
         missing = [rule for rule in missing if not any(re.escape(known) in rule for known in OF_CHANGES)]

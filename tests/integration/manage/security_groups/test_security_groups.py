@@ -158,6 +158,7 @@ def test_meaning(site: Site) -> None:
     assert result["total"] == len(cases) >= 60
 
 
+@pytest.mark.slow
 def test_example(site: Site, tmp_path: Path) -> None:
     variables = {"northbound": {"remotes": site.nb.remotes}, "ansible_python_interpreter": sys.executable}
     call = ["-e", json.dumps(variables), str(ROOT / "examples/security-groups/network.yml")]

@@ -68,6 +68,7 @@ def site(bench: Bench, sb: Ovsdb) -> Networks:
     return site
 
 
+@pytest.mark.slow
 def test_rows_of_another_owner(site: Networks) -> None:
     site.apply(team("web", only_own=True))
     before = site.export()
@@ -125,7 +126,7 @@ def test_name_taken_meanwhile(site: Networks, monkeypatch: pytest.MonkeyPatch, h
         return original(*arguments)
 
     monkeypatch.setattr(*hook, interrupted)
-    message = run_module("network", {**site.remotes, **team("a-b", uplink={})}, fails=True)["msg"]
+    message = run_module("network", {**site.remotes, **team("a-b", uplink={})}, fails="conflict")["msg"]
     assert 'the Port_Group "a_b_sg_db" belongs to a_b, and names are global' in message
 
 
@@ -204,7 +205,7 @@ def test_undo_takes_no_outside_address(site: Networks, monkeypatch: pytest.Monke
         monkeypatch.setattr(record.Record, "review", interrupted)
     else:
         take_it()
-    message = run_module("topology", {**site.remotes, "owner": "pay", "undo": True}, fails=True)["msg"]
+    message = run_module("topology", {**site.remotes, "owner": "pay", "undo": True}, fails="conflict")["msg"]
     assert 'on router "web" of web in the physical network "public"; apply the earlier version' in message
     assert len(site.nb.rows("NAT", ["external_ip", "==", TAKEN])) == 1
 

@@ -29,7 +29,8 @@ def test_nested_values(nb: Ovsdb, depth: int) -> None:
         ("logical_switch", {"name": "web", "external_ids": _nested(depth)}),
         ("row", {"table": "Logical_Switch", "where": {"name": "web"}, "columns": {"external_ids": _nested(depth)}}),
     ):
-        result = run_module(name, {"remotes": nb.remotes, **options}, fails=True)
+        result = run_module(name, {"remotes": nb.remotes, **options}, fails=None)
+        assert result.get("failed"), result
         assert "external_ids" in result["msg"] or "inside each other" in result["msg"], result
 
 
@@ -73,18 +74,21 @@ def test_too_many_rows_and_elements(monkeypatch: pytest.MonkeyPatch, nb: Ovsdb) 
     ):
         assert (
             "addresses: has 4 elements, but must have at most 3"
-            in run_module(name, {"remotes": nb.remotes, **options}, fails=True)["msg"]
+            in run_module(name, {"remotes": nb.remotes, **options}, fails="invalid_value")["msg"]
         )
 
 
 def test_many_missing_references(nb: Ovsdb) -> None:
     """One search finds all missing rows of a table."""
     switches = [{"name": f"s{number}", "load_balancer": [f"lb{number}"]} for number in range(2000)]
-    result = run_module("topology", {"remotes": nb.remotes, "document": {"logical_switches": switches}}, fails=True)
+    result = run_module(
+        "topology", {"remotes": nb.remotes, "document": {"logical_switches": switches}}, fails="invalid_value"
+    )
     assert 'logical_switches[0].load_balancer: no Load_Balancer named "lb0"' in result["msg"]
     assert result["msg"].startswith("2,000 errors in the document: ")
 
 
+@pytest.mark.slow
 def test_timeout_ends_the_work_of_the_module(nb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
     def compute(_problems: Problems) -> None:
         """Stand for a document that takes a long time to read on any machine, without a request to the server."""
@@ -95,7 +99,7 @@ def test_timeout_ends_the_work_of_the_module(nb: Ovsdb, monkeypatch: pytest.Monk
     task = {"remotes": nb.remotes, "document": {"address_sets": [{"name": "admins"}]}, "timeout": 1}
     with monkeypatch.context() as slow:
         slow.setattr(Problems, "raise_if_any", compute)
-        result = run_module("topology", task, fails=True)
+        result = run_module("topology", task, fails="timeout")
     assert result["failure"]["code"] == "timeout", result
     assert "increase the timeout" in result["msg"]
     assert nb.rows("Address_Set") == []

@@ -75,7 +75,9 @@ def test_own_networks_beside_theirs(site: Site) -> None:
     assert run_module("topology", {**own, "document": document})["changed"]
     assert not run_module("topology", {**own, "document": document})["changed"]
     refused = {"logical_switches": [{"name": WEB, "other_config": {"mcast_snoop": True}}]}
-    assert "does not belong to shop" in run_module("topology", {**own, "document": refused}, fails=True)["msg"]
+    assert (
+        "does not belong to shop" in run_module("topology", {**own, "document": refused}, fails="invalid_value")["msg"]
+    )
     assert run_module("topology", {**own, "document": {}})["changed"]
     assert site.nb.canonical() == before
 
@@ -86,6 +88,7 @@ def _expect(what: str, sender: str, to: str, *ports: int, **more: Any) -> Result
     return {"expect": what, "from": {"ports": [sender]}, "to": {"addresses" if "." in to else "ports": [to]}, **more}
 
 
+@pytest.mark.slow
 def test_reachability(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """Security groups, remote groups, SNAT, floating IPs and forwarded ports."""
     expectations = [
@@ -108,7 +111,6 @@ def test_reachability(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
         "nb_remotes": site.nb.remotes,
         "executable": ovn_trace(site.release),
         "expectations": expectations,
-        "timeout": 120,
     }
     result = run_module("reachability", given, fails=None)
     assert [failure["summary"] for failure in result["failures"]] == []
@@ -128,6 +130,7 @@ def test_diagram(site: Site) -> None:
         assert label in picture
 
 
+@pytest.mark.slow
 def test_inventory(site: Site, directory: Path) -> None:
     """Hosts have the names of Neutron's ports, except where two ports have the same name."""
     given = {

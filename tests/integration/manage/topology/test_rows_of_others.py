@@ -66,6 +66,7 @@ def flows(site: Site) -> list[str]:
     return sorted(re.sub(r"0x[0-9a-f]+|ecmp_reply_port = \d+|_rtr_lb_\d+_|/32|[{}]", "", line) for line in found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", NETWORKS, ids=lambda path: path.stem)
 def test_export(sites: tuple[Site, Site], network: Path) -> None:
     first, second = sites
@@ -83,7 +84,9 @@ def test_export(sites: tuple[Site, Site], network: Path) -> None:
     assert not same["changed"], same["diff"]
     assert first.nb.stamp() == stamp
     if network.stem == "unreadable":  # such values are only accepted where they exist
-        run_module("topology", {"remotes": second.nb.remotes, "document": document}, fails=True, warnings=True)
+        run_module(
+            "topology", {"remotes": second.nb.remotes, "document": document}, fails="invalid_value", warnings=True
+        )
         return
     run_module("topology", {"remotes": second.nb.remotes, "document": document}, warnings=True)
     assert flows(second) == flows(first)
@@ -108,6 +111,7 @@ TEXTS = st.sampled_from(
 )
 
 
+@pytest.mark.nightly
 @pytest.mark.generated
 def test_any_rows(bench: Bench) -> None:
     """Rows with any values that the server accepts: their export changes nothing, and nothing in it is refused."""

@@ -75,6 +75,7 @@ def _shop(guarded: bool) -> dict[str, Any]:
     return {**document, "port_groups": port_groups(yaml.safe_load(GROUPS), "sg", Notices())}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guarded", [True, False])
 def test_packet_with_the_address_of_a_workload(directory: Path, guarded: bool) -> None:
     plan = {

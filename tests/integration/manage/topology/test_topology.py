@@ -8,10 +8,12 @@ from __future__ import annotations
 import copy
 import json
 import random
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.apply import _Writer
 from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run_concurrently
 from ansible_collections.northbound.ovn.tests.support.runner import Result, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -669,3 +671,24 @@ def test_warnings_about_unchanged_rows_remain(bench: Bench) -> None:
     assert wrong.startswith("Logical_Switch_Port 'web-1': addresses: ")
     assert wrong.endswith("the existing row already has this problem")
     assert lost.startswith("logical_switches[0].ports[0]: options: router-port is missing")
+
+
+def test_batches_do_not_raise_the_prune_limit(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Another run adds three rows before the last transaction. The percentage refers to the rows before the task."""
+
+    def task(names: Iterable[object]) -> dict[str, Any]:
+        return {"owner": "shop", "document": {"logical_switches": [{"name": f"s{name}"} for name in names]}}
+
+    bench.module("topology", task(range(10)))
+    write_whole = _Writer.write_whole
+
+    def interrupted(*arguments: Any) -> Any:
+        monkeypatch.undo()
+        bench.module("topology", task("abc"))
+        return write_whole(*arguments)
+
+    monkeypatch.setattr(_Writer, "write_whole", interrupted)
+    bench.module(
+        "topology", {**task(range(40)), "batch": 10, "prune": True, "prune_limit": "20%"}, fails="20% of 10 rows"
+    )
+    assert len(bench.db.rows("Logical_Switch")) == 43

@@ -89,6 +89,7 @@ def shop_with(table: str, **options: Any) -> Document:
         ["--id=@h create Load_Balancer_Health_Check vip=a -- add Load_Balancer www health_check @h"],
     ],
 )
+@pytest.mark.slow
 def test_changes_by_hand_are_drift(bench: Bench, commands: list[str]) -> None:
     exact(bench)
     before = export(bench)

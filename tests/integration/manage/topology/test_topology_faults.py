@@ -21,6 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 WRITE = b'"op":"comment"'  # only transactions that the server shall commit have a comment
 
@@ -68,8 +69,9 @@ def large(switches: int, ports: int) -> Document:
     return {"logical_switches": rows}
 
 
+@pytest.mark.slow
 def test_two_owners_from_ten_processes(bench: Bench) -> None:
-    common: dict[str, Any] = {"remotes": bench.db.remotes, "prune": True, "timeout": 60}
+    common: dict[str, Any] = {"remotes": bench.db.remotes, "prune": True}
     bench.module("topology", {"document": {"logical_switches": [{"name": "shared"}]}, "owner": "base"})
     runs = []
     for number in range(10):
@@ -111,17 +113,20 @@ def test_lost_reply(nb: Ovsdb, how: dict[str, Any]) -> None:
 def test_no_reply(nb: Ovsdb) -> None:
     with Relay(nb.socket, cut_at=WRITE, forward=False, times=1000) as relay:
         failed = run_module(
-            "topology", {"remotes": [relay.remote], "document": network("a", 3), "timeout": 2}, fails=True
+            "topology",
+            {"remotes": [relay.remote], "document": network("a", 3), "timeout": EXPIRING_TIMEOUT},
+            fails="timeout",
         )
     assert failed["failure"]["code"] == "timeout"
     assert "run the task again" in failed["msg"]
     assert nb.rows("Logical_Switch") == []
 
 
+@pytest.mark.slow
 def test_leader_killed_while_documents_are_applied(directory: Path) -> None:
     cluster = Cluster(directory, schemas("ovn-nb")[0])
     try:
-        common: dict[str, Any] = {"remotes": cluster.remotes, "timeout": 60, "prune": True}
+        common: dict[str, Any] = {"remotes": cluster.remotes, "prune": True}
         runs = [
             [("topology", {**common, "owner": owner, "document": large_of(owner, count)}) for count in range(1, 13)]
             for owner in "abc"
@@ -157,9 +162,10 @@ def _kill_leader_after(cluster: Cluster, rows: int) -> None:
     leader.daemon.kill()
 
 
+@pytest.mark.slow
 def test_three_thousand_ports(bench: Bench) -> None:
     document = large(30, 100)
-    args: dict[str, Any] = {"document": document, "owner": "big", "prune": True, "timeout": 120}
+    args: dict[str, Any] = {"document": document, "owner": "big", "prune": True}
     predicted = bench.module("topology", args, check=True)
     done = bench.module("topology", args)
     assert done["counts"] == predicted["counts"]

@@ -31,11 +31,13 @@ def _large(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("test", AS_SMALL, ids=lambda test: test.__name__.removeprefix("test_"))
+@pytest.mark.slow
 def test_same_result_as_small_documents(bench: Bench, test: Callable[[Bench], None]) -> None:
     test(bench)
 
 
 @pytest.mark.parametrize("test", AS_SMALL, ids=lambda test: test.__name__.removeprefix("test_"))
+@pytest.mark.slow
 def test_same_result_without_whole_tables(
     bench: Bench, monkeypatch: pytest.MonkeyPatch, test: Callable[[Bench], None]
 ) -> None:

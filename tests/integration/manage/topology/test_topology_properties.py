@@ -107,6 +107,7 @@ def _apply(db: Ovsdb, document: Document, ownership: Ownership = NOBODY) -> Topo
     return done
 
 
+@pytest.mark.slow
 @each_place
 def test_any_document_round_trips(bench: Bench, place: str) -> None:
     db, seen = bench.db, Counter[bool]()
@@ -147,6 +148,7 @@ def _refused_by_release(db: Ovsdb, place: str) -> None:
         _run(db, document)
 
 
+@pytest.mark.nightly
 @each_place
 def test_pruned_document_equals_a_new_one(bench: Bench, place: str) -> None:
     db, seen = bench.db, Counter[bool]()
@@ -210,7 +212,7 @@ def test_exact_document_and_backup_give_the_old_network(bench: Bench, directory:
         "check_match": False,
     }
 
-    def run(fails: bool | None = False, check: bool = False, **options: Any) -> dict[str, Any]:
+    def run(fails: str | None = "", check: bool = False, **options: Any) -> dict[str, Any]:
         return bench.module("topology", {**exact, **options}, check=check, fails=fails, warnings=True)
 
     def exports() -> tuple[Document, Document]:
@@ -339,6 +341,7 @@ GARBAGE = st.recursive(
 )
 
 
+@pytest.mark.slow
 def test_random_values_are_written_or_refused(bench: Bench) -> None:
     db = bench.db
     network = _network(db)

@@ -14,6 +14,8 @@ from ansible_collections.northbound.ovn.tests.support.documents import Document,
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 
+pytestmark = pytest.mark.also_on_sid
+
 MAC = "02:00:00:00:00:"
 OURS: Document = {"owner": "shop", "prune": True}
 ONE, TWO = "11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-22222222222a"
@@ -331,6 +333,7 @@ def test_rows_of_ovn_ic_remain(bench: Bench) -> None:
     assert len(bench.db.rows("Logical_Router_Static_Route")) == 1
 
 
+@pytest.mark.slow
 def test_load_balancer_lists_its_switches(bench: Bench) -> None:
     """The switches and routers keep their references to the rows of others, and their owners."""
     bench.both(
@@ -388,7 +391,7 @@ def test_row_removed_between_reading_and_writing(bench: Bench, monkeypatch: pyte
 
     monkeypatch.setattr(Client, "transact", with_concurrent_write)
     document = {"port_groups": [{"name": "group", "ports": ["web-1"]}]}
-    failed = bench.module("topology", {"document": document}, fails=True)
+    failed = bench.module("topology", {"document": document}, fails="invalid_value")
     assert 'no Logical_Switch_Port named "web-1"' in failed["msg"]
     assert len(writes) == 1
     assert bench.db.rows("Port_Group") == []

@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, ctl
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 
 def switch(*ports: Any, name: str = "web", **options: Any) -> Document:
@@ -175,7 +176,9 @@ def test_backup_files(bench: Bench, shop: dict[str, Any], directory: Path) -> No
 
 
 def test_failed_wait_returns_the_backup(bench: Bench, shop: dict[str, Any]) -> None:
-    failed = bench.module("topology", {**shop, "document": switch("a"), "wait": "sb", "timeout": 2}, fails=True)
+    failed = bench.module(
+        "topology", {**shop, "document": switch("a"), "wait": "sb", "timeout": EXPIRING_TIMEOUT}, fails="timeout"
+    )
     assert json.loads(Path(failed["backup_file"]).read_text())["backup"]["owner"] == "shop"
 
 
@@ -327,3 +330,14 @@ def test_dynamic_addresses_and_vlans_are_kept(site: Site, shop: dict[str, Any]) 
     after = assigned()
     assert after.items() >= taken.items()
     assert len({tag for _addresses, tag in after.values()}) == 4
+
+
+def test_backups_that_another_group_can_replace(
+    bench: Bench, shop: dict[str, Any], directory: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    backups = directory / "backups"
+    backups.mkdir()
+    backups.chmod(0o770)
+    apply(bench, shop, switch("a"))
+    monkeypatch.setattr("os.getegid", lambda: backups.stat().st_gid + 1)
+    bench.refused("topology", {**shop, "document": switch("a", "b")}, "backup_dir: other users can write")

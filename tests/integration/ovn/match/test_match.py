@@ -83,11 +83,12 @@ def test_invalid_match_is_replaced_by_uuid(bench: Bench, module: str) -> None:
     assert [row["_uuid"][1] for row in bench.db.rows(table)] == [uuid]
 
 
+@pytest.mark.also_on_sid
 def test_rules_of_mirrors(bench: Bench) -> None:
     mirror = {"name": "tap", "type": "lport", "filter": "both", "sink": "web-1"}
     rules = [{"priority": 1, "match": "ip4", "action": "mirror"}, {"priority": 2, "match": BROKEN, "action": "skip"}]
     bench.refused("mirror", {**mirror, "mirror_rules": rules}, "mirror_rules[1].match: ", *WHY, code="invalid_value")
-    if bench.db.schema["version"] != OLD:
+    if bench.has("25.09"):
         bench.run(
             "mirror",
             [Step({**mirror, "mirror_rules": rules, "check_match": False}), Step({"name": "tap", "state": "absent"})],

@@ -67,6 +67,7 @@ def test_cases(oracle: Oracle, valid: bool) -> None:
         assert verdict.valid is valid, f"{text}: {verdict}"
 
 
+@pytest.mark.slow
 @pytest.mark.generated
 def test_random_expressions(oracle: Oracle) -> None:
     """Both parsers accept the same expressions, and the collection warns only about those that no packet can match."""

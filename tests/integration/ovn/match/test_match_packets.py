@@ -21,6 +21,7 @@ def test_each_field_of_packets_has_a_case() -> None:
     assert not uncovered()
 
 
+@pytest.mark.slow
 @pytest.mark.generated
 @pytest.mark.parametrize("release", suites())
 def test_matches_select_the_packets_that_they_describe(directory: Path, release: str) -> None:

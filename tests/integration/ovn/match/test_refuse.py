@@ -38,6 +38,7 @@ def put(bench: Bench, *rows: Args) -> None:
         bench.module("acl", row)
 
 
+@pytest.mark.slow
 def test_default_drop_is_created_first_and_removed_last(bench: Bench) -> None:
     words = (
         (
@@ -95,6 +96,7 @@ def test_default_acl_drop(bench: Bench) -> None:
     bench.run("acl", [Step({**HTTPS, **BOTH})])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("one", "other", "refused"),
     [
@@ -163,7 +165,9 @@ def test_acls_without_effect_are_ignored(bench: Bench) -> None:
     bench.run("acl", [Step({**HTTPS, **BOTH, "match": "ip4.dst == ^vip", "check_match": False})])
 
 
-def test_concurrent_change(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(("kind", "name"), [("port-group", "web"), ("switch", "s")])
+@pytest.mark.parametrize("module", ["acl", "topology"])
+def test_concurrent_change(bench: Bench, module: str, kind: str, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Each of two tasks is safe, but not both together."""
     put(bench, DEFAULT)
     check_acls = acl_safety.check_acls
@@ -171,11 +175,13 @@ def test_concurrent_change(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> Non
     def with_concurrent_write(*args: Any) -> Any:
         monkeypatch.setattr(acl_safety, "check_acls", check_acls)
         guards = check_acls(*args)
-        bench.db.ctl("--type=port-group", "acl-add", "web", "to-lport", "1001", "tcp", "drop")
+        bench.db.ctl(f"--type={kind}", "acl-add", name, "to-lport", "1001", "tcp", "drop")
         return guards
 
     monkeypatch.setattr(acl_safety, "check_acls", with_concurrent_write)
-    result = bench.module("acl", {**HTTPS, **BOTH}, fails=True)
+    rule = {key: value for key, value in HTTPS.items() if key != "port_group"}
+    options = {"acl": HTTPS, "topology": {"document": {"port_groups": [{"name": "web", "acls": [rule]}]}}}
+    result = bench.module(module, {**options[module], **BOTH}, fails="invalid_value")
     assert CONTRADICTING in result["msg"]
     assert [row["action"] for row in bench.db.rows("ACL")] == ["drop", "drop"]
 

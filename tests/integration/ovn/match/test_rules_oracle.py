@@ -73,6 +73,7 @@ def rule(match: str, action: str) -> AclRule:
     return AclRule("home", match, row, CONTENTS)
 
 
+@pytest.mark.slow
 @pytest.mark.generated
 def test_rules_and_packets(oracle: Oracle) -> None:
     dice = random.Random(SEED)

@@ -205,6 +205,7 @@ def connections(result: Options) -> list[Any]:
 
 
 @pytest.mark.parametrize("release", suites())
+@pytest.mark.slow
 def test_neighbors_are_left_out(asked: Comparison) -> None:
     result = asked.equal("reachability", {"expectations": OF_RED, "answer_by": "simulation"})
     assert (result["total"], result["failures"], result["complaints"]) == (len(OF_RED), [], [])
@@ -212,6 +213,7 @@ def test_neighbors_are_left_out(asked: Comparison) -> None:
     assert asked.equal("network_info", {"network": "red"})["workloads"]
 
 
+@pytest.mark.slow
 def test_names(asked: Comparison) -> None:
     def ask(name: str, **options: Any) -> Options:
         expectations = [expect("allow", workload(name), "internet", 22)]
@@ -224,6 +226,7 @@ def test_names(asked: Comparison) -> None:
     assert asked.routers == {"blue"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tie", TIES)
 def test_ties_to_a_neighbor(asked: Comparison, tie: Callable[[Site, str, str], None]) -> None:
     tie(asked.site, "red", "blue")
@@ -259,6 +262,7 @@ def test_whole_site_if_a_slice_can_be_wrong(asked: Comparison) -> None:
             site.nb.ctl("acl-del", holder)
 
 
+@pytest.mark.slow
 def test_limit_of_ports_is_that_of_the_slice(asked: Comparison, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(copied_network, "_MANY", 10)
     for change in ({}, {"with": with_rule("red", "db")}):
@@ -284,6 +288,7 @@ def routed_neighbor(asked: Comparison) -> str:
     return interface.partition("/")[0]
 
 
+@pytest.mark.slow
 def test_route_to_the_router_of_a_neighbor(asked: Comparison) -> None:
     asked.site.nb.ctl("lr-route-add", "red", "10.1.1.0/24", routed_neighbor(asked))
     bind_ports(asked.site)
@@ -291,6 +296,7 @@ def test_route_to_the_router_of_a_neighbor(asked: Comparison) -> None:
     assert (result["cause"], result["connects"]) == (None, True)
 
 
+@pytest.mark.slow
 def test_offline_backend_of_a_neighbor(asked: Comparison) -> None:
     """Its address is also that of the own database."""
     apply(asked.site, {**network("blue"), "load_balancers": {"data": {"port": 5432, "to": {"group": "db"}}}})
@@ -325,6 +331,7 @@ def random_connection(rng: random.Random, name: str) -> Options:
     return {"from": sender, "to": rng.choice(receivers), "destination_port": rng.choice([22, 80, 5432])}
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("seed", SEEDS)
 def test_random_questions(asked: Comparison, seed: int) -> None:
     rng = random.Random(seed)
@@ -342,6 +349,7 @@ def test_random_questions(asked: Comparison, seed: int) -> None:
     assert slices > 4
 
 
+@pytest.mark.slow
 def test_slice_of_a_change(asked: Comparison) -> None:
     site = asked.site
 
@@ -363,6 +371,7 @@ def test_slice_of_a_change(asked: Comparison) -> None:
         concerned(lambda: site.nb.ctl("lsp-set-enabled", "public-localnet", "disabled"))
 
 
+@pytest.mark.slow
 def test_preview_names_neighbors(asked: Comparison) -> None:
     document = with_rule("red", "web", **{"from": "192.0.2.96/29"})
     peer(asked.site, "green", "gray")
@@ -375,6 +384,7 @@ def test_preview_names_neighbors(asked: Comparison) -> None:
     assert "network green" in result["summary"][0]
 
 
+@pytest.mark.nightly
 def test_preview_of_a_route_to_a_neighbor(asked: Comparison) -> None:
     router = {"name": "red", "static_routes": [{"ip_prefix": "10.1.1.0/24", "nexthop": routed_neighbor(asked)}]}
     result = asked.sliced(
@@ -383,6 +393,7 @@ def test_preview_of_a_route_to_a_neighbor(asked: Comparison) -> None:
     assert ([row["to"] for row in result["opened"]], result["closed"]) == ([["blue/www"]], [])
 
 
+@pytest.mark.nightly
 def test_internet_includes_neighbors_but_no_peers(asked: Comparison) -> None:
     task = {"document": with_rule("red", "web"), "fail_on": ["opened"], "expected": [{"from": ["internet", "www"]}]}
     rule_with_address(asked.site, "blue", "red")
@@ -394,6 +405,7 @@ def test_internet_includes_neighbors_but_no_peers(asked: Comparison) -> None:
     assert "blue/www" in asked.sliced("topology_preview", task)["msg"]
 
 
+@pytest.mark.nightly
 def test_previews(asked: Comparison) -> None:
     inside = with_rule("red", "db", **{"from": {"group": "web"}})
     assert asked.equal("topology_preview", {"document": inside}, connections)["opened"]
@@ -416,6 +428,7 @@ def test_previews(asked: Comparison) -> None:
     assert (opened["to"], asked.routers) == (["gray/sql"], {"gray"})
 
 
+@pytest.mark.nightly
 def test_failures(asked: Comparison) -> None:
     only_g1 = network("red")
     only_g1["uplink"]["chassis"] = ["g1"]

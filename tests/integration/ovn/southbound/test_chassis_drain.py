@@ -95,7 +95,7 @@ def refused(site: Site, *names: str, timeout: int = PATIENCE) -> str:
     """The error message of a drain that must fail and change nothing."""
     before = gateways(site)
     for check in (True, False):
-        result = drain(site, *names, check=check, timeout=timeout, fails=True)
+        result = drain(site, *names, check=check, timeout=timeout, fails="conflict")
         assert gateways(site) == before
     return str(result["msg"])
 
@@ -119,6 +119,7 @@ def active_chassis(site: Site) -> list[str]:
     ]
 
 
+@pytest.mark.slow
 def test_drain_and_restore(site: Site) -> None:
     others = {
         "op": "update",
@@ -164,6 +165,7 @@ def test_drain_and_restore(site: Site) -> None:
     assert gateways(site) == before
 
 
+@pytest.mark.slow
 def test_several_drained_chassis(site: Site) -> None:
     before = gateways(site)
     assert drain(site, "gw1", "gw2")["gateways"]["edge-public"] == {"gw3": 2, "gw1": 1, "gw2": 0}
@@ -175,6 +177,7 @@ def test_several_drained_chassis(site: Site) -> None:
     assert gateways(site) == before
 
 
+@pytest.mark.slow
 def test_no_other_running_chassis(site: Site) -> None:
     nbctl(site, "lrp-del-gateway-chassis edge-public gw3", "ha-chassis-group-remove-chassis outside gw3")
     site.chassis["gw2"].controller.pause()
@@ -205,7 +208,7 @@ def test_gateways_that_cannot_move(site: Site) -> None:
 
 def test_unknown_chassis(site: Site) -> None:
     for state in ("present", "absent"):
-        message = drain(site, "gw4", state=state, fails=True)["msg"]
+        message = drain(site, "gw4", state=state, fails="not_found")["msg"]
         assert 'no chassis named "gw4"' in message
         assert "Existing chassis: gw1, gw2, gw3" in message
 
@@ -256,6 +259,7 @@ def add_physical_network(site: Site, *names: str) -> None:
 
 
 @pytest.mark.parametrize("port", ["cr-edge-public", "printer"])
+@pytest.mark.slow
 def test_chassis_without_the_physical_network(site: Site, port: str) -> None:
     if port != "printer":
         nbctl(
@@ -270,10 +274,11 @@ def test_chassis_without_the_physical_network(site: Site, port: str) -> None:
     assert info["gateway_networks"] == ({} if port == "printer" else {port: ["public"]})
     assert f"{port} would move from gw1 to gw2, which lacks the physical network public" in refused(site, "gw1")
     assert drain(site, "gw1", "gw2")["changed"]
-    assert f"{port} would move from gw3 to gw2" in drain(site, "gw2", state="absent", fails=True)["msg"]
+    assert f"{port} would move from gw3 to gw2" in drain(site, "gw2", state="absent", fails="conflict")["msg"]
     assert drain(site, "gw1", "gw2", state="absent")["changed"]
 
 
+@pytest.mark.nightly
 def test_remedy_names_an_available_standby(site: Site) -> None:
     nbctl(site, "lsp-add public public-edge", "lsp-set-type public-edge router")
     nbctl(site, "lsp-set-options public-edge router-port=edge-public")
@@ -300,12 +305,13 @@ def test_physical_network_during_a_failover(site: Site) -> None:
     try:
         for claim in (["set", []], site.uuid("gw2"), site.uuid("gw3"), site.uuid("gw1")):
             site.sb.transact({**update, "row": {"chassis": claim}})
-            assert "printer would move from gw1 to gw2" in drain(site, "gw1", check=True, fails=True)["msg"]
+            assert "printer would move from gw1 to gw2" in drain(site, "gw1", check=True, fails="conflict")["msg"]
     finally:
         for chassis in site.chassis.values():
             chassis.controller.resume()
 
 
+@pytest.mark.slow
 def test_daemons_that_stop_after_the_drain(site: Site) -> None:
     nbctl(site, "lrp-del-gateway-chassis edge-public gw3")
     drain(site, "gw1")
@@ -317,7 +323,7 @@ def test_daemons_that_stop_after_the_drain(site: Site) -> None:
     ):
         daemon.pause()
         try:
-            assert said in drain(site, "gw1", state=state, timeout=WITH_A_PAUSED_DAEMON, fails=True)["msg"]
+            drain(site, "gw1", state=state, timeout=WITH_A_PAUSED_DAEMON, fails=said)
         finally:
             daemon.resume()
         site.settle("hv")

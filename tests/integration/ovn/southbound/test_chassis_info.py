@@ -285,7 +285,7 @@ def test_empty_database(sb: Ovsdb) -> None:
         "single_gateways": [],
         "nb_cfg": 0,
         "northd_version": None,
-        "learned_routes": None,
+        "learned_routes": False if "Learned_Route" in sb.schema["tables"] else None,
         "changed": False,
     }
     assert read(sb) == empty
@@ -313,7 +313,9 @@ def test_followers_and_relays(directory: Path) -> None:
     try:
         for remote in (follower.remote, f"unix:{socket}"):
             assert run_module("chassis_info", {"remotes": [remote]})["chassis"] == []
-            refused = run_module("chassis_info", {"remotes": [remote], "leader_only": True, "timeout": 5}, fails=True)
+            refused = run_module(
+                "chassis_info", {"remotes": [remote], "leader_only": True, "timeout": 5}, fails="not_leader"
+            )
             assert refused["failure"]["code"] == "not_leader"
     finally:
         relay.stop()
@@ -321,6 +323,6 @@ def test_followers_and_relays(directory: Path) -> None:
 
 
 def test_wrong_database(nb: Ovsdb) -> None:
-    result = run_module("chassis_info", {"remotes": nb.remotes, "timeout": 3}, fails=True)
+    result = run_module("chassis_info", {"remotes": nb.remotes, "timeout": 3}, fails="connect_failed")
     assert result["failure"]["code"] == "connect_failed"
     assert "OVN_Southbound" in result["msg"]

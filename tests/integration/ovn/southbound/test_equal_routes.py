@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.equal_routes import stored_equal_routes
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 
 ROUTER = (
@@ -62,7 +63,9 @@ CASES = [
 ]
 
 
-@pytest.mark.parametrize("release", ["25.03", "26.03"])
+@pytest.mark.slow
+@pytest.mark.also_on_sid
+@pytest.mark.parametrize("release", [release for release in suites() if release >= "25.03"])
 def test_predictions(directory: Path, release: str) -> None:
     site = Site(directory, release)
     client = site.nb.client()
@@ -110,6 +113,7 @@ def test_predictions(directory: Path, release: str) -> None:
         site.stop()
 
 
+@pytest.mark.also_on_sid
 def test_refused_and_stored(bench: Bench) -> None:
     """Whichever row comes second is refused. One that is stored is a warning, and can be corrected."""
     if "Network_Function" in bench.db.schema["tables"]:

@@ -606,7 +606,7 @@ def test_filters(site: Site) -> None:
     assert read(site.sb, ports=web) == read(site.sb, switch="web")
 
     nbctl(site, "create Logical_Switch name=app")
-    failure = run_module("port_binding_info", {"remotes": site.sb.remotes, "switch": "app"}, fails=True)
+    failure = run_module("port_binding_info", {"remotes": site.sb.remotes, "switch": "app"}, fails="ambiguous")
     assert failure["failure"]["code"] == "ambiguous"
     for row in site.nb.rows("Logical_Switch", ["name", "==", "app"]):
         assert row["_uuid"][1] in failure["msg"]
@@ -629,7 +629,7 @@ def test_filters(site: Site) -> None:
 def test_wrong_input(sb: Ovsdb, args: dict[str, Any], code: str | None, words: tuple[str, ...]) -> None:
     late_chassis(sb, "hv1")
     for check in (True, False):
-        result = run_module("port_binding_info", {"remotes": sb.remotes, **args}, check=check, fails=True)
+        result = run_module("port_binding_info", {"remotes": sb.remotes, **args}, check=check, fails=code or words[0])
         assert result.get("failure", {}).get("code") == code
         for word in words:
             assert word in result["msg"]

@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 
 @pytest.fixture(params=suites(), name="site")
@@ -39,13 +40,14 @@ def remove(site: Site, name: str, **how: Any) -> Result:
     return run_module("stale_chassis", {"name": name, "min_age": 0, **remotes, **args}, **how)
 
 
+@pytest.mark.slow
 def test_remove_only_stopped_chassis(site: Site) -> None:
     before = site.sb.stamp()
     for check in (True, False):
-        assert "hv2 last reported" in remove(site, "hv2", min_age=600, check=check, fails=True)["msg"]
-        assert "hv2 still has ports: web-1" in remove(site, "hv2", check=check, fails=True)["msg"]
+        assert "hv2 last reported" in remove(site, "hv2", min_age=600, check=check, fails="conflict")["msg"]
+        assert "hv2 still has ports: web-1" in remove(site, "hv2", check=check, fails="conflict")["msg"]
     assert site.sb.stamp() == before
-    assert "hv1 is still running" in remove(site, "hv1", timeout=90, fails=True)["msg"]
+    assert "hv1 is still running" in remove(site, "hv1", timeout=TASK_TIMEOUT, fails="conflict")["msg"]
 
     predicted = remove(site, "hv2", release_ports=True, check=True)
     assert len(site.sb.rows("Chassis")) == 2
@@ -77,4 +79,4 @@ def test_chassis_of_other_daemons(site: Site) -> None:
             "row": {"other_config": ["map", [["is-remote", "true"]]]},
         }
     )
-    assert "far belongs to ovn-ic" in remove(site, "far", fails=True)["msg"]
+    assert "far belongs to ovn-ic" in remove(site, "far", fails="conflict")["msg"]

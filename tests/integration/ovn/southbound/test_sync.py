@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 
 @pytest.fixture
@@ -27,7 +28,7 @@ def ovn(directory: Path, nb: Ovsdb, sb: Ovsdb) -> Iterator[Daemon]:
 
 
 def run(name: str, nb: Ovsdb, sb: Ovsdb, args: dict[str, Any], **how: Any) -> Result:
-    return run_module(name, {"remotes": nb.remotes, "sb_remotes": sb.remotes, "timeout": 20, **args}, **how)
+    return run_module(name, {"remotes": nb.remotes, "sb_remotes": sb.remotes, **args}, **how)
 
 
 def names(sb: Ovsdb) -> list[str]:
@@ -41,8 +42,8 @@ def test_wait_for_northd(ovn: Daemon, nb: Ovsdb, sb: Ovsdb) -> None:
     assert nb.row("NB_Global")["sb_cfg"] == reached == 1
     # nothing is written, so the task does not wait for the stopped daemon
     ovn.pause()
-    assert run("logical_switch", nb, sb, {"name": "web", "wait": "hv", "timeout": 3})["changed"] is False
-    assert run("logical_switch", nb, sb, {"name": "app", "wait": "hv", "timeout": 3}, check=True)["changed"] is True
+    assert run("logical_switch", nb, sb, {"name": "web", "wait": "hv"})["changed"] is False
+    assert run("logical_switch", nb, sb, {"name": "app", "wait": "hv"}, check=True)["changed"] is True
     assert nb.row("NB_Global")["nb_cfg"] == reached
     ovn.resume()
     result = run("sync", nb, sb, {"wait": "sb"})
@@ -58,11 +59,11 @@ def test_check_mode_writes_nothing(ovn: Daemon, nb: Ovsdb, sb: Ovsdb) -> None:
 
 def test_no_northd(nb: Ovsdb, sb: Ovsdb) -> None:
     for module, args in (("sync", {"wait": "sb"}), ("logical_switch", {"name": "web", "wait": "sb"})):
-        result = run(module, nb, sb, {**args, "timeout": 1}, fails=True)
+        result = run(module, nb, sb, {**args, "timeout": EXPIRING_TIMEOUT}, fails="timeout")
         assert result["failure"]["code"] == "timeout"
         assert "ovn-northd" in result["msg"]
     # the row exists: the next run changes nothing and does not wait
-    assert run("logical_switch", nb, sb, {"name": "web", "wait": "sb", "timeout": 1})["changed"] is False
+    assert run("logical_switch", nb, sb, {"name": "web", "wait": "sb"})["changed"] is False
 
 
 def test_wait_for_hypervisors(ovn: Daemon, directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
@@ -76,6 +77,7 @@ def test_wait_for_hypervisors(ovn: Daemon, directory: Path, nb: Ovsdb, sb: Ovsdb
 
 
 @pytest.mark.parametrize("release", suites())
+@pytest.mark.also_on_sid
 def test_chassis_that_do_not_report(directory: Path, release: str) -> None:
     """OVN 25.09 and newer have an option that stops the reports of all chassis."""
     site = Site(directory, release)
@@ -85,7 +87,9 @@ def test_chassis_that_do_not_report(directory: Path, release: str) -> None:
         site.settle()
         silent = release > "25.03"
         for module, args in (("sync", {}), ("logical_switch", {"name": "web"})):
-            result = run(module, site.nb, site.sb, {**args, "wait": "hv"}, fails=silent)
+            result = run(
+                module, site.nb, site.sb, {**args, "wait": "hv"}, fails="chassis do not report" if silent else ""
+            )
             assert not silent or (result["failure"]["code"], "use wait: sb" in result["msg"]) == ("invalid_value", True)
         assert run("logical_switch", site.nb, site.sb, {"name": "app", "wait": "sb"})["changed"] is True
     finally:
@@ -96,7 +100,7 @@ def timed_out(module: str, nb: Ovsdb, sb: Ovsdb, args: dict[str, Any], late: str
     """Let a task time out. While the message lacks `late` or names hv1, running daemons were slow and get more time."""
     for timeout in (1, 4, 16, 64):
         nb.transact({"op": "delete", "table": "Logical_Switch", "where": []})  # only a change waits
-        result = run(module, nb, sb, {**args, "timeout": timeout}, fails=True)
+        result = run(module, nb, sb, {**args, "timeout": timeout}, fails="timeout")
         if late in result["msg"] and not re.search(r"\bhv1\b", result["msg"]):
             break
     return result
@@ -136,5 +140,5 @@ def test_unreachable_southbound(ovn: Daemon, directory: Path, nb: Ovsdb, sb: Ovs
 
 def test_missing_global_row(nb: Ovsdb, sb: Ovsdb) -> None:
     nb.wipe(init=False)
-    result = run("sync", nb, sb, {"timeout": 1}, fails=True)
+    result = run("sync", nb, sb, {"timeout": EXPIRING_TIMEOUT}, fails="not_found")
     assert "NB_Global" in result["msg"]

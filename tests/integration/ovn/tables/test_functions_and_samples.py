@@ -15,6 +15,8 @@ from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.rpc import Row
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 
+pytestmark = pytest.mark.needs_sid
+
 ACL = {
     "switch": "web",
     "direction": "from-lport",

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The features of OVN 26.09, which Debian sid does not have yet, on its schema."""
+"""The features of OVN 26.09, on a schema that is derived from Debian sid's."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ def _next_release(directory: Path) -> Iterator[Bench]:
         server.stop()
 
 
+@pytest.mark.needs_sid
 def test_options_of_an_address_set(next_release: Bench) -> None:
     admins = {"name": "admins"}
     next_release.run(
@@ -39,6 +40,7 @@ def test_options_of_an_address_set(next_release: Bench) -> None:
     assert next_release.db.row("Address_Set")["options"] == ["map", []]
 
 
+@pytest.mark.needs_sid
 def test_network_function_with_copied_packets(next_release: Bench) -> None:
     next_release.both("ls-add web", "lsp-add web tap", "lsp-add web out")
     next_release.run(
@@ -58,5 +60,6 @@ def test_network_function_with_copied_packets(next_release: Bench) -> None:
 
 def test_options_on_current_servers(bench: Bench) -> None:
     words = f"options: needs OVN 26.09 or newer (schema 7.19.0); this server has {bench.db.schema['version']}"
-    bench.refused("address_set", {"name": "admins", "options": {"ic-adv": True}}, words, code="schema_mismatch")
+    if not bench.has("26.09"):
+        bench.refused("address_set", {"name": "admins", "options": {"ic-adv": True}}, words, code="schema_mismatch")
     bench.run("address_set", [Step({"name": "admins", "options": {}}, "create Address_Set name=admins")])

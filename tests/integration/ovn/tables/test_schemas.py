@@ -159,11 +159,14 @@ def compare(
             assert not [text for text in warning_texts(found) if "needs OVN" in text]
 
 
+@pytest.mark.slow
 def test_questions_to_the_oldest_release(monkeypatch: pytest.MonkeyPatch) -> None:
     compare(OLDEST, QUICK, monkeypatch)
 
 
+@pytest.mark.nightly
 @EACH
+@pytest.mark.needs_sid
 def test_questions(schemas: str, monkeypatch: pytest.MonkeyPatch) -> None:
     compare(schemas[1:], QUICK + MORE, monkeypatch)
 
@@ -197,7 +200,10 @@ def test_oldest_release_checks_only_ipv4_backends(oldest: Networks) -> None:
         "name": "raw",
         "ip_port_mappings": {"[2001:db8:7::9]": "app-1:[2001:db8:7::2]"},
     }
-    assert "IPv6 backend [2001:db8:7::9] needs OVN 23.03" in run_module("load_balancer", task, fails=True)["msg"]
+    assert (
+        "IPv6 backend [2001:db8:7::9] needs OVN 23.03"
+        in run_module("load_balancer", task, fails="schema_mismatch")["msg"]
+    )
     oldest.nb.insert(
         "Load_Balancer", {"name": "raw", "ip_port_mappings": ["map", [*map(list, task["ip_port_mappings"].items())]]}
     )
@@ -206,17 +212,19 @@ def test_oldest_release_checks_only_ipv4_backends(oldest: Networks) -> None:
 
 def test_oldest_release_names_the_first_one_with_a_feature(oldest: Networks) -> None:
     remotes = {"remotes": oldest.nb.remotes}
-    assert "Mirror needs OVN 22.12" in run_module("mirror", {**remotes, "name": "tap"}, fails=True)["msg"]
+    assert "Mirror needs OVN 22.12" in run_module("mirror", {**remotes, "name": "tap"}, fails="schema_mismatch")["msg"]
     assert (
         "type: lport needs OVN 25.09"
-        in run_module("mirror", {**remotes, "name": "tap", "type": "lport"}, fails=True)["msg"]
+        in run_module("mirror", {**remotes, "name": "tap", "type": "lport"}, fails="schema_mismatch")["msg"]
     )
     run_module("logical_router", {**remotes, "name": "edge"})
     port = {**remotes, "router": "edge", "name": "edge-web", "mac": "02:00:00:00:00:01"}
-    assert "networks is optional since OVN 25.03" in run_module("logical_router_port", port, fails=True)["msg"]
+    assert (
+        "networks is optional since OVN 25.03" in run_module("logical_router_port", port, fails="invalid_value")["msg"]
+    )
     assert (
         "networks: an empty value needs OVN 25.03"
-        in run_module("logical_router_port", {**port, "networks": []}, fails=True)["msg"]
+        in run_module("logical_router_port", {**port, "networks": []}, fails="schema_mismatch")["msg"]
     )
 
 
@@ -225,7 +233,7 @@ def test_oldest_release_refuses_a_choice_once(oldest: Networks) -> None:
     message = run_module(
         "topology",
         {"remotes": oldest.nb.remotes, "document": {"logical_switches": [{"name": "web", "acls": [acl]}]}},
-        fails=True,
+        fails="invalid_value",
     )["msg"]
     assert (message.count("acls[0]"), "needs OVN 23.06" in message) == (1, True), message
 
@@ -239,11 +247,12 @@ def test_oldest_release_has_nat_with_one_gateway_port(oldest: Networks) -> None:
     run_module("logical_router_port", first)
     run_module("nat", rule)
     assert (
-        "several gateway ports, which needs OVN 22.06" in run_module("logical_router_port", second, fails=True)["msg"]
+        "several gateway ports, which needs OVN 22.06"
+        in run_module("logical_router_port", second, fails="conflict")["msg"]
     )
     run_module("nat", {**rule, "state": "absent"})
     run_module("logical_router_port", second)
-    assert "several gateway ports, which needs OVN 22.06" in run_module("nat", rule, fails=True)["msg"]
+    assert "several gateway ports, which needs OVN 22.06" in run_module("nat", rule, fails="conflict")["msg"]
     oldest.nb.transact(
         {
             "op": "insert",
@@ -270,6 +279,7 @@ def test_oldest_release_has_load_balancers_with_one_gateway_port(oldest: Network
     assert warns("load_balancer", name="web", routers=["edge"])
 
 
+@pytest.mark.needs_sid
 def test_conversion_changes_no_table_of_a_backup(oldest: Networks, directory: Path) -> None:
     """The playbook restore names the tables that differ as a loss."""
 
@@ -295,7 +305,9 @@ def examples(module: str) -> Iterator[tuple[str, dict[str, Any]]]:
                 yield key.rpartition(".")[2], options or {}
 
 
+@pytest.mark.nightly
 @EACH
+@pytest.mark.needs_sid
 def test_examples(schemas: str, directory: Path) -> None:
     """Each task that works with the newest schema works with this one too, or names a newer release.
 

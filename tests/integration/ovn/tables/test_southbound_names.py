@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 SWITCH, ROUTER = "ls-add web", "lr-add edge"
 LRP = "lrp-add edge {} 02:00:00:00:00:01 10.1.0.1/24"
@@ -102,6 +103,7 @@ def _document(module: str, args: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("case", CLASHES)
+@pytest.mark.slow
 def test_name_of_another_row(bench: Bench, case: str) -> None:
     existing, module, args = CLASHES[case]
     bench.both(SWITCH, ROUTER, *existing)
@@ -214,6 +216,7 @@ STOPS = [
 ]
 
 
+@pytest.mark.slow
 def test_stopped_ovn_northd(site: Site) -> None:
     """The reason for the rules: afterwards, changes of other networks do not reach the Southbound.
 
@@ -223,7 +226,9 @@ def test_stopped_ovn_northd(site: Site) -> None:
     for commands, undo, since, reason in STOPS:
         if site.release >= since:
             site.nb.ctl(*shlex.split(commands))
-            failed = run_module("logical_switch", {**where, "name": "later", "wait": "sb", "timeout": 4}, fails=True)
+            failed = run_module(
+                "logical_switch", {**where, "name": "later", "wait": "sb", "timeout": EXPIRING_TIMEOUT}, fails="timeout"
+            )
             assert failed["failure"]["table"] == "SB_Global", failed
             assert reason in failed["msg"]
             assert "later" not in str(site.sb.rows("Datapath_Binding"))
@@ -238,6 +243,8 @@ def test_report_without_a_change(nb: Ovsdb, sb: Ovsdb) -> None:
     nb.ctl("set", "NB_Global", ".", "nb_cfg=1000", "sb_cfg=2000", "hv_cfg=2000")
     for wait in ("sb", "hv"):
         failed = run_module(
-            "sync", {"remotes": nb.remotes, "sb_remotes": sb.remotes, "wait": wait, "timeout": 1}, fails=True
+            "sync",
+            {"remotes": nb.remotes, "sb_remotes": sb.remotes, "wait": wait, "timeout": EXPIRING_TIMEOUT},
+            fails="timeout",
         )
         assert "transaction error" in failed["msg"]

@@ -318,6 +318,7 @@ def _write(site: Site, changes: list[Change], which: int) -> None:
     site.nb.transact(*operations)
 
 
+@pytest.mark.slow
 def test_equal_spellings_have_the_same_flows(site: Site) -> None:
     expected, wrong, count = _compiled(site), [], 0
     assert len(expected) > 300

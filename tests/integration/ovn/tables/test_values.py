@@ -160,9 +160,10 @@ def test_other_forms_are_converted(bench: Bench, module: str, args: dict[str, An
     assert bench.module(module, args)["changed"] is False
 
 
+@pytest.mark.also_on_sid
 def test_backends_without_a_source_address(bench: Bench) -> None:
     args = {"name": "www", "ip_port_mappings": {"10.1.0.11": "web-1"}, "options": {"distributed": True}}
-    if bench.db.schema["version"] == "7.0.0":
+    if not bench.has("26.03"):
         bench.refused(
             "load_balancer", args, '"web-1" without a source address', "needs OVN 26.03", code="schema_mismatch"
         )

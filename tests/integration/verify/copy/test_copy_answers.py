@@ -21,6 +21,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts 
 from ansible_collections.northbound.ovn.tests.support.copies import running_copy
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 # Each switch has the subnet 10.N.0.0/24 with a router at .1, and each router the address 192.0.2.N outside.
 NETWORK = yaml.safe_load("""
@@ -241,6 +242,7 @@ QUESTIONS: dict[tuple[str, str, str, Optional[int]], tuple[bool, list[str], str]
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", suites())
 def test_answers(release: str) -> None:
     ports = [
@@ -300,6 +302,7 @@ logical_routers:
 """)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", suites())
 def test_gateways(release: str) -> None:
     """The first question already finds the gateway, and the first one after a failure the other gateway."""
@@ -316,7 +319,7 @@ def test_gateways(release: str) -> None:
 
 
 def test_busy_daemons() -> None:
-    with closing(Daemons(subprocess.run, time.monotonic() + 60)) as daemons:
+    with closing(Daemons(subprocess.run, time.monotonic() + TASK_TIMEOUT)) as daemons:
         daemons.start(daemons.folder, ["sleep", "1000"])
         wait_for(lambda: not daemons.are_busy(), "the program sleeps")
         spinning = daemons.start(daemons.folder, ["sh", "-c", "while :; do :; done"])

@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conver
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_stack import Host
 from ansible_collections.northbound.ovn.tests.support.copies import install, running_copy
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 NUMBERS = {"client": 10, "web-1": 11, "web-2": 12}
@@ -45,6 +45,7 @@ def allowed(address: str) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("release", suites())
+@pytest.mark.slow
 def test_large_load_balancer(release: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """All its backends work, which no packet proves. Questions about other addresses get their answers."""
     install(release, monkeypatch)
@@ -53,9 +54,9 @@ def test_large_load_balancer(release: str, tmp_path: Path, monkeypatch: pytest.M
     small = {"name": "small", "protocol": "tcp", "vips": {"10.96.0.2:80": "10.1.0.11:80,10.1.0.12:80"}}
     file = tmp_path / "network.json"
     file.write_text(json.dumps(network(large, small)))
-    options = {"src": str(file), "answer_by": "packets", "executable": ovn_trace(release), "timeout": 300}
+    options = {"src": str(file), "answer_by": "packets", "executable": ovn_trace(release)}
     expectations = [allowed("10.1.0.12"), allowed("10.96.0.2"), allowed("10.96.0.1")]
-    result = run_module("reachability", {**options, "expectations": expectations}, fails=True, warnings=True)
+    result = run_module("reachability", {**options, "expectations": expectations}, fails=UNMET, warnings=True)
     assert "checks" in result, result["msg"]
     direct, to_small, to_large = result["checks"]
     assert direct["passed"]

@@ -23,6 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.copies import install, sit
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import build, ovn_trace
 
 NEWEST = list(suites())[-1]
@@ -48,7 +49,7 @@ except NotIsolated as e:
 MODULE = """
 import json, sys
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-print(run_module(sys.argv[1], json.loads(sys.argv[2]), fails=True)["msg"])
+print(run_module(sys.argv[1], json.loads(sys.argv[2]), fails="daemon_failed")["msg"])
 """
 NO_USERS, NO_NETWORKS = (f"echo 0 >/proc/sys/user/max_{kind}_namespaces" for kind in ("user", "net"))
 
@@ -74,7 +75,7 @@ def as_root(directory: Path, preparation: str, *arguments: str) -> str:
         *arguments,
     ]
     return subprocess.run(
-        command, env=environment(directory), stdout=subprocess.PIPE, text=True, check=True, timeout=100
+        command, env=environment(directory), stdout=subprocess.PIPE, text=True, check=True, timeout=COMMAND_TIMEOUT
     ).stdout
 
 
@@ -95,6 +96,7 @@ def test_daemons_have_no_privileges_in_the_network_of_the_host(
 
 
 @pytest.mark.parametrize("options", ["size=72k", "size=400k", "nr_inodes=4"])
+@pytest.mark.slow
 def test_full_directory_is_named(
     directory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, options: str
 ) -> None:
@@ -104,7 +106,7 @@ def test_full_directory_is_named(
         for number in range(1, 200)
     ]
     (tmp_path / "network.json").write_text(json.dumps({"logical_switches": [{"name": "s", "ports": ports}]}))
-    args = {"src": str(tmp_path / "network.json"), "from": "p1", "to": "p2", "timeout": 600}
+    args = {"src": str(tmp_path / "network.json"), "from": "p1", "to": "p2", "timeout": TASK_TIMEOUT}
     message = as_root(directory, f'mount -t tmpfs -o {options} tmpfs "$TMPDIR"', MODULE, "trace_info", json.dumps(args))
     assert message.startswith(f"in the copy of the network: the temporary directory {directory} has too little space")
 
@@ -145,6 +147,7 @@ def test_server_that_misses_the_deadline_names_the_timeout() -> None:
             stack.enter_context(closing(created.client("OVN_Southbound"))).select(Select("Chassis", (), ("name",)))
 
 
+@pytest.mark.slow
 def test_ovn_trace_ends_with_a_killed_task(directory: Path) -> None:
     """The backends of the load balancer need a second ovn-trace, which reads corrected flows from the task."""
     running, own = Site(directory, NEWEST), directory / "tmp"
@@ -161,7 +164,7 @@ def test_ovn_trace_ends_with_a_killed_task(directory: Path) -> None:
         "executable": ovn_trace(NEWEST),
         "nb_remotes": running.nb.remotes,
         "answer_by": "simulation",
-        "timeout": 300,
+        "timeout": TASK_TIMEOUT,
     }
     command = [sys.executable, "-c", MODULE, "reachability", json.dumps({**where, "expectations": [many] * 500})]
 

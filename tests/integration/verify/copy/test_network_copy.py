@@ -29,6 +29,7 @@ from ansible_collections.northbound.ovn.tests.support.copies import running_copy
 from ansible_collections.northbound.ovn.tests.support.frames import ends, packet
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 ROUTER = {"type": "router", "addresses": ["router"]}
 NETWORK = {
@@ -303,7 +304,6 @@ def test_nothing_is_left(end: str, stop: signal.Signals | None, directory: Path)
     wait_for(
         lambda: not Path(folder).exists() and not any(Path(f"/proc/{pid}").exists() for pid in pids),
         "the daemons end",
-        10,
     )
     assert list(directory.iterdir()) == []
 
@@ -313,12 +313,12 @@ def test_long_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     long.mkdir()
     monkeypatch.setenv("TMPDIR", str(long))
     with pytest.raises(DaemonFailed, match="too long for sockets; set the environment variable TMPDIR"):
-        Daemons(subprocess.run, time.monotonic() + 60)
+        Daemons(subprocess.run, time.monotonic() + TASK_TIMEOUT)
     assert list(long.iterdir()) == []
 
 
 def test_failed_daemon() -> None:
-    daemons = Daemons(subprocess.run, time.monotonic() + 60)
+    daemons = Daemons(subprocess.run, time.monotonic() + TASK_TIMEOUT)
     pid = daemons.start(daemons.folder, ["sh", "-c", "echo wrong schema >&2; exit 1"])
     with pytest.raises(DaemonFailed, match=r"^in the copy of the network: sh has ended: wrong schema$"):
         daemons.connect(pid, f"{daemons.folder}/socket")

@@ -23,7 +23,7 @@ from ansible_collections.northbound.ovn.tests.integration.verify.reachability.te
 from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 Row = dict[str, Any]
@@ -258,7 +258,7 @@ def options(release: str, directory: Path, document: Row, monkeypatch: pytest.Mo
     """Return the options for a question about a document."""
     install(release, monkeypatch)
     (directory / "network.json").write_text(json.dumps(document))
-    return {"src": str(directory / "network.json"), "executable": ovn_trace(release), "timeout": 180}
+    return {"src": str(directory / "network.json"), "executable": ovn_trace(release)}
 
 
 def answer(check: Row) -> str:
@@ -269,6 +269,7 @@ def answer(check: Row) -> str:
 
 
 @pytest.mark.parametrize("release", suites())
+@pytest.mark.slow
 def test_untidy_networks(release: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     wanted = [
         expect(what, {"ports": [sender]}, to, port, **more)
@@ -276,7 +277,7 @@ def test_untidy_networks(release: str, tmp_path: Path, monkeypatch: pytest.Monke
         for what in ("allow", "deny")
     ]
     checks = run_module(
-        "reachability", {**options(release, tmp_path, untidy(), monkeypatch), "expectations": wanted}, fails=True
+        "reachability", {**options(release, tmp_path, untidy(), monkeypatch), "expectations": wanted}, fails=UNMET
     )["checks"]
     wrong = [
         (allow["summary"], deny["summary"])
@@ -306,7 +307,7 @@ def test_unknown_meets_no_expectation(tmp_path: Path, monkeypatch: pytest.Monkey
     found = run_module(
         "reachability",
         {**options(NEWEST, tmp_path, net, monkeypatch), "expectations": wanted, "junit": str(report)},
-        fails=True,
+        fails=UNMET,
     )
     assert [check["verdict"] for check in found["failures"]] == [UNKNOWN] * 5
     assert "left OVN through one" in found["checks"][1]["summary"]
@@ -364,9 +365,10 @@ def deploy(site: Site, document: Row, gateway_port: str = "cr-r-2", mappings: st
     for port in ("vm", gateway_port):
         site.sb.ctl("lsp-bind", port, "gw", "--", "set", "Port_Binding", port, "up=true")
     site.settle()
-    return {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(NEWEST), "timeout": 180}
+    return {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, "executable": ovn_trace(NEWEST)}
 
 
+@pytest.mark.slow
 def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     document = outbound(options={"dynamic-routing": "true"})
     where = deploy(site, document)
@@ -383,7 +385,7 @@ def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     site.settle()
     question = {**where, "expectations": [expect(what, {"ports": ["vm"]}, FAR, 443) for what in ("allow", "deny")]}
     assert [
-        (check["passed"], check["verdict"]) for check in run_module("reachability", question, fails=True)["checks"]
+        (check["passed"], check["verdict"]) for check in run_module("reachability", question, fails=UNMET)["checks"]
     ] == [
         (True, "delivered"),
         (False, "delivered"),
@@ -395,7 +397,9 @@ def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
         "ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network.add_learned_routes",
         lambda *dummy: None,
     )
-    assert [check["verdict"] for check in run_module("reachability", question, fails=True)["failures"]] == [UNKNOWN] * 2
+    assert [check["verdict"] for check in run_module("reachability", question, fails=UNMET)["failures"]] == [
+        UNKNOWN
+    ] * 2
 
 
 def test_southbound_that_is_behind(site: Site) -> None:
@@ -406,7 +410,7 @@ def test_southbound_that_is_behind(site: Site) -> None:
     found = run_module(
         "reachability",
         {**where, "expectations": [expect("deny", {"ports": ["vm"]}, FAR, 22)]},
-        fails=True,
+        fails=UNMET,
         warnings=True,
     )
     assert found["failures"][0]["answered_by"] == "simulation"
@@ -439,6 +443,7 @@ def test_missing_bridge_mapping(site: Site) -> None:
     )
 
 
+@pytest.mark.needs_sid
 def test_load_balancer_template(site: Site) -> None:
     """OVN-Kubernetes has node ports like this."""
     net = Document()
@@ -475,6 +480,7 @@ def test_acl_that_drops_a_translated_reply(site: Site) -> None:
     assert "reply" in cause["text"]
 
 
+@pytest.mark.slow
 def test_causes_in_routers(site: Site) -> None:
     net = Document()
     for number, port in enumerate((vm("vm", 1, 11), wire("public"), vm("hidden", 3, 11), vm("cut", 4, 11)), 1):
@@ -506,11 +512,12 @@ def test_acl_that_ovn_cannot_parse(site: Site) -> None:
     found = run_module(
         "reachability",
         {**where, "answer_by": "simulation", "expectations": [expect("deny", {"ports": ["vm"]}, FAR, 22)]},
-        fails=True,
+        fails=UNMET,
     )
     assert [check["passed"] for check in found["checks"]] == [False]
 
 
+@pytest.mark.slow
 def test_proof_without_flows_that_ovn_skips(site: Site) -> None:
     """One missing address set disables all alternatives of a match."""
     net = outbound()
@@ -522,9 +529,13 @@ def test_proof_without_flows_that_ovn_skips(site: Site) -> None:
     where = deploy(site, net)
     site.nb.ctl("--wait=sb", "acl-add", "s1", "to-lport", "1", "ip4.src == $missing || ip4", "drop")
     wanted = [expect("deny", {"ports": ["vm"]}, "db", packets="any", ip_version=4)]
-    assert run_module("reachability", {**where, "expectations": wanted}, fails=True)["checks"][0]["verdict"] == "failed"
+    assert (
+        run_module("reachability", {**where, "expectations": wanted}, fails=UNMET)["checks"][0]["verdict"] == "failed"
+    )
 
 
+@pytest.mark.needs_sid
+@pytest.mark.slow
 def test_acl_with_the_ports_of_the_connection(site: Site) -> None:
     """With the option, the ACL sees the port of the load balancer, and not that of the backend."""
     net = outbound()
@@ -547,10 +558,12 @@ def test_acl_with_the_ports_of_the_connection(site: Site) -> None:
     for how, verdict in (("simulation", UNKNOWN), ("packets", "delivered")):
         assert [
             check["verdict"]
-            for check in run_module("reachability", {**question, "answer_by": how}, fails=True)["checks"]
+            for check in run_module("reachability", {**question, "answer_by": how}, fails=UNMET)["checks"]
         ] == [verdict, UNKNOWN]
 
 
+@pytest.mark.needs_sid
+@pytest.mark.slow
 def test_mirror(site: Site) -> None:
     """The sink of a mirror gets its copies past the ACLs. That opens the sink, and no other port."""
     net = outbound()
@@ -565,10 +578,11 @@ def test_mirror(site: Site) -> None:
         for more in ({"port": 22}, {"packets": "any"})
     ]
     for how in ("packets", "simulation"):
-        checks = run_module("reachability", {**where, "answer_by": how, "expectations": wanted}, fails=True)["checks"]
+        checks = run_module("reachability", {**where, "answer_by": how, "expectations": wanted}, fails=UNMET)["checks"]
         assert [check["verdict"] for check in checks] == ["delivered", "failed", "dropped", "proven"], how
 
 
+@pytest.mark.slow
 def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Each node has a gateway router. Those of the first 20 are connected."""
     net, started = Document(), []
@@ -612,6 +626,7 @@ def _daemons(copy: NetworkCopy, name: str) -> list[int]:
 
 
 @pytest.mark.parametrize("name", ["ovn-controller", "ovs-vswitchd"])
+@pytest.mark.slow
 def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The daemon stands still from the first packet until the copy waits for it."""
     stalled: list[int] = []
@@ -643,7 +658,7 @@ def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPat
     found = run_module(
         "reachability",
         {**given, "expectations": [expect(what, {"ports": ["vm"]}, FAR, 443) for what in ("allow", "deny")]},
-        fails=True,
+        fails=UNMET,
     )
     assert stalled
     assert [(check["passed"], check["verdict"]) for check in found["checks"]] == [
@@ -664,7 +679,7 @@ def test_daemon_that_dies(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     found = run_module(
         "reachability",
         {**options(NEWEST, tmp_path, net, monkeypatch), "expectations": [expect("allow", {"ports": ["a"]}, "b", 443)]},
-        fails=True,
+        fails="daemon_failed",
     )
     assert found["failure"]["code"] == "daemon_failed"
     assert "ovs-vswitchd" in found["msg"]

@@ -21,7 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.playbook_output import ans
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
 Result = dict[str, Any]
@@ -98,6 +98,7 @@ def after(result: Result, failure: str) -> dict[str, tuple[bool, str | None]]:
     return {entry["name"]: (entry["answers"], entry["gateway"]) for entry in found["services"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", [OLDEST, NEWEST])
 def test_failures(release: str, file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(release, monkeypatch)
@@ -139,6 +140,7 @@ def running_site(directory: Path) -> Site:
     return site
 
 
+@pytest.mark.slow
 def test_placement(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Ports and physical networks are where the running site has them, or had them when it was backed up."""
     install(NEWEST, monkeypatch)
@@ -147,13 +149,13 @@ def test_placement(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         before = site.nb.stamp(), site.sb.stamp()
         options = {"fail_on": ["chassis"], "chassis": ["gw1"], "only": ["edge"]}
         running = run_module(
-            "failure_test", {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, **options}, fails=True
+            "failure_test", {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, **options}, fails=UNMET
         )
         assert (site.nb.stamp(), site.sb.stamp()) == before
     finally:
         site.stop()
     stored = run_module(
-        "failure_test", {"src": str(site.nb.file), "placement": str(site.sb.file), **options}, fails=True
+        "failure_test", {"src": str(site.nb.file), "placement": str(site.sb.file), **options}, fails=UNMET
     )
     for result in (running, stored):
         ended = {entry["name"]: entry["reason"] for entry in result["failures"][0]["services"]}
@@ -164,6 +166,7 @@ def test_placement(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         assert "load balancer 192.0.2.80:80 (web-2): bound to no chassis" in result["msg"]
 
 
+@pytest.mark.nightly
 def test_uplink_through_the_host(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The router moves, but the addresses of its host do not."""
     install(NEWEST, monkeypatch)
@@ -188,6 +191,7 @@ def test_uplink_through_the_host(directory: Path, monkeypatch: pytest.MonkeyPatc
     ]
 
 
+@pytest.mark.slow
 def test_two_chassis(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """If only two chassis exist, each one assumes after a failure that it has lost its own links."""
     install(NEWEST, monkeypatch)
@@ -288,6 +292,7 @@ logical_routers:
 """)
 
 
+@pytest.mark.nightly
 def test_other_routers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     install(NEWEST, monkeypatch)
     (tmp_path / "network.json").write_text(json.dumps(OTHERS))
@@ -365,6 +370,7 @@ def two_gateways(number: int, name: str, *switches: str, **columns: Any) -> Resu
     return document
 
 
+@pytest.mark.slow
 def test_each_path_to_the_outside(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Each router depends on one chassis in another way, which its first workload or its first route does not show."""
     install(NEWEST, monkeypatch)
@@ -435,6 +441,7 @@ def test_each_path_to_the_outside(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     }
 
 
+@pytest.mark.slow
 def test_names_of_openstack(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     install(NEWEST, monkeypatch)
     site = Site(directory, NEWEST)
@@ -448,6 +455,7 @@ def test_names_of_openstack(directory: Path, monkeypatch: pytest.MonkeyPatch) ->
     assert "  floating IP 172.24.4.181 (web-1): the workload is on hv1" in result["summary"]
 
 
+@pytest.mark.slow
 def test_pipeline(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """A pipeline accepts what is allowed to go down."""
     install(NEWEST, monkeypatch)
@@ -458,7 +466,7 @@ def test_pipeline(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
         "fail_on": ["chassis", "silent"],
         "interruption": 4,
     }
-    failed = run_module("failure_test", {**options, "allowed": ["192.0.2.22"]}, fails=True)
+    failed = run_module("failure_test", {**options, "allowed": ["192.0.2.22"]}, fails=UNMET)
     assert failed["msg"].startswith("gw2 fails: 2 services ")
     assert run_module("failure_test", {**options, "allowed": ["legacy"]})["failures"][0]["ended"] == sorted(LEGACY)
 
@@ -470,6 +478,7 @@ def test_gateways_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> N
     assert after(result, "gw1 fails") == dict.fromkeys(EDGE, (True, "gw2"))
 
 
+@pytest.mark.slow
 def test_probes_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """The failover ends before the first probe, as with fast BFD on a busy machine. It is still an interruption."""
     install(NEWEST, monkeypatch)
@@ -486,22 +495,24 @@ def test_probes_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> Non
     assert result["summary"][1].startswith("gw1 fails: 3 continue through gw2 after ")
 
 
+@pytest.mark.slow
 def test_nothing_to_test(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """A pipeline does not pass because nothing works anyway."""
     install(NEWEST, monkeypatch)
     options = {"src": file, "only": ["old-1"]}
     assert run_module("failure_test", options)["failures"] == []
-    assert run_module("failure_test", {**options, "fail_on": ["chassis"]}, fails=True)["msg"].startswith(
+    assert run_module("failure_test", {**options, "fail_on": ["chassis"]}, fails=UNMET)["msg"].startswith(
         "no service answers"
     )
     inner = {name: rows if name != "logical_routers" else [] for name, rows in NETWORK.items()}
     Path(file).write_text(json.dumps(inner))
-    assert "nothing to test" in run_module("failure_test", {"src": file}, fails=True)["msg"]
+    assert "nothing to test" in run_module("failure_test", {"src": file}, fails="not_found")["msg"]
 
 
+@pytest.mark.slow
 def test_too_little_time(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(NEWEST, monkeypatch)
-    result = run_module("failure_test", {"src": file, "timeout": 20, "limit": 1}, fails=True)
+    result = run_module("failure_test", {"src": file, "timeout": 20, "limit": 1}, fails=UNMET)
     assert result["untested"] == ["gw1 fails", "gw1 loses public", "gw2 fails", "gw2 loses public"]
     assert result["left_out"] == 5
     assert "raise timeout" in result["msg"].splitlines()[0]
@@ -520,11 +531,12 @@ def test_too_little_time(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
 )
 def test_wrong_options(file: str, options: Result, message: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(NEWEST, monkeypatch)
-    result = run_module("failure_test", {"src": file, **options}, fails=True)
+    result = run_module("failure_test", {"src": file, **options}, fails="invalid_value")
     assert result["msg"].startswith(message)
     assert result["failure"]["code"] == "invalid_value"
 
 
+@pytest.mark.slow
 def test_playbook(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The playbook tests the network of a central host, and leaves no file behind."""
     install(NEWEST, monkeypatch)

@@ -15,15 +15,23 @@ GATEWAY = ["gateway router", "port security"]
 
 
 def lines(before: Document, after: Document, release: str = NEWEST) -> list[str]:
-    result = preview(release, after, base_document=before, exact=True, timeout=600)
+    result = preview(release, after, base_document=before, exact=True)
     return [line.partition(":")[0] for line in result["summary"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("unchanged", "old", "new", "expected"),
     [
         pytest.param(GATEWAY, [], ["free address"], ["opens a, b2, world -> b1, tcp 80"], id="free"),
-        pytest.param(GATEWAY, ["free address"], [], ["closes a, b2, world -> b1, tcp 80"], id="removed"),
+        pytest.param(
+            GATEWAY,
+            ["free address"],
+            [],
+            ["closes a, b2, world -> b1, tcp 80"],
+            id="removed",
+            marks=pytest.mark.nightly,
+        ),
         pytest.param(
             GATEWAY,
             [],
@@ -31,7 +39,14 @@ def lines(before: Document, after: Document, release: str = NEWEST) -> list[str]
             ["opens a, b2, world -> b1, tcp 22", "closes a, world -> b2, tcp 22"],
             id="reserved",
         ),
-        pytest.param([*GATEWAY, "route to itself"], [], ["forward"], ["opens b, ends, world -> a1, ip"], id="forward"),
+        pytest.param(
+            [*GATEWAY, "route to itself"],
+            [],
+            ["forward"],
+            ["opens b, ends, world -> a1, ip"],
+            id="forward",
+            marks=pytest.mark.nightly,
+        ),
         pytest.param([], [], ["switch balancer"], ["opens a -> a2, tcp 80"], id="neighbor"),
         pytest.param(["allow replies"], ["drop ssh"], [], ["opens a, b, world -> ends, tcp 22"], id="replies"),
         pytest.param([], ["drop by group"], [], ["opens a1 -> ends, tcp 80"], id="local drop"),
@@ -41,6 +56,7 @@ def lines(before: Document, after: Document, release: str = NEWEST) -> list[str]
             ["allow by address"],
             ["opens a1 -> ends, tcp 22"],
             id="local allow",
+            marks=pytest.mark.nightly,
         ),
     ],
 )
@@ -48,6 +64,7 @@ def test_change(unchanged: list[str], old: list[str], new: list[str], expected: 
     assert lines(network(unchanged + old), network(unchanged + new)) == expected
 
 
+@pytest.mark.slow
 def test_detour_through_the_router() -> None:
     """An ACL keeps a1 from its neighbors, but only a policy from reaching them through the router."""
     after = network(["drop by port", "port security"])
@@ -57,6 +74,7 @@ def test_detour_through_the_router() -> None:
     assert lines(before, after) == ["opens a1 -> ends, tcp 80"]
 
 
+@pytest.mark.slow
 def test_internal_load_balancer_of_a_short_form() -> None:
     before = {
         "name": "shop",
@@ -64,10 +82,11 @@ def test_internal_load_balancer_of_a_short_form() -> None:
         "workloads": {"web-1": {"subnet": "web"}, "db-1": {"subnet": "db"}},
     }
     after = {**before, "load_balancers": {"sql": {"port": 5432, "subnet": "db", "to": {"workloads": ["db-1"]}}}}
-    result = preview(NEWEST, after, base_document=before, owner=None, prune=None, timeout=600)
+    result = preview(NEWEST, after, base_document=before, owner=None, prune=None)
     assert result["summary"] == ["opens web-1 -> db-1, tcp 5432: Load_Balancer shop-sql"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", [OLDEST, NEWEST])
 def test_floating_ip_of_a_virtual_port(release: str) -> None:
     """Only the parent receives its packets, although the router has to learn the MAC address."""

@@ -18,7 +18,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placem
 from ansible_collections.northbound.ovn.tests.integration.verify.preview.test_topology_preview import preview
 from ansible_collections.northbound.ovn.tests.support.copies import site as created
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
-from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, warning_texts
 
 Document = dict[str, Any]
 
@@ -101,6 +101,7 @@ def compare(release: str, before: Document, after: Document, directory: Path, **
 DNS, DATABASE = acl(2, "ip4 && udp.dst == 53", "allow-related"), acl(2, "ip6 && tcp.dst == 5432", "allow-related")
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("release", suites())
 @pytest.mark.parametrize(
     ("before", "after", "line"),
@@ -152,6 +153,7 @@ def test_one_chassis() -> None:
     assert found == [{"h1", "h2", "h3", "gw1", "hypervisor"}, {"hypervisor"}]
 
 
+@pytest.mark.slow
 def test_copy_without_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """If the host cannot have a chassis, ovn-trace answers with a warning. A chassis that breaks is an error."""
     release = list(suites())[-1]
@@ -164,17 +166,21 @@ def test_copy_without_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
     assert warning.startswith("ovn-trace has confirmed connections instead of real packets"), warning
     assert [row["confirmed_by"] for row in found["moved"]] == ["simulation"]
     (tmp_path / "vswitch.ovsschema").write_text("{}")
-    assert compare(*change, northd=str(tmp_path / "ovn-northd"), fails=True)["failure"]["code"] == "daemon_failed"
+    assert (
+        compare(*change, northd=str(tmp_path / "ovn-northd"), fails="daemon_failed")["failure"]["code"]
+        == "daemon_failed"
+    )
 
 
+@pytest.mark.slow
 def test_what_may_be_opened_counts_as_opened(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     release, change = list(suites())[-1], (routed(), routed(DNS))
     for document in change:
         document["logical_switches"][0]["ports"][0]["options"] = {"iface-id-ver": "pod"}
     assert [
-        row["confirmed_by"] for row in compare(release, *change, tmp_path, fail_on=["opened"], fails=True)["opened"]
+        row["confirmed_by"] for row in compare(release, *change, tmp_path, fail_on=["opened"], fails=UNMET)["opened"]
     ] == ["packets"]
     monkeypatch.setattr(compare_copies, "CHASSIS_PROGRAMS", ("missing-program",))
-    found = compare(release, *change, tmp_path, fail_on=["opened"], fails=True)
+    found = compare(release, *change, tmp_path, fail_on=["opened"], fails=UNMET)
     assert (found["opened"], [row["may_be"] for row in found["unknown"]]) == ([], [["opened"]])
     compare(release, *change, tmp_path, fail_on=["closed"])

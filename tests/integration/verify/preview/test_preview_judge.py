@@ -82,7 +82,7 @@ def judge(release: str, before: frozenset[str], after: frozenset[str]) -> int:
     new = deliveries(release, after)
     if old == new:
         return 0
-    result = preview(release, network(after), base_document=network(before), exact=True, timeout=600)
+    result = preview(release, network(after), base_document=network(before), exact=True)
     for kind, changed in (("opened", new - old), ("closed", old - new)):
         rows = result[kind] + [row for row in result["unknown"] if kind in row["may_be"]]
         missed = [delivery for delivery in sorted(changed) if not any(covers(row, delivery) for row in rows)]
@@ -90,6 +90,7 @@ def judge(release: str, before: frozenset[str], after: frozenset[str]) -> int:
     return len(old ^ new)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("seed", range(6))
 def test_random_changes(seed: int) -> None:
     chance = random.Random(seed)
@@ -102,6 +103,7 @@ def test_random_changes(seed: int) -> None:
     assert differences
 
 
+@pytest.mark.slow
 def test_drop_rule_that_only_works_within_one_chassis() -> None:
     assert judge(
         RELEASES[-1], frozenset({"allow replies", "drop by port"}), frozenset({"allow replies", "drop by group"})

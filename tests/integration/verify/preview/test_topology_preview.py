@@ -33,7 +33,7 @@ from ansible_collections.northbound.ovn.tests.integration.verify.proof.test_proo
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT, program, program_of, suites
 from ansible_collections.northbound.ovn.tests.support.random_rules import Document, neighbors, networks, packets
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 from hypothesis import HealthCheck, Phase, given, settings
 from jinja2 import Environment
@@ -45,7 +45,7 @@ site = _site
 UNUSED = acl(2, f"ip4.dst == {ip('b9')}", "allow-related")
 
 
-def preview(site: Site | str, document: Document | None, fails: bool | None = False, **more: Any) -> Result:
+def preview(site: Site | str, document: Document | None, fails: str | None = "", **more: Any) -> Result:
     """Return what a document opens and closes.
 
     :param site: the running site, or only its OVN release.
@@ -57,7 +57,7 @@ def preview(site: Site | str, document: Document | None, fails: bool | None = Fa
         "northd": program_of(suite, "ovn-northd"),
         "schema": str(CACHE / "schemas" / suite / "ovn-sb.ovsschema"),
     }
-    options = {"remotes": remotes, "document": document, "owner": "test", "prune": True, "timeout": 120, **programs}
+    options = {"remotes": remotes, "document": document, "owner": "test", "prune": True, **programs}
     given = {name: value for name, value in {**options, **more}.items() if value is not None}
     return run_module("topology_preview", given, fails=fails, warnings=True)
 
@@ -67,6 +67,7 @@ def short(row: Result) -> tuple[str, str, str]:
     return ", ".join(row["from"]), ", ".join(row["to"]), " ".join([row["protocol"], *row["ports"]])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "opened", "closed", "rule"),
     [
@@ -96,6 +97,7 @@ def test_changes(
         assert rule in ((row["rule"] or {}).get("name") or ""), row["rule"]
 
 
+@pytest.mark.slow
 def test_exact_shows_what_a_reset_opens(site: Site) -> None:
     disabled = network()
     disabled["logical_switches"][1]["ports"][0]["enabled"] = False
@@ -109,7 +111,7 @@ def test_exact_shows_what_a_reset_opens(site: Site) -> None:
 def test_large_network(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     apply(site, network())
     monkeypatch.setattr(Sets, "__init__", partialmethod(Sets.__init__, limit=100))
-    found = preview(site, network(DROP), True)
+    found = preview(site, network(DROP), fails="too large to compare")
     assert found["msg"].startswith("the networks are too large to compare: the rules need more than 100 nodes")
 
 
@@ -258,6 +260,7 @@ def _two_tier(site: Site) -> Iterator[tuple[Site, Document]]:
     shutil.rmtree(folder)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("name", REAL)
 def test_real_changes(two_tier: tuple[Site, Document], name: str) -> None:
     change, lines = REAL[name]
@@ -271,6 +274,7 @@ def test_real_changes(two_tier: tuple[Site, Document], name: str) -> None:
     assert lines or not found["summary"]
 
 
+@pytest.mark.slow
 def test_picture_of_a_trace(two_tier: tuple[Site, Document]) -> None:
     """docs/trace.md shows what the filter diagram draws for its example."""
     site, document = two_tier
@@ -287,6 +291,7 @@ def test_picture_of_a_trace(two_tier: tuple[Site, Document]) -> None:
     assert picture in (ROOT / "docs/trace.md").read_text(), f"the guide must show:\n{picture}"
 
 
+@pytest.mark.slow
 def test_guide(two_tier: tuple[Site, Document]) -> None:
     """The guide has the output of its example, for the running network and for a backup of it."""
     site, document = two_tier[0], copy.deepcopy(two_tier[1])
@@ -299,7 +304,14 @@ def test_guide(two_tier: tuple[Site, Document]) -> None:
     source = site.directory / "network.yml"
     source.write_text(yaml.safe_dump(document))
     failed = preview(
-        site, None, True, src=str(source), base=str(backup), remotes=["unix:/nonexistent"], fail_on=["opened"], limit=1
+        site,
+        None,
+        fails=UNMET,
+        src=str(source),
+        base=str(backup),
+        remotes=["unix:/nonexistent"],
+        fail_on=["opened"],
+        limit=1,
     )
     assert failed["msg"] == f"the document changes connections that are not expected:\n{found['summary'][0]}"
     assert (failed["summary"], failed["left_out"]) == (found["summary"][:1], 1)
@@ -329,11 +341,12 @@ def test_guide(two_tier: tuple[Site, Document]) -> None:
     ],
 )
 def test_wrong_options(site: Site, options: Result, words: str) -> None:
-    found = preview(site, **{"document": {}, "fails": True, **options})
+    found = preview(site, **{"document": {}, "fails": words, **options})
     assert words in found["msg"]
     assert "failure" in found
 
 
+@pytest.mark.nightly
 @pytest.mark.generated
 def test_random_changes(site: Site) -> None:
     """Each packet of a small header space that arrives only before or only after a change belongs to a connection in

@@ -40,10 +40,12 @@ def assert_no_faults(seeds: Iterable[int]) -> None:
     assert {"proven", "failed", "delivered", "dropped", "unknown"} <= set(verdicts)
 
 
+@pytest.mark.nightly
 def test_no_packet_refutes_an_answer() -> None:
     assert_no_faults([0, 1])
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("release", list(suites()))
 def test_many_random_placements(release: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(release, monkeypatch)
@@ -108,6 +110,7 @@ DEPENDENT = {
 }
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("case", DEPENDENT)
 def test_each_dependence(case: str) -> None:
     assert_depends(*DEPENDENT[case])
@@ -130,6 +133,7 @@ def test_no_doubt_where_the_chassis_does_not_matter(case: str) -> None:
     assert result["verdict"] == verdict
 
 
+@pytest.mark.slow
 def test_vxlan_loses_the_sender(tmp_path_factory: pytest.TempPathFactory) -> None:
     site = Site(tmp_path_factory.mktemp("vx"), list(suites())[-1])
     try:

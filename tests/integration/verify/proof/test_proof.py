@@ -33,7 +33,8 @@ from ansible_collections.northbound.ovn.tests.support.random_rules import (
     networks,
     packets,
 )
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace, site_with
 from hypothesis import HealthCheck, Phase, given, settings
 
@@ -63,7 +64,6 @@ def options(site: Site) -> dict[str, Any]:
         "remotes": site.sb.remotes,
         "nb_remotes": site.nb.remotes,
         "executable": ovn_trace(site.release),
-        "timeout": 120,
     }
 
 
@@ -86,7 +86,7 @@ def run(command: list[str], **more: Any) -> tuple[int, str, str]:
 
 def arrivals(site: Site, flows: list[str]) -> set[tuple[str, str, str]]:
     """Return which packets ovn-trace delivers: the packet, its sender and its receiver."""
-    southbound = Client("OVN_Southbound", [site.sb.unix], timeout=300)
+    southbound = Client("OVN_Southbound", [site.sb.unix], timeout=TASK_TIMEOUT)
     with (
         closing(southbound),
         closing(
@@ -182,6 +182,7 @@ TRUSTED = acl(2, "ip4.src == $trusted_ip4 && tcp.dst == 5432", "allow-related")
         (network(acl(2, "ip4.src == {10.1.0.0/25, 10.1.0.128/25}", "drop")), "a1", "proven", ""),
     ],
 )
+@pytest.mark.slow
 def test_constructs(site: Site, document: Document, sender: str, verdict: str, words: str) -> None:
     apply(site, document)
     found = ask(site, {"ports": [sender]}, {"switches": ["b"]}, ip_version=4)
@@ -198,6 +199,8 @@ def test_constructs(site: Site, document: Document, sender: str, verdict: str, w
         (network(joined=False), "ab", "unknown", "the networks behind EVPN can return packets"),
     ],
 )
+@pytest.mark.needs_sid
+@pytest.mark.slow
 def test_evpn(document: Document, switches: str, verdict: str, words: str) -> None:
     """The fabric can route packets from one VNI to another."""
     rows = [
@@ -231,7 +234,7 @@ def test_with_other_expectations(site: Site) -> None:
     result = run_module(
         "reachability",
         {**options(site), "expectations": [every, one], "junit": str(report), "answer_by": "simulation"},
-        fails=True,
+        fails=UNMET,
     )
     assert [(entry["name"], entry["verdict"]) for entry in result["checks"]] == [
         ("isolated", "failed"),
@@ -257,7 +260,7 @@ def test_with_other_expectations(site: Site) -> None:
 def test_wrong_options(site: Site, more: Result, words: str) -> None:
     apply(site, network())
     expectation = {"packets": "any", "expect": "deny", "from": {"ports": ["a1"]}, "to": {"switches": ["b"]}, **more}
-    assert words in run_module("reachability", {**options(site), "expectations": [expectation]}, fails=True)["msg"]
+    run_module("reachability", {**options(site), "expectations": [expectation]}, fails=words)
 
 
 def compare(site: Site, document: Document, seen: Counter[str]) -> None:
@@ -279,6 +282,7 @@ def compare(site: Site, document: Document, seen: Counter[str]) -> None:
             assert (entry["packet"], *pair) in arrived, entry["summary"]
 
 
+@pytest.mark.slow
 @pytest.mark.generated
 def test_random_networks(site: Site) -> None:
     """The result agrees with ovn-trace for every packet of a small header space.

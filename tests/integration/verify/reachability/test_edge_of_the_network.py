@@ -62,21 +62,24 @@ def _install(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def ask(module: str, options: dict[str, Any]) -> Result:
     """Ask about the network."""
-    given = {"document": yaml.safe_load(NETWORK), "executable": ovn_trace(NEWEST), "timeout": 120, **options}
+    given = {"document": yaml.safe_load(NETWORK), "executable": ovn_trace(NEWEST), **options}
     return run_module(module, given, fails=None, warnings=True)
 
 
+@pytest.mark.slow
 def test_trace_that_connects_is_delivered() -> None:
     result = ask("trace_info", {"from": "node", "to": "203.0.113.9", "answer_by": "packets"})
     assert (result["connects"], result["summary"]) == (True, "node to 203.0.113.9: delivered to world")
     assert [nat["address"] for nat in result["nat"]] == ["192.0.2.1"]
 
 
+@pytest.mark.slow
 def test_dhcp_relay_reaches_a_physical_server() -> None:
     result = ask("trace_info", {"from": "vm", "protocol": "dhcp", "answer_by": "packets"})
     assert (result["verdict"], [output["port"] for output in result["delivered_to"]]) == ("delivered", ["world"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer_by", ["simulation", "packets"])
 def test_dead_ends_and_returned_packets(answer_by: str) -> None:
     expectations = [

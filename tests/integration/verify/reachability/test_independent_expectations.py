@@ -91,7 +91,6 @@ def answers(names: list[str], answer_by: str = "packets") -> dict[str, list[tupl
     options = {
         "document": NETWORK,
         "executable": ovn_trace(NEWEST),
-        "timeout": 300,
         "answer_by": answer_by,
         "expectations": [{"name": name, **EXPECTATIONS[name]} for name in names],
     }
@@ -103,6 +102,7 @@ def answers(names: list[str], answer_by: str = "packets") -> dict[str, list[tupl
     return by_name
 
 
+@pytest.mark.slow
 def test_source_only_applies_to_its_expectation() -> None:
     names = ["to an unused address", "from this address", "from it at each port", "through a virtual port"]
     for checks in answers(names).values():
@@ -110,6 +110,7 @@ def test_source_only_applies_to_its_expectation() -> None:
             assert passed, summary
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("answer_by", ["simulation", "packets"])
 def test_alone_together_and_in_another_order(answer_by: str) -> None:
     names = list(EXPECTATIONS)

@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 
 Options = dict[str, Any]
 NEWEST = list(suites())[-1]
@@ -76,9 +76,8 @@ def check(networks: list[Options], answer_by: str, met: list[Options], unmet: di
         "with": last,
         "answer_by": answer_by,
         "expectations": [*met, *unmet.values()],
-        "timeout": 600,
     }
-    result = run_module("reachability", task, fails=True)
+    result = run_module("reachability", task, fails=UNMET)
     assert [failure["expectation"] - len(met) for failure in result["failures"]] == [*range(len(unmet))], result["msg"]
     for words, failure in zip(unmet, result["failures"]):
         assert words in failure["summary"]
@@ -90,6 +89,7 @@ def _programs(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("answer_by", ["simulation", "packets"])
+@pytest.mark.slow
 def test_linked_peers(answer_by: str) -> None:
     met = [
         expect("allow", "red/www", "hub/pg-[1:2]"),
@@ -114,6 +114,7 @@ def test_linked_peers(answer_by: str) -> None:
 
 
 @pytest.mark.parametrize("answer_by", ["simulation", "packets"])
+@pytest.mark.slow
 def test_peer_that_waits(answer_by: str) -> None:
     alone = {**HUB, "peers": {}, "security_groups": {"pg": [{"direction": "ingress"}]}}
     met = [expect("deny", "www", "pg-1"), expect("deny", "www", {"load_balancers": ["sql"]})]
@@ -142,8 +143,8 @@ def test_reset_after_the_handshake_stays_with_its_connection() -> None:
     }
     to_mirror = {**expect("allow", "job", "mirror"), "destination_ports": ["1-8"]}
     expectations = [expect("allow", "job", {"load_balancers": ["sql"]}), to_mirror]
-    task = {"document": network, "answer_by": "packets", "expectations": expectations, "timeout": 600}
-    result = run_module("reachability", task, fails=True)
+    task = {"document": network, "answer_by": "packets", "expectations": expectations}
+    result = run_module("reachability", task, fails=UNMET)
     assert [failure["to"] for failure in result["failures"]] == ["sql"], result["msg"]
     assert "the packets after it were rejected. The ACL from-lport 2000" in result["failures"][0]["summary"]
 
@@ -154,6 +155,7 @@ def test_renewal_of_a_lease_by_the_name_of_a_workload() -> None:
     assert (traced["packet"]["inport"], traced["verdict"], traced["answer"]) == ("red-www", "answered", "dhcp")
 
 
+@pytest.mark.slow
 def test_preview_of_the_second_side() -> None:
     """The group of the peer is missing at first, so OVN ignores the rule that names it."""
 
@@ -167,7 +169,7 @@ def test_preview_of_the_second_side() -> None:
         }
 
     def preview(before: Options, after: Options) -> list[str]:
-        task = {"base_document": before, "with_earlier": [{"document": crm}], "document": after, "timeout": 600}
+        task = {"base_document": before, "with_earlier": [{"document": crm}], "document": after}
         return sorted(line.partition(":")[0] for line in run_module("topology_preview", task)["summary"])
 
     crm = side("crm", 1, "store", {"ports": [5432], "from": {"group": "store/all"}})

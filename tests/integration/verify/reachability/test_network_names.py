@@ -18,10 +18,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.in_
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import KEYS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.hostile import CORES, play
+from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, play
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 
 Result = dict[str, Any]
 NEWEST = list(suites())[-1]
@@ -108,6 +108,7 @@ def _on(site: Site) -> Result:
 
 
 @pytest.mark.parametrize("answer_by", ["simulation", "packets"])
+@pytest.mark.slow
 def test_paths_from_the_internet(answer_by: str) -> None:
     met = [
         expect("allow", "internet", "floating", 22),
@@ -147,9 +148,8 @@ def test_paths_from_the_internet(answer_by: str) -> None:
         "with": {**OFFICE, "wait": "hv"},
         "answer_by": answer_by,
         "expectations": [*met, *unmet.values()],
-        "timeout": 600,
     }
-    result = run_module("reachability", options, fails=True)
+    result = run_module("reachability", options, fails=UNMET)
     assert [one["expectation"] - len(met) for one in result["failures"]] == [*range(len(unmet))], result["msg"]
     for pattern, failure in zip(unmet, result["failures"]):
         assert re.search(pattern, failure["summary"])
@@ -195,39 +195,41 @@ def test_deny_covers_indirect_paths() -> None:
     unmet = [expect("deny", "guest", "db", 80), vrrp, free]
     result = run_module(
         "reachability",
-        {"document": network, "answer_by": "packets", "expectations": [*met, *unmet], "timeout": 600},
-        fails=True,
+        {"document": network, "answer_by": "packets", "expectations": [*met, *unmet]},
+        fails=UNMET,
     )
     assert {one["expectation"] - len(met) for one in result["failures"]} == {*range(len(unmet))}, result["msg"]
 
 
+@pytest.mark.slow
 def test_names_and_addresses_of_a_site(site: Site) -> None:
     _create(site, BLOG)
     pinned = {**OFFICE, "workloads": {**OFFICE["workloads"], "routed": {"subnet": "both", "address": "10.2.0.77"}}}
     made = _create(site, pinned)
     options = {**_on(site), "answer_by": "simulation"}
 
-    def error(to: Any, more: Result | None = None, **entry: Any) -> str:
+    def error(to: Any, more: Result | None = None, fails: str = "invalid_value", **entry: Any) -> str:
         return str(
             run_module(
                 "reachability",
                 {**options, **(more or {}), "expectations": [expect("deny", "internet", to, **entry)]},
-                fails=True,
+                fails=fails,
             )["msg"]
         )
 
-    assert error("backend") == (
+    assert error("backend", fails="ambiguous") == (
         'expectations[0].to.workloads: several networks have a workload named "backend"; write NETWORK/NAME: '
         "blog/backend, office/backend"
     )
     assert (
-        error("forwardet") == 'expectations[0].to.workloads: no workload named "forwardet"; did you mean "forwarded"?'
+        error("forwardet", fails="not_found")
+        == 'expectations[0].to.workloads: no workload named "forwardet"; did you mean "forwarded"?'
     )
-    assert 'did you mean "office/open"?' in error({"groups": ["ofice/open"]})
-    assert 'the workload "closed" has no floating IP' in error({"floating_ips": ["closed"]})
+    assert 'did you mean "office/open"?' in error({"groups": ["ofice/open"]}, fails="not_found")
+    assert 'the workload "closed" has no floating IP' in error({"floating_ips": ["closed"]}, fails="not_found")
     assert "name it in workloads or groups instead" in error({"load_balancers": ["site"]}, packets="any")
     assert "set nb_remotes" in error("closed", {"nb_remotes": []})
-    assert 'no workload named "closed"' in error("closed", {"with": {**OFFICE, "state": "absent"}})
+    assert 'no workload named "closed"' in error("closed", {"with": {**OFFICE, "state": "absent"}}, fails="not_found")
     assert error("closed", {"with": {**OFFICE, "subnet": {}}}).startswith("with: ")
     assert 'is its own owner, "office"' in error("closed", {"with": OFFICE, "owner": "blog"})
     found = run_module(
@@ -238,6 +240,7 @@ def test_names_and_addresses_of_a_site(site: Site) -> None:
     assert traced["packet"]["destination"] == "10.2.0.77", "the copy keeps the address that the site has"
 
 
+@pytest.mark.slow
 def test_preview_of_a_new_network(tmp_path: Path) -> None:
     (tmp_path / "blog.json").write_text(json.dumps(BLOG))
     new = {**BLOG, "workloads": {**BLOG["workloads"], "backend": {"port": "blog-backend", "floating_ip": "auto"}}}
@@ -253,7 +256,7 @@ def test_range_of_ports() -> None:
     result = run_module(
         "reachability",
         {"document": OFFICE, "answer_by": "simulation", "expectations": [expectation]},
-        fails=True,
+        fails=UNMET,
         warnings=True,
     )
     assert {check["destination_port"] for check in result["checks"]} >= {21, 22, 23}
@@ -261,7 +264,7 @@ def test_range_of_ports() -> None:
 
 
 def test_task_options_are_those_of_the_module() -> None:
-    refused = run_module("network", {"name": "shop", "unknown": 1}, fails=True)["msg"]
+    refused = run_module("network", {"name": "shop", "unknown": 1}, fails="Unsupported parameters")["msg"]
     assert set(refused.partition("include: ")[2].rstrip(".").split(", ")) == {*KEYS, *TASK_OPTIONS, "state"}
 
 
@@ -289,7 +292,7 @@ def test_examples_of_the_guides(site: Site, directory: Path) -> None:
     ]
     (directory / "play.yml").write_text(yaml.safe_dump([{**first, "tasks": [*first["tasks"], *tasks]}]))
     done = play(
-        CORES[-1],
+        NEWEST_CORE,
         directory,
         "-i",
         "localhost,",

@@ -26,7 +26,8 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
 Result = dict[str, Any]
@@ -53,7 +54,7 @@ def options(site: Site) -> dict[str, Any]:
     }
 
 
-def check(site: Site, *expectations: Result, fails: bool | None = False, **args: Any) -> Result:
+def check(site: Site, *expectations: Result, fails: str | None = "", **args: Any) -> Result:
     """The result of the module."""
     return run_module("reachability", {**options(site), "expectations": list(expectations), **args}, fails=fails)
 
@@ -64,6 +65,7 @@ def expect(what: str, sender: Result, to: Result, *ports: int, **args: Any) -> R
     return {"expect": what, "from": sender, "to": to, **more, **args}
 
 
+@pytest.mark.slow
 def test_program_of_another_release(site: Site) -> None:
     """An older ovn-trace skips the flows that it cannot read, and seems to drop what they forward.
 
@@ -86,16 +88,17 @@ def test_program_of_another_release(site: Site) -> None:
         if older:
             assert (
                 "use the ovn-trace of that release"
-                in run_module("trace_info", {**options(site), **other, "from": "web-1", "to": "db-1"}, fails=True)[
-                    "msg"
-                ]
+                in run_module(
+                    "trace_info", {**options(site), **other, "from": "web-1", "to": "db-1"}, fails="other_release"
+                )["msg"]
             )
         else:
             nbctl(site, f"acl-add {wrong} drop")
-            assert "tcp.dport" in check(site, isolated, fails=True, **other)["msg"]
+            check(site, isolated, fails="tcp.dport", **other)
             nbctl(site, f"acl-del {wrong}")
 
 
+@pytest.mark.slow
 def test_matrix(site: Site) -> None:
     matrix = [
         expect("allow", WEB, DB, 80, 5432, 3306),
@@ -118,14 +121,14 @@ def test_matrix(site: Site) -> None:
     assert verdicts["web-1 to 10.1.0.1 icmp"] == "answered"
     assert verdicts["web-1 to 192.0.2.99 icmp"] == "unresolved"
     opposite = [{**entry, "expect": "deny" if entry["expect"] == "allow" else "allow"} for entry in matrix]
-    failed = check(site, *opposite, fails=True)
+    failed = check(site, *opposite, fails=UNMET)
     assert len(failed["failures"]) == failed["total"] == result["total"]
     assert f"{result['total']} of {result['total']} packets" in failed["msg"]
     assert "and 30 more" in failed["msg"]
 
 
 def test_result_names_the_rule(site: Site) -> None:
-    result = check(site, expect("allow", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 22, name="ssh"), fails=True)
+    result = check(site, expect("allow", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 22, name="ssh"), fails=UNMET)
     (failure,) = result["failures"]
     row = failure["decided_by"]["row"]
     assert (row["table"], row["row"]["match"], row["of"]["name"]) == ("ACL", "tcp.dst == 22", "db")
@@ -134,23 +137,24 @@ def test_result_names_the_rule(site: Site) -> None:
     assert result["msg"].endswith(
         "northbound.ovn.explain -e ovn_explain_from=web-1 -e ovn_explain_to=db-1 -e ovn_explain_port=22"
     )
-    result = check(site, expect("deny", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 5432), fails=True)
+    result = check(site, expect("deny", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 5432), fails=UNMET)
     (failure,) = result["failures"]
     assert (failure["verdict"], failure["delivered_to"], failure["decided_by"]) == ("delivered", ["db-1"], None)
     assert [row["row"]["action"] for row in failure["rows"] if row["table"] == "ACL"] == ["allow-related"]
     assert "deny expected, but web-1 to db-1: delivered to db-1" in result["msg"]
-    (failure,) = check(site, expect("allow", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 22), nb_remotes=[], fails=True)[
-        "failures"
-    ]
+    (failure,) = check(
+        site, expect("allow", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 22), nb_remotes=[], fails=UNMET
+    )["failures"]
     assert failure["decided_by"]["row"] is None
 
 
+@pytest.mark.slow
 def test_fails_when_the_network_is_broken(site: Site) -> None:
     matrix = [expect("allow", WEB, DB, 80), expect("deny", WEB, DB, 22)]
     assert check(site, *matrix)["total"] == 8
     nbctl(site, "acl-del db to-lport 1000 'tcp.dst == 22'", "acl-add db to-lport 5000 'ip4.dst == 10.2.0.12' drop")
     try:
-        failures = check(site, *matrix, fails=True)["failures"]
+        failures = check(site, *matrix, fails=UNMET)["failures"]
     finally:
         nbctl(site, "acl-add db to-lport 1000 'tcp.dst == 22' drop", "acl-del db to-lport 5000 'ip4.dst == 10.2.0.12'")
     assert [(entry["expect"], entry["to"]) for entry in failures] == [
@@ -162,6 +166,7 @@ def test_fails_when_the_network_is_broken(site: Site) -> None:
     assert {entry["decided_by"]["row"]["row"]["priority"] for entry in failures[:2]} == {5000}
 
 
+@pytest.mark.slow
 def test_every_backend(site: Site) -> None:
     """The expectation must hold for each backend of a load balancer."""
     balanced = expect("allow", {"ports": ["web-1"]}, {"addresses": ["10.3.0.100"]}, 80)
@@ -169,9 +174,9 @@ def test_every_backend(site: Site) -> None:
     rule = "'ip4.dst == 10.2.0.12 && tcp.dst == 8080'"
     nbctl(site, f"acl-add db to-lport 4000 {rule} drop")
     try:
-        (failure,) = check(site, balanced, fails=True)["failures"]
+        (failure,) = check(site, balanced, fails=UNMET)["failures"]
         assert failure["backend"] == "10.2.0.12:8080"
-        (failure,) = check(site, {**balanced, "expect": "deny"}, fails=True)["failures"]
+        (failure,) = check(site, {**balanced, "expect": "deny"}, fails=UNMET)["failures"]
         assert failure["backend"] == "10.2.0.11:8080"
     finally:
         nbctl(site, f"acl-del db to-lport 4000 {rule}")
@@ -179,7 +184,7 @@ def test_every_backend(site: Site) -> None:
 
 def test_reason_of_a_passed_expectation(site: Site) -> None:
     """A deny that passes names the ACL that stops the packet."""
-    result = check(site, expect("deny", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 22, 80), fails=True)
+    result = check(site, expect("deny", {"ports": ["web-1"]}, {"ports": ["db-1"]}, 22, 80), fails=UNMET)
     passed, failed = result["checks"]
     assert (passed["passed"], failed["passed"], passed["decided_by"]["row"]["name"], passed["rows"]) == (
         True,
@@ -199,7 +204,7 @@ def test_port_groups_and_ports_without_addresses(site: Site) -> None:
         titles = [entry["title"] for entry in result["checks"]]
         assert sorted(titles) == ["db-1 to db-2 tcp/80", "web-1 to db-1 tcp/80", "web-1 to db-2 tcp/80"]
         assert result["left_out"] == ["db-3 has no IP address in the Southbound"]
-        failure = check(site, expect("allow", {"ports": ["web-1"]}, {"ports": ["db-3"]}, 80), fails=True)
+        failure = check(site, expect("allow", {"ports": ["web-1"]}, {"ports": ["db-3"]}, 80), fails="not_found")
         assert failure["failure"]["code"] == "not_found"
         assert "db-3" in failure["msg"]
     finally:
@@ -220,9 +225,9 @@ def test_delivery_to_another_port_fails(site: Site) -> None:
 def test_junit(site: Site) -> None:
     report = site.directory / "report.xml"
     matrix = [expect("allow", WEB, DB, 22, name="a"), expect("deny", WEB, DB, 22, name="b")]
-    run_module("reachability", {**options(site), "expectations": matrix, "junit": str(report)}, check=True, fails=True)
+    run_module("reachability", {**options(site), "expectations": matrix, "junit": str(report)}, check=True, fails=UNMET)
     assert not report.exists()
-    check(site, *matrix, junit=str(report), fails=True)
+    check(site, *matrix, junit=str(report), fails=UNMET)
     root = ElementTree.parse(report).getroot()
     assert (root.get("tests"), root.get("failures")) == ("8", "4")
     assert [(suite.get("name"), suite.get("tests"), suite.get("failures")) for suite in root] == [
@@ -237,10 +242,11 @@ def test_junit(site: Site) -> None:
     failure = case.find("failure")
     assert failure is not None
     assert "ACL to-lport 1000" in str(failure.text)
-    wrong = check(site, *matrix, junit="/nowhere/report.xml", fails=True)
+    wrong = check(site, *matrix, junit="/nowhere/report.xml", fails="invalid_value")
     assert "/nowhere/report.xml" in wrong["msg"]
 
 
+@pytest.mark.slow
 def test_more_packets_than_states(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """ovn-trace accepts a limited number of connection states; packets after the last one must not be traced with a
     different state.
@@ -266,14 +272,15 @@ def test_ovn_trace_ends_with_the_task(site: Site, directory: Path, monkeypatch: 
     monkeypatch.setenv("TMPDIR", str(directory))
     stamps = site.sb.stamp(), site.nb.stamp()
     check(site, expect("allow", WEB, DB, 80))
-    check(site, expect("deny", WEB, DB, 80), fails=True)
+    check(site, expect("deny", WEB, DB, 80), fails=UNMET)
     wait_for(lambda: running(site) == [], "ovn-trace has ended")
     assert list(directory.iterdir()) == []
     assert (site.sb.stamp(), site.nb.stamp()) == stamps
 
 
+@pytest.mark.slow
 def test_ovn_trace_ends_with_a_stopped_task(site: Site) -> None:
-    args = {**options(site), "timeout": 300, "expectations": [expect("allow", WEB, DB, *range(1000, 2500))]}
+    args = {**options(site), "timeout": TASK_TIMEOUT, "expectations": [expect("allow", WEB, DB, *range(1000, 2500))]}
     code = (
         "import json, sys; sys.path.insert(0, sys.argv[1])\n"
         "from ansible_collections.northbound.ovn.tests.support.runner import run_module\n"
@@ -332,8 +339,9 @@ def test_many_packets_need_one_process(site: Site, tmp_path: Path) -> None:
         ({"expect": "maybe", "from": WEB, "to": DB}, None, ("maybe", "allow, deny")),
     ],
 )
+@pytest.mark.slow
 def test_wrong_input(site: Site, expectation: Result, code: str | None, words: tuple[str, ...]) -> None:
-    result = check(site, expectation, fails=True)
+    result = check(site, expectation, fails=code or words[0])
     assert result.get("failure", {}).get("code") == code, result["msg"]
     for word in words:
         assert word in result["msg"]
@@ -354,7 +362,9 @@ def test_two_tiers(directory: Path) -> None:
     def play(name: str, **variables: object) -> subprocess.CompletedProcess[str]:
         extra = json.dumps({**variables, "ansible_python_interpreter": sys.executable})
         command = [program("ansible-playbook"), ROOT / "examples" / "two-tier" / name, "-e", extra]
-        return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=600, check=False)
+        return subprocess.run(
+            command, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+        )
 
     try:
         done = play("network.yml", northbound={"remotes": site.nb.remotes})

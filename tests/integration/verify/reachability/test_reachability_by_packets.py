@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.progr
 from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 Result = dict[str, Any]
@@ -166,6 +166,7 @@ def _file(tmp_path: Path) -> str:
     return str(path)
 
 
+@pytest.mark.slow
 def test_file(release: str, file: str) -> None:
     outside = {"source": "198.51.100.7", "source_mac": "02:00:00:00:99:07"}
     met = [
@@ -183,10 +184,10 @@ def test_file(release: str, file: str) -> None:
         expect("allow", {"ports": ["outside"]}, "192.0.2.11", 80, **outside),
         expect("deny", {"ports": ["outside"]}, "10.2.0.11", 22, **outside),
     ]
-    options = {"src": file, "answer_by": "packets", "executable": ovn_trace(release), "timeout": 60}
+    options = {"src": file, "answer_by": "packets", "executable": ovn_trace(release)}
     assert run_module("reachability", {**options, "expectations": met})["total"] == len(met)
     wrong = [expect("allow", WEB, "db-1", 22), expect("allow", WEB, "old-1", 80)]
-    found = run_module("reachability", {**options, "expectations": wrong}, fails=True)
+    found = run_module("reachability", {**options, "expectations": wrong}, fails=UNMET)
     blocked, lost = found["failures"]
     assert "allow expected, but web-1 to db-1: dropped. " in blocked["summary"]
     assert blocked["decided_by"]["row"]["table"] == "ACL"
@@ -194,13 +195,14 @@ def test_file(release: str, file: str) -> None:
         "allow expected, but web-1 to old-1: the request arrived at old-1, but its reply was lost: dropped in switch db"
     )
     assert lost["delivered_to"] == ["old-1"]
-    simulated = run_module("reachability", {**options, "answer_by": "simulation", "expectations": wrong}, fails=True)
+    simulated = run_module("reachability", {**options, "answer_by": "simulation", "expectations": wrong}, fails=UNMET)
     assert [entry["passed"] for entry in simulated["checks"]] == [False, True], "a simulation does not see the reply"
 
 
+@pytest.mark.slow
 def test_failed_chassis(release: str, file: str) -> None:
     """The next gateway takes over, if there is one. Workloads of the chassis are off."""
-    options = {"src": file, "answer_by": "packets", "executable": ovn_trace(release), "timeout": 60}
+    options = {"src": file, "answer_by": "packets", "executable": ovn_trace(release)}
     outside = expect("allow", WEB, "198.51.100.9", 443)
     assert run_module("reachability", {**options, "without": ["gw1"], "expectations": [outside]})["total"] == 1
     others = [
@@ -209,7 +211,7 @@ def test_failed_chassis(release: str, file: str) -> None:
         expect("allow", WEB, "web-2"),
     ]
     found = run_module(
-        "reachability", {**options, "without": ["gw1", "gw2", "h2"], "expectations": [outside, *others]}, fails=True
+        "reachability", {**options, "without": ["gw1", "gw2", "h2"], "expectations": [outside, *others]}, fails=UNMET
     )
     assert [entry["passed"] for entry in found["checks"]] == [False, False, False, True]
     assert found["checks"][2]["summary"].startswith(
@@ -217,6 +219,7 @@ def test_failed_chassis(release: str, file: str) -> None:
     )
 
 
+@pytest.mark.slow
 def test_chosen_addresses(release: str, file: str) -> None:
     """OVN chooses the addresses of some ports. Only the Northbound has them."""
     options = {
@@ -225,10 +228,11 @@ def test_chosen_addresses(release: str, file: str) -> None:
         "expectations": [expect("allow", {"switches": ["automatic"]}, "auto-2")],
     }
     for answer_by in ("packets", "simulation"):
-        found = run_module("reachability", {**options, "answer_by": answer_by, "timeout": 60})
+        found = run_module("reachability", {**options, "answer_by": answer_by})
         assert [entry["delivered_to"] for entry in found["checks"]] == [["auto-2"]]
 
 
+@pytest.mark.slow
 def test_running_site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The module reads both databases of the site, and changes neither. Afterwards, a backup is enough."""
     install(NEWEST, monkeypatch)
@@ -250,7 +254,6 @@ def test_running_site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
             "nb_remotes": site.nb.remotes,
             "answer_by": "packets",
             "executable": ovn_trace(NEWEST),
-            "timeout": 60,
         }
         found = run_module("reachability", {**options, "expectations": [expect("allow", WEB, "db-1", 5432)]})
         assert (site.nb.stamp(), site.sb.stamp()) == before
@@ -258,7 +261,7 @@ def test_running_site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     finally:
         site.stop()
     for answer_by in ("packets", "simulation"):
-        options = {"src": str(site.nb.file), "answer_by": answer_by, "executable": ovn_trace(NEWEST), "timeout": 60}
+        options = {"src": str(site.nb.file), "answer_by": answer_by, "executable": ovn_trace(NEWEST)}
         assert run_module("reachability", {**options, "expectations": [expect("deny", WEB, "db-1", 22)]})["total"] == 1
     assert found["checks"][0]["limits"] == ["db-1 is bound to no chassis, so no host receives the packet there"]
     placed = {
@@ -268,9 +271,10 @@ def test_running_site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         "without": ["h3"],
         "expectations": [expect("allow", WEB, "db-1", 5432)],
     }
-    assert "db-1 is on h3, which has failed" in run_module("reachability", placed, fails=True)["msg"]
+    assert "db-1 is on h3, which has failed" in run_module("reachability", placed, fails=UNMET)["msg"]
 
 
+@pytest.mark.slow
 def test_dead_neighbors(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A next hop and a backend that a running site has not found alive are dead in its copy.
 
@@ -331,7 +335,6 @@ def test_dead_neighbors(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Non
     site, one = Site(directory, NEWEST), {"ports": ["one"]}
     common = {
         "executable": ovn_trace(NEWEST),
-        "timeout": 60,
         "expectations": [expect("allow", one, "198.51.100.9"), expect("allow", one, "10.96.0.80", 80)],
     }
     try:
@@ -355,7 +358,7 @@ def test_dead_neighbors(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Non
         )
         site.settle()
         found = run_module(
-            "reachability", {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, **common}, fails=True
+            "reachability", {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, **common}, fails=UNMET
         )
     finally:
         site.stop()
@@ -365,6 +368,7 @@ def test_dead_neighbors(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Non
     assert run_module("reachability", {"src": str(site.nb.file), **common})["total"] == 2
 
 
+@pytest.mark.slow
 def test_what_if(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """A document adds a rule to the network."""
     install(NEWEST, monkeypatch)
@@ -374,14 +378,14 @@ def test_what_if(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     options = {
         "src": file,
         "executable": ovn_trace(NEWEST),
-        "timeout": 60,
         "expectations": [expect("allow", WEB, "db-1", 22)],
     }
     for answer_by in ("packets", "simulation"):
-        run_module("reachability", {**options, "answer_by": answer_by}, fails=True)
+        run_module("reachability", {**options, "answer_by": answer_by}, fails=UNMET)
         assert run_module("reachability", {**options, "answer_by": answer_by, "with": rule})["total"] == 1
 
 
+@pytest.mark.slow
 def test_programs_of_another_release(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """They can treat packets differently, so ovn-trace answers."""
     install(NEWEST, monkeypatch)
@@ -404,7 +408,7 @@ def test_programs_of_another_release(directory: Path, monkeypatch: pytest.Monkey
             "expectations": [expect("deny", WEB, "db-1", 22)],
         }
         found = run_module("reachability", {**options, "junit": str(directory / "report.xml")}, warnings=True)
-        refused = run_module("reachability", {**options, "answer_by": "packets"}, fails=True)
+        refused = run_module("reachability", {**options, "answer_by": "packets"}, fails="other_release")
     finally:
         site.stop()
     assert found["answered_by"] == "simulation"
@@ -428,7 +432,9 @@ def test_programs_of_another_release(directory: Path, monkeypatch: pytest.Monkey
 def test_wrong_options(file: str, options: Result, message: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(NEWEST, monkeypatch)
     given = {"src": file, "answer_by": "packets", "expectations": [expect("allow", WEB, "db-1")], **options}
-    result = run_module("reachability", {name: value for name, value in given.items() if value is not None}, fails=True)
+    result = run_module(
+        "reachability", {name: value for name, value in given.items() if value is not None}, fails="invalid_value"
+    )
     assert result["msg"].startswith(message)
     assert result["failure"]["code"] == "invalid_value"
 

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 
 pytestmark = pytest.mark.slow
 
@@ -68,8 +68,8 @@ ENDINGS = {
 @pytest.mark.parametrize("answer_by", ["simulation", "packets"])
 def test_summaries(answer_by: str, monkeypatch: pytest.MonkeyPatch) -> None:
     install(list(suites())[-1], monkeypatch)
-    task = {"document": SHOP, "answer_by": answer_by, "expectations": [*ENDINGS.values()], "timeout": 600}
-    result = run_module("reachability", task, fails=True)
+    task = {"document": SHOP, "answer_by": answer_by, "expectations": [*ENDINGS.values()]}
+    result = run_module("reachability", task, fails=UNMET)
     endings = [failure["summary"][-len(ending) :] for ending, failure in zip(ENDINGS, result["failures"])]
     assert endings == list(ENDINGS), result["msg"]
     assert not re.search(r"\bl[sr]_(in|out)_", result["msg"])

@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.integration.verify.reachability.test_reachability_by_packets import expect
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 TEAM = """
@@ -48,10 +48,9 @@ def assert_own_rules(site: Site, *teams: str) -> None:
         "remotes": site.sb.remotes,
         "nb_remotes": site.nb.remotes,
         "executable": ovn_trace(site.release),
-        "timeout": 120,
     }
     checks = run_module(
-        "reachability", {**options, "answer_by": "simulation", "expectations": expectations}, fails=True
+        "reachability", {**options, "answer_by": "simulation", "expectations": expectations}, fails=UNMET
     )["checks"]
     for check in checks:
         assert check["decided_by"]["row"], check["summary"]
@@ -59,6 +58,7 @@ def assert_own_rules(site: Site, *teams: str) -> None:
     assert "NAT" in [row["table"] for row in checks[-1]["rows"]]
 
 
+@pytest.mark.slow
 def test_equal_rules_of_two_teams(site: Site) -> None:
     for team in ("red", "blue"):
         site.nb.ctl(*shlex.split(TEAM.format(team)))

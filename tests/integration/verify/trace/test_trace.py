@@ -71,6 +71,7 @@ def changed(site: Site, *there: str, back: tuple[str, ...]) -> Iterator[None]:
         nbctl(site, *back)
 
 
+@pytest.mark.slow
 def test_delivered_in_a_switch(site: Site) -> None:
     result = tcp(site, "web-1", "web-2", 80)
     assert (result["verdict"], ports(result), result["decided_by"], result["reason"]) == (
@@ -89,6 +90,7 @@ def test_delivered_in_a_switch(site: Site) -> None:
         assert (result["verdict"], ports(result)) == ("dropped", [])
 
 
+@pytest.mark.slow
 def test_routed(site: Site) -> None:
     result = tcp(site, "web-1", "db-1", 80)
     assert (result["verdict"], ports(result)) == ("delivered", ["db-1"])
@@ -313,7 +315,9 @@ def test_from_outside(site: Site) -> None:
     assert [(entry["type"], entry["address"]) for entry in result["nat"]] == [("dnat", "10.2.0.11")]
     assert result["nat"][0]["rule"] == "dnat_and_snat 192.0.2.20 10.2.0.11"
     failure = run_module(
-        "trace_info", {**options(site), "from": "outside", "to": "192.0.2.20", "source": "192.0.2.77"}, fails=True
+        "trace_info",
+        {**options(site), "from": "outside", "to": "192.0.2.20", "source": "192.0.2.77"},
+        fails="invalid_value",
     )
     assert "source_mac" in failure["msg"]
 
@@ -344,6 +348,7 @@ def test_unknown_next_hop(site: Site) -> None:
         site.sb.transact({"op": "delete", "table": "MAC_Binding", "where": []})
 
 
+@pytest.mark.slow
 def test_load_balanced(site: Site) -> None:
     result = tcp(site, "web-1", "10.3.0.100", 80)
     backends = ["10.2.0.11:8080", "10.2.0.12:8080"]
@@ -366,12 +371,13 @@ def test_load_balanced(site: Site) -> None:
             "destination_port": 80,
             "backend": "10.2.0.99",
         },
-        fails=True,
+        fails="invalid_value",
     )
     assert "10.2.0.11:8080" in failure["msg"]
     assert tcp(site, "web-1", "10.3.0.100", 81)["load_balancing"] == []
 
 
+@pytest.mark.slow
 def test_answered(site: Site) -> None:
     result = trace(site, "web-1", protocol="dhcp")
     assert (result["verdict"], result["answer"]) == ("answered", "dhcp")
@@ -451,7 +457,7 @@ def test_unreadable_flows(site: Site) -> None:
 )
 def test_wrong_input(site: Site, args: dict[str, Any], code: str, words: tuple[str, ...]) -> None:
     for check in (True, False):
-        result = run_module("trace_info", {**options(site), **args}, check=check, fails=True)
+        result = run_module("trace_info", {**options(site), **args}, check=check, fails=code)
         assert result["failure"]["code"] == code, result["msg"]
         for word in words:
             assert word in result["msg"]
@@ -459,7 +465,9 @@ def test_wrong_input(site: Site, args: dict[str, Any], code: str, words: tuple[s
 
 def test_unreachable_southbound(site: Site) -> None:
     absent = f"unix:{site.directory}/absent.sock"
-    result = run_module("trace_info", {**options(site), "from": "web-1", "to": "db-1", "remotes": [absent]}, fails=True)
+    result = run_module(
+        "trace_info", {**options(site), "from": "web-1", "to": "db-1", "remotes": [absent]}, fails="connect_failed"
+    )
     assert (result["failure"]["code"], result["failure"]["remote"]) == ("connect_failed", absent)
 
 
@@ -473,7 +481,7 @@ def test_several_routers(site: Site) -> None:
     linked = ("lsp-set-addresses web-side router", "lsp-set-options web-side router-port=side-web")
     with changed(site, *second, *linked, back=("lsp-del web-side", "lr-del side")):
         assert trace(site, "web-1", "db-1")["verdict"] == "delivered", "DHCP names its router"
-        failure = run_module("trace_info", {**options(site), "from": "web-2", "to": "db-1"}, fails=True)
+        failure = run_module("trace_info", {**options(site), "from": "web-2", "to": "db-1"}, fails="ambiguous")
         assert failure["failure"]["code"] == "ambiguous"
         assert "edge-web, side-web" in failure["msg"]
         for gateway in ("edge-web", "web-up", "10.1.0.1"):

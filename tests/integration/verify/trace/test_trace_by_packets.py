@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.tests.integration.verify.reachability.te
 )
 from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 Result = dict[str, Any]
@@ -80,9 +80,10 @@ def _options(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest
     install(request.param, monkeypatch)
     path = tmp_path / "network.json"
     path.write_text(json.dumps(NETWORK))
-    return {"src": str(path), "executable": ovn_trace(request.param), "timeout": 60}
+    return {"src": str(path), "executable": ovn_trace(request.param)}
 
 
+@pytest.mark.slow
 def test_answer_in_a_known_connection(options: Result) -> None:
     found = run_module("trace_info", {**options, "from": "lab-1", "to": "10.3.0.1"})
     assert (found["verdict"], found["answer"], found["connects"]) == ("answered", "echo", True)
@@ -111,6 +112,7 @@ def test_request_that_the_switch_answers(options: Result) -> None:
     assert found["simulated_because"].startswith("destination_mac: only a simulation has such packets")
 
 
+@pytest.mark.slow
 def test_load_balancer_that_no_router_announces(options: Result) -> None:
     words = (
         "10.3.0.100 is an address of load balancer www, which OVN only announces if a router of the switch has it too"
@@ -120,12 +122,12 @@ def test_load_balancer_that_no_router_announces(options: Result) -> None:
         in run_module(
             "reachability",
             {**options, "expectations": [expect("allow", {"ports": ["lab-2"]}, "10.3.0.100", 80)]},
-            fails=True,
+            fails=UNMET,
         )["msg"]
     )
     found = run_module(
         "trace_info",
         {**options, "from": "lab-2", "to": "10.3.0.100", "protocol": "tcp", "destination_port": 80},
-        fails=True,
+        fails="not_found",
     )
     assert words in found["msg"]

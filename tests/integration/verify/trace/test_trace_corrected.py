@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, simulation, site_with
 
 Result = dict[str, Any]
@@ -113,6 +113,7 @@ def trace(site: Site, sender: str, to: str, **args: Any) -> Result:
     return run_module("trace_info", {**simulation(site), "from": sender, "to": to, **args}, fails=None)
 
 
+@pytest.mark.slow
 def test_port_of_the_backend(site: Site) -> None:
     """The load balancer of a switch: only the port of the backends is open."""
     for backend, port in ((None, "s1"), ("10.1.0.11", "s1"), ("10.1.0.12", "s2"), ("10.1.0.12:8080", "s2")):
@@ -153,7 +154,7 @@ def test_virtual_address(site: Site) -> None:
 def test_next_hop_without_a_receiver(site: Site) -> None:
     """The switch has no port but that of the router, so the router's request is never answered."""
     allowed = {"expect": "allow", "from": {"ports": ["c"]}, "to": {"addresses": ["8.8.8.8"]}}
-    result = run_module("reachability", {**simulation(site), "expectations": [allowed]}, fails=True)
+    result = run_module("reachability", {**simulation(site), "expectations": [allowed]}, fails=UNMET)
     assert "its request reaches no port" in result["msg"]
     run_module("reachability", {**simulation(site), "expectations": [{**allowed, "expect": "deny"}]})
 
@@ -193,17 +194,17 @@ def test_forwarding_group(site: Site) -> None:
         both = [
             {"expect": what, "from": {"ports": ["c"]}, "to": {"addresses": ["10.1.0.99"]}} for what in ("allow", "deny")
         ]
-        assert len(run_module("reachability", {**simulation(site), "expectations": both}, fails=True)["failures"]) == 2
+        assert len(run_module("reachability", {**simulation(site), "expectations": both}, fails=UNMET)["failures"]) == 2
     finally:
         nbctl(site, "fwd-group-del some")
 
 
+@pytest.mark.slow
 def test_fields_that_ovn_does_not_compare(site: Site) -> None:
     """A rule for one DSCP lets all packets pass, unlike in ovn-trace."""
     denied = {"expect": "deny", "from": {"ports": ["c"]}, "to": {"ports": ["s1"]}}
     expectations = {
         **simulation(site),
-        "timeout": 120,
         "expectations": [denied, {**denied, "packets": "any", "to": {"ports": ["s2"]}}],
     }
     assert trace(site, "c", "s1")["verdict"] == "dropped"
@@ -211,7 +212,7 @@ def test_fields_that_ovn_does_not_compare(site: Site) -> None:
     try:
         result = trace(site, "c", "s1", protocol="tcp", destination_port=22)
         assert (result["verdict"], "ip.ecn == 1" in str(result["steps"])) == ("delivered", True)
-        found = run_module("reachability", expectations, fails=True)
+        found = run_module("reachability", expectations, fails=UNMET)
         assert len(found.get("failures", ())) == 1, found["msg"]
     finally:
         nbctl(site, "acl-del web")

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import simulation, site_with
 
 Row = dict[str, Any]
@@ -194,6 +194,7 @@ def _options(request: pytest.FixtureRequest) -> Iterator[Row]:
         ),
     ],
 )
+@pytest.mark.slow
 def test_verdict(options: Row, packet: Row, words: str) -> None:
     result = run_module(
         "trace_info", {**options, "from": "vm", "protocol": "tcp", "destination_port": 80, **packet}, fails=None
@@ -219,6 +220,6 @@ def test_proof_finds_the_port_behind_a_port_range(options: Row) -> None:
     (check,) = run_module(
         "reachability",
         {**options, "expectations": [{**ends, "packets": "any", "expect": "deny", "ip_version": 4}]},
-        fails=True,
+        fails=UNMET,
     )["checks"]
     assert (check["verdict"], "192.0.2.22" in check["summary"]) == ("failed", True), check["summary"]

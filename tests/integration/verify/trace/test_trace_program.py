@@ -52,13 +52,13 @@ def _tls(directory: Path, ca: CertificateAuthority) -> Iterator[dict[str, Any]]:
         "remotes": sb.remotes,
         "nb_remotes": nb.remotes,
         "executable": ovn_trace(NEWEST),
-        "timeout": 20,
         "answer_by": "simulation",
     }
     for server in (daemon, nb, sb):
         server.stop()
 
 
+@pytest.mark.slow
 def test_tls(tls: dict[str, Any], ca: CertificateAuthority) -> None:
     files = ca.identity("operator").options()
     result = run_module("trace_info", {**tls, **files, **PACKET})
@@ -69,13 +69,13 @@ def test_tls(tls: dict[str, Any], ca: CertificateAuthority) -> None:
     # for the second backend, ovn-trace reads corrected flows from the module, which reads them from the server
     balanced = {"from": "web-1", "to": "10.3.0.100", "protocol": "tcp", "destination_port": 80, "backend": "10.2.0.12"}
     assert run_module("trace_info", {**tls, **files, **balanced})["delivered_to"][0]["port"] == "db-2"
-    without = run_module("trace_info", {**tls, **PACKET}, fails=True)
+    without = run_module("trace_info", {**tls, **PACKET}, fails="invalid_value")
     assert "private_key, certificate and ca_cert" in without["msg"]
 
 
 def test_wrong_authority(tls: dict[str, Any], ca: CertificateAuthority, directory: Path) -> None:
     stranger = CertificateAuthority(directory, "stranger").identity("operator").options()
-    failure = run_module("trace_info", {**tls, **stranger, **PACKET}, fails=True)
+    failure = run_module("trace_info", {**tls, **stranger, **PACKET}, fails="tls_failed")
     assert failure["failure"]["code"] == "tls_failed"
 
 
@@ -86,6 +86,7 @@ def _script(directory: Path, text: str) -> str:
     return str(path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("script", "timeout", "code", "words"),
     [
@@ -104,16 +105,17 @@ def test_ovn_trace_fails(
         "executable": _script(directory, script),
         "timeout": timeout,
     }
-    result = run_module("trace_info", {**where, **PACKET}, fails=True)
+    result = run_module("trace_info", {**where, **PACKET}, fails=code)
     assert result["failure"]["code"] == code, result["msg"]
     for word in words:
         assert word in result["msg"]
-    assert run_module("reachability", {**where, "expectations": MATRIX}, fails=True)["failure"]["code"] in (
+    assert run_module("reachability", {**where, "expectations": MATRIX}, fails=None)["failure"]["code"] in (
         code,
         "connect_failed",
     )
 
 
+@pytest.mark.slow
 def test_server_disconnects_clients(site: Site, directory: Path) -> None:
     """As it does if they do not answer its probes while ovn-trace starts.
 
@@ -135,12 +137,13 @@ def test_not_installed(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("os.path.exists", lambda path: False)
     where = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes}
     for name, args in (("trace_info", PACKET), ("reachability", {"expectations": MATRIX})):
-        failure = run_module(name, {**where, **args}, fails=True)
+        failure = run_module(name, {**where, **args}, fails="program_missing")
         assert failure["failure"]["code"] == "program_missing"
         for word in ("ovn-trace is not installed on", "ovn-common", "delegate_to"):
             assert word in failure["msg"]
 
 
+@pytest.mark.slow
 def test_chassis_of_the_gateway(site: Site) -> None:
     site.add("gw1")
     site.until("cr-edge-public", "up", True)

@@ -19,7 +19,7 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import is_address
 from ansible_collections.northbound.ovn.tests.support.fabric import Fabric, Question
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 
 Result = dict[str, Any]
 DATA = Path(__file__).parent / "questions"
@@ -90,12 +90,13 @@ def expectations(results: list[tuple[Question, Result]]) -> Iterator[tuple[dict[
         )
 
 
+@pytest.mark.nightly
 def test_some_questions(fabric: Fabric) -> None:
     results, _limited = compare(fabric, questions(fabric.site.release)[::8])
     assert len({result.get("verdict") for _question, result in results}) >= 4
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_every_question(fabric: Fabric) -> None:
     results, limited = compare(fabric, questions(fabric.site.release))
     verdicts = Counter(result.get("verdict", "failed") for _question, result in results)
@@ -107,7 +108,7 @@ def test_every_question(fabric: Fabric) -> None:
     assert limited <= len(results) // 10
     asked = list(expectations(results))
     checks = run_module(
-        "reachability", {**fabric.options, "expectations": [entry for entry, _result in asked]}, fails=True
+        "reachability", {**fabric.options, "expectations": [entry for entry, _result in asked]}, fails=UNMET
     )["checks"]
     wrong = []
     for (entry, result), check in zip(asked, checks, strict=True):

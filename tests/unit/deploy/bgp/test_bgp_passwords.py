@@ -57,6 +57,7 @@ def outputs(directory: Path, tasks: list[dict[str, Any]]) -> list[str]:
     return output.split("TASK [")[1:]
 
 
+@pytest.mark.slow
 def test_refusals_show_no_password(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The mocks of BIRD and FRR refuse the configuration and quote it.
 

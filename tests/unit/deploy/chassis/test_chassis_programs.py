@@ -10,6 +10,7 @@ import subprocess
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.container_host import chassis_program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ovn_chassis import programs
 from ovn_chassis.port_settings import Problem
 
@@ -54,6 +55,6 @@ def test_followed_program_ends_with_the_block() -> None:
     ("name", "usage"), [("uplinks.py", "apply:"), ("ingress_filter.py", "apply:"), ("ovn-underlay.py", "up BRIDGE")]
 )
 def test_usage(name: str, usage: str) -> None:
-    done = subprocess.run(chassis_program(name), capture_output=True, text=True, timeout=90, check=False)
+    done = subprocess.run(chassis_program(name), capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False)
     assert done.returncode == 1
     assert usage in done.stderr

@@ -25,6 +25,7 @@ ROLE = ROOT / "roles/ovn_controller"
         (250, {"ovn-remote-probe-interval": 9000}, {"ovn-remote-probe-interval": 9000}),
     ],
 )
+@pytest.mark.slow
 def test_probe_interval(tmp_path: Path, count: int, given: dict[str, Any], keys: dict[str, Any]) -> None:
     show = {
         "ansible.builtin.copy": {

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 
 def test_inventory_without_an_interpreter(tmp_path: Path) -> None:
@@ -31,5 +32,7 @@ def test_inventory_without_an_interpreter(tmp_path: Path) -> None:
         yaml.safe_dump({"all": {"hosts": {"c1": {"ansible_python_interpreter": "/opt/python"}, "h1": {}}}})
     )
     command = [program("ansible-playbook"), "-i", "hosts.yml", "play.yml"]
-    output = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False).stdout
+    output = subprocess.run(
+        command, cwd=tmp_path, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+    ).stdout
     assert "/usr/bin/python3 and /opt/python" in output

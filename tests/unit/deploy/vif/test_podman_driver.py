@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.container_host import chassis_program
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ovn_chassis.drivers.podman import WORDS, port_of, wanted_by
 from ovn_chassis.port_settings import Wanted
 
@@ -30,7 +31,9 @@ NET = ("10.1.0.0/24", None)
 def drive(action: str, given: Any) -> tuple[int, Any]:
     """Run the driver as netavark does, and return its exit status and answer."""
     command = [*chassis_program("podman_driver.py"), action]
-    done = subprocess.run(command, input=json.dumps(given), capture_output=True, text=True, timeout=60, check=False)
+    done = subprocess.run(
+        command, input=json.dumps(given), capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+    )
     assert done.stderr == ""
     return done.returncode, json.loads(done.stdout)
 

@@ -187,6 +187,7 @@ def paths(value: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
     [MISSING, None, "", 7, True, [None], {"x": 1}],
     ids=lambda wrong: "missing" if wrong is MISSING else repr(wrong),
 )
+@pytest.mark.slow
 def test_one_wrong_value(wrong: Any) -> None:
     whole = [[*yaml.safe_load_all(MANIFESTS)], WORKLOADS]
     assert {*apply(whole, True).document} == {

@@ -17,7 +17,9 @@ from ansible_collections.northbound.ovn.tests.support.derived_schemas import REL
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest
 
 ENTITIES = {entity.table: entity for entity in entities() if entity.database == "OVN_Northbound"}
-OLD, NEW = (Schema(path.read_text()) for path in oldest_and_newest("ovn-nb"))
+OLD = Schema(oldest_and_newest("ovn-nb")[0].read_text())
+# Advice depends on the version of the schema, here that of OVN 26.03.
+NEW = Schema(json.dumps({**json.loads(oldest_and_newest("ovn-nb")[1].read_text()), "version": "7.18.0"}))
 PORT: dict[str, Any] = {"switch": "web", "name": "web-1"}
 NAT = {"router": "edge", "external_ip": "192.0.2.11", "logical_ip": "10.1.0.11", "external_port_range": "22-22"}
 

@@ -198,6 +198,7 @@ def test_guard_contains_the_compared_values() -> None:
     assert guard["rows"] == [{"name": "p", "type": "", "options": ["map", [["a", "1"], ["b", "2"]]]}]
 
 
+@pytest.mark.needs_sid
 def test_child_is_created_and_removed_with_its_reference() -> None:
     made = planned(LOGICAL_SWITCH_PORT, None, {"switch": "web", "name": "p", "options": {"a": None, "b": 1}})
     insert, place = made.operations

@@ -19,6 +19,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.sample_collector import SAMPLE
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest
 
+pytestmark = pytest.mark.needs_sid
+
 SCHEMA = Schema(oldest_and_newest("ovn-nb")[1].read_text())
 UUID, PARENT, SEVEN, EIGHT, ALL, AUDIT = (f"{digit * 8}-1111-4111-8111-{digit * 12}" for digit in "123456")
 WHO = {"switch": "web", "direction": "to-lport", "priority": 1, "match": "ip4"}

@@ -27,6 +27,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ow
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.yaml import yaml_load
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 
+pytestmark = pytest.mark.also_on_sid
+
 SCHEMA = Schema(schemas("ovn-nb")[0].read_text())
 WITHOUT_PEER = Schema(schemas("ovn-nb")[0].read_text().replace('"peer"', '"other"'))  # as in older releases
 UUID = "11111111-1111-4111-8111-11111111111A"

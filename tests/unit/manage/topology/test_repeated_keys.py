@@ -71,7 +71,7 @@ def test_repeated_json_key() -> None:
 def test_file_with_a_repeated_key(directory: Path, text: str) -> None:
     path = directory / "document"
     path.write_text(text)
-    result = run_module("topology", {"remotes": [f"unix:{directory}/none"], "src": str(path)}, fails=True)
+    result = run_module("topology", {"remotes": [f"unix:{directory}/none"], "src": str(path)}, fails="invalid_value")
     assert result["msg"].startswith(f'src: {path}: the key "logical_switches" is written twice, in lines 1 and 2')
     assert result["failure"]["code"] == "invalid_value"
 
@@ -81,7 +81,9 @@ def test_joined_json_files(directory: Path) -> None:
     path.write_text('{"logical_switches": []}\n' * 2)
     assert (
         "second document in line 2"
-        in run_module("topology", {"remotes": [f"unix:{directory}/none"], "src": str(path)}, fails=True)["msg"]
+        in run_module("topology", {"remotes": [f"unix:{directory}/none"], "src": str(path)}, fails="invalid_value")[
+            "msg"
+        ]
     )
 
 
@@ -94,6 +96,6 @@ def test_joined_json_files(directory: Path) -> None:
     ],
 )
 def test_json_text_with_a_repeated_key(directory: Path, module: str, option: str, others: dict[str, Any]) -> None:
-    result = run_module(module, {"remotes": [f"unix:{directory}/none"], option: TWICE, **others}, fails=True)
+    result = run_module(module, {"remotes": [f"unix:{directory}/none"], option: TWICE, **others}, fails="invalid_value")
     assert result["msg"].startswith(f'{option}: the key "logical_switches" is written twice, in lines 1 and 2')
     assert result["failure"]["code"] == "invalid_value"

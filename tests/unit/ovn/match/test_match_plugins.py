@@ -54,6 +54,7 @@ def test_valid_match() -> None:
             valid_match(*arguments)
 
 
+@pytest.mark.slow
 def test_in_ansible() -> None:
     """Ansible finds both by name, with their documentation."""
     environment = {

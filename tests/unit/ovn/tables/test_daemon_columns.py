@@ -33,6 +33,7 @@ def test_all_declarations_with_daemon_columns_are_listed() -> None:
 
 
 @pytest.mark.parametrize("database", SCHEMAS)
+@pytest.mark.needs_sid
 def test_columns_of_daemons_exist(database: str) -> None:
     known: dict[str, set[str]] = {}
     for path in schemas(SCHEMAS[database]):

@@ -23,6 +23,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.release
 from ansible_collections.northbound.ovn.tests.support.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, schemas
 
+pytestmark = pytest.mark.also_on_sid
+
 # Daemons write these columns (ovn-nb(5)), so no module sets them.
 DAEMONS = {
     "NB_Global": {"nb_cfg", "nb_cfg_timestamp", "sb_cfg", "sb_cfg_timestamp", "hv_cfg", "hv_cfg_timestamp"},
@@ -108,7 +110,7 @@ each_release = pytest.mark.parametrize(
 
 def test_schemas_are_available() -> None:
     names = {release.name for release in RELEASES["OVN_Northbound"]}
-    assert {"23.03", "25.03", "26.03"} <= names, "run tools/schemas"
+    assert {"23.03", "25.03"} <= names, "run tools/schemas"
 
 
 def test_schema_versions() -> None:
@@ -167,6 +169,7 @@ def test_choices_match_the_schema(entity: Entity, release: Release) -> None:
 
 
 @each_entity
+@pytest.mark.needs_sid
 def test_references(entity: Entity) -> None:
     newest = NEWEST[entity.database]
     references: list[Ref] = [column.ref for column in entity.columns if column.ref]

@@ -14,6 +14,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forms i
 from ansible_collections.northbound.ovn.tests.support.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, suites
 
+pytestmark = pytest.mark.also_on_sid
+
 Place = tuple[str, str, str]  # table, column, key
 COLUMNS = {
     (entity.table, column.name): column
@@ -85,6 +87,7 @@ def test_documented_keys_are_declared(release: str) -> None:
     assert not missing
 
 
+@pytest.mark.needs_sid
 def test_declared_keys_are_documented() -> None:
     newest = list(suites())[-1]
     known = {key for release in suites() for _table, _name, key in _documented(release)}

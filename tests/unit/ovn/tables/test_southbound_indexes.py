@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.southbound_names import CLAIMS
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 
@@ -56,6 +57,7 @@ INDEXES = {
 }
 
 
+@pytest.mark.needs_sid
 def test_every_index_is_known() -> None:
     found: set[str] = set()
     for path in schemas("ovn-sb"):

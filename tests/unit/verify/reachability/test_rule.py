@@ -112,3 +112,13 @@ def test_too_many_paths() -> None:
     )
     assert first.connects
     assert last.doubt
+
+
+def test_silence_is_no_drop_if_one_simulated_path_passes() -> None:
+    assert who_is_right(Observation(), [Verdict("dropped"), Verdict("delivered")]).right is None
+
+
+@pytest.mark.parametrize(("replier", "is_met"), [("db", True), ("impostor", False), (None, False)])
+def test_allow_needs_the_reply_of_the_named_port(replier: Optional[str], is_met: bool) -> None:
+    outcome = Outcome(Verdict("delivered"), seen=Observation(connects=True, answered_by=replier))
+    assert meets(Check(0, "", Request("web", "db"), "allow", "db"), outcome) is is_met

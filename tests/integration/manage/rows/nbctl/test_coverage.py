@@ -13,6 +13,8 @@ from ansible_collections.northbound.ovn.tests.integration.manage.rows.nbctl.case
 from ansible_collections.northbound.ovn.tests.integration.manage.rows.nbctl.elsewhere import CHANGING, OPTIONS, READING
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 
+pytestmark = pytest.mark.needs_sid
+
 TOOLS = ("ovn-nbctl", "ovn-ic-nbctl")
 
 

@@ -26,13 +26,24 @@ def _refuse(case: Case, server: Ovsdb) -> None:
 
 
 @pytest.mark.parametrize(("release", "case"), _everywhere(REFUSALS), ids=str)
+@pytest.mark.slow
 def test_refused(case: Case, prepared: tuple[Ovsdb, Ovsdb]) -> None:
     ours, theirs = prepared
     _refuse(case, theirs)
     stamp = ours.stamp()
     (call,) = case.calls
-    failed = run_module(call.module, {"remotes": ours.remotes, **call.args}, fails=True)
-    assert "Unsupported parameters" not in failed["msg"]
+    failed = run_module(call.module, {"remotes": ours.remotes, **call.args}, fails=None)
+    assert failed.get("failed"), failed
+    if "failure" in failed:
+        assert failed["failure"]["code"] in (
+            "invalid_value",
+            "conflict",
+            "not_found",
+            "constraint_violation",
+            "schema_mismatch",
+        ), failed
+    else:  # from Ansible's validation of the options
+        assert "Unsupported parameters" not in failed["msg"]
     assert ours.stamp() == stamp
 
 

@@ -60,6 +60,7 @@ def _only_in(dump: Tables, other: Tables) -> list[tuple[str, Row]]:
     return [(table, row) for table, rows in dump.items() for row in rows if row not in other.get(table, [])]
 
 
+@pytest.mark.needs_sid
 def test_every_case_has_a_release() -> None:
     nowhere = {str(case) for case in CASES} - {str(case) for release, case in PAIRS}
     assert not nowhere, "no release has these commands with these options"
