@@ -1,0 +1,67 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The installation module and its action, with real files. The scenarios test its services with systemd."""
+
+from __future__ import annotations
+
+import grp
+import json
+import os
+import pwd
+import stat
+import sys
+from pathlib import Path
+
+from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
+
+OWNER = {"owner": pwd.getpwuid(os.getuid()).pw_name, "group": grp.getgrgid(os.getgid()).gr_name}
+
+
+def test_lifecycle(tmp_path: Path) -> None:
+    records = str(tmp_path / "records")
+    settings, key, old = (tmp_path / "etc" / name for name in ("settings", "key", "old"))
+    kept = [
+        {"path": str(settings), "content": "host={{ inventory_hostname }}\n", **OWNER},
+        {"path": str(key), "content": "correct horse", "mode": "0600", "secret": True, **OWNER},
+    ]
+    link = {"path": str(old), "link": str(settings)}
+
+    def task(files, changes, check=False):
+        role_list = {"role": "ovn_controller", "name": "example", "parts": [{"name": "main", "files": files}]}
+        return {
+            "northbound.ovn.installation": {"list": role_list, "records": records},
+            "check_mode": check,
+            "register": "result",
+            "failed_when": f"result is failed or result.paths | map('basename') | sort != {changes}",
+        }
+
+    tasks = [
+        task([*kept, link], changes=["key", "old", "settings"], check=True),
+        task([*kept, link], changes=["key", "old", "settings"]),
+        task([*kept, link], changes=[]),
+        task(kept, changes=["old"]),
+    ]
+    (tmp_path / "etc").mkdir()
+    (tmp_path / "etc/foreign").touch()
+    (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "h1", "gather_facts": False, "tasks": tasks}]))
+    arguments = ["play.yml", "--diff", "-ih1,", "-clocal", f"-eansible_python_interpreter={sys.executable}"]
+    [(status, output)] = run_playbooks(tmp_path, [arguments])
+    assert status == 0, output
+    assert "changed=3 " in output
+    assert output.count("+host=h1") == 2
+    assert "horse" not in output
+    assert settings.read_text() == "host=h1\n"
+    assert (key.read_text(), stat.S_IMODE(key.stat().st_mode)) == ("correct horse", 0o600)
+    assert not old.is_symlink()
+
+    removal = {"state": "absent", "records": records}
+    for check in (True, False):
+        assert sorted(run_module("installation", removal, check=check)["paths"]) == [str(key), str(settings)]
+    assert os.listdir(tmp_path / "etc") == ["foreign"]
+    assert run_module("installation", removal)["changed"] is False
+
+
+def test_missing_list_is_not_a_removal(tmp_path: Path) -> None:
+    run_module("installation", {"records": str(tmp_path)}, fails="are missing: list")
