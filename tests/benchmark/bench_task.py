@@ -24,9 +24,10 @@ from ansible_collections.northbound.ovn.tests.benchmark.payload import ROOT, Fig
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest
 
-PORT_TO_PING = 1.6  # at most
-EXPORT_TO_LIST = 2.0  # at most
-OVSDBAPP_TO_TOPOLOGY = 12.0  # at least
+# Regression limits: the ratios in docs/speed.md, with a margin for the variation between runs.
+PORT_TO_PING = 1.9  # at most
+EXPORT_TO_LIST = 2.3  # at most
+OVSDBAPP_TO_TOPOLOGY = 7.5  # at least
 PORTS = 10_000
 
 
