@@ -25,6 +25,7 @@ from ansible_collections.northbound.ovn.tests.benchmark.payload import build
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
 from ansible_collections.northbound.ovn.tests.support.tenants import add_chassis, apply, bind_ports, remotes, tenant
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 
 class Work(NamedTuple):
@@ -98,7 +99,9 @@ def start_site(stack: ExitStack, release: str, networks: int) -> Site:
 def cpu_seconds(site: Site, work: Work) -> float:
     """Return the CPU time of a task, with all its processes and the servers of the site."""
     servers = [site.nb.daemon.pid, site.sb.daemon.pid]
-    figure, _result = build(work.module).run({**work.options, **remotes(site, work.module)}, servers)
+    figure, _result = build(work.module).run(
+        {**work.options, **remotes(site, work.module), "timeout": TASK_TIMEOUT}, servers
+    )
     if work.module == "network":
         apply(site, {"name": work.options["name"], "state": "absent", "prune_limit": "100%"})
     return figure.work

@@ -42,6 +42,9 @@ def late_chassis(sb: Ovsdb, name: str, ip: str = "192.0.2.200") -> None:
         {"op": "insert", "table": "Chassis", "uuid-name": "chassis", "row": chassis},
         {"op": "insert", "table": "Chassis_Private", "row": private},
     )
+    # The server replies before it tells ovn-northd. After two more requests, it has served each of its clients once.
+    for _request in range(2):
+        sb.rpc.call("echo")
 
 
 def vswitchd(directory: Path, ovs: Ovsdb, suite: str | None = None) -> Daemon:

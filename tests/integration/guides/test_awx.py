@@ -101,7 +101,7 @@ def test_answer_of_a_failed_job(directory: Path) -> None:
     assert recap["event"] == "playbook_on_stats"
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_adopted_document(directory: Path, nb: Ovsdb) -> None:
     """A job cannot keep files, so the exported document is in its artifacts."""
     nb.ctl("ls-add", "old")

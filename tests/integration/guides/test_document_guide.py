@@ -349,6 +349,7 @@ def test_peers_in_one_run(repository: Repository) -> None:
     assert {"east-to-peer:west", "west-to-peer:east"} <= repository.names("Logical_Router_Port")
 
 
+@pytest.mark.nightly
 def test_adoption(repository: Repository, nb: Ovsdb) -> None:
     repository.variables |= {"ovn_owner": "legacy", "ovn_expectations": []}
     nb.ctl(
@@ -421,6 +422,7 @@ def _blocks() -> list[Any]:
     return [yaml.safe_load(text) for text in re.findall(r"^```yaml\n(.*?)^```", GUIDE, re.MULTILINE | re.DOTALL)]
 
 
+@pytest.mark.nightly
 def test_examples_of_the_guide(repository: Repository) -> None:
     """All documents are valid. The tasks run in the order of the guides, on an empty database."""
     tasks = [task for block in _blocks() if isinstance(block, list) for task in block]

@@ -34,7 +34,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import INCOMPLETE, 
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 _GROUPS = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())["action_groups"]
 # The schema of each module's database.
 _SCHEMAS = {"nb": "ovn-nb", "sb": "ovn-sb", "ic": "ovn-ic-nb", "all": "ovn-nb"}
@@ -180,7 +180,6 @@ def test_examples(directory: Path, servers: dict[str, Ovsdb], others: dict[str, 
         _play(directory, hosts, {name: _run_first(server, _examples(name, others)) for name, server in servers.items()})
 
 
-@pytest.mark.nightly
 def test_examples_of_traces(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     release = list(suites())[-1]
     site = Site(directory, release)

@@ -293,7 +293,7 @@ def test_rented_server(site: Networks) -> None:
     prove_closed(site, "closed")
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_playbook(nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
     add_gateways(sb, "gw1")
     hosts = {"is_virtual": {"hosts": {"vm-1": {"primary_ip4": "10.5.0.17"}, "vm-2": {"primary_ip4": "10.5.0.18"}}}}

@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.pipelines import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.nightly
 EXAMPLE = ROOT / "examples" / "repository"
 
 
@@ -30,7 +30,6 @@ def test_gitlab(repository: Path) -> None:
     assert 'tests="6" failures="0"' in (repository / "network-test.xml").read_text()
 
 
-@pytest.mark.nightly
 def test_github(repository: Path) -> None:
     """The rule for the database has a wrong port."""
     network = repository / "documents/shop/network.yml"

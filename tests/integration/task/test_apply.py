@@ -124,3 +124,12 @@ def test_only_own(site: Site) -> None:
     document["logical_switches"].append({"name": "crm", "acls": [acl]})
     apply(site, document, only_own=True, fails="only_own refuses")
     assert site.nb.rows("ACL") == []
+
+
+def test_prune_limit(site: Site) -> None:
+    document = shop()
+    document["logical_switches"][0]["ports"].pop()
+    apply(site, document, prune_limit="20%", fails="prune_limit: 20% of")
+    assert len(site.nb.rows("Logical_Switch_Port")) == 2
+    apply(site, document, prune_limit="50%")
+    assert site.nb.row("Logical_Switch_Port")["name"] == "web-1"

@@ -59,7 +59,7 @@ def test_plan(directory: Path, core: Path) -> None:
     # c3 reports nothing.
     done = play(core, directory, "-ic1,c2,c3,", "play.yml", "-e", '{"wanted": [c1, c3]}')
     assert done.returncode != 0
-    assert "Nothing was restarted.\\nOVN_Northbound: no running server found on c3" in done.stdout
+    assert "Nothing was restarted.\\nOVN_Northbound: no running server found on c3" in done.stdout, done.stdout
     assert "knows" not in done.stdout, "a refusal stops all hosts"
 
     # A play that follows the plan despite its refusals gets them.

@@ -196,7 +196,7 @@ def test_corrected_answers(release: str, directory: Path, monkeypatch: pytest.Mo
     assert report.proofs == {"proven": 1, "failed": 1}
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.generated
 @pytest.mark.parametrize("release", RELEASES)
 def test_answers_agree(release: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:

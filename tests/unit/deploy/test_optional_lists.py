@@ -91,6 +91,7 @@ def test_ovn_ic_gets_the_cluster_id_first(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("is_new", [True, False])
+@pytest.mark.nightly
 def test_ipsec_restarts_for_a_new_certificate(is_new: bool, tmp_path: Path) -> None:
     certificate = tmp_path / "cert.pem"
     certificate.touch()
@@ -141,6 +142,7 @@ def test_kubernetes_shows_no_kubeconfig(tmp_path: Path) -> None:
     ("role", "unit"),
     [("ovn_bgp", "ovn-frr-bgpd"), ("ovn_interconnect", "ovn-ic"), ("ovn_kubernetes", "ovn-kubernetes-node")],
 )
+@pytest.mark.nightly
 def test_removal_needs_no_facts_settings_or_record(role: str, unit: str, tmp_path: Path) -> None:
     result = predict(tmp_path, role, {f"{role}_state": "absent"}, state="absent")
     assert result["services"][unit] == ["stop", "disable"]

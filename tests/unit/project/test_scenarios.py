@@ -60,7 +60,7 @@ NEAREST = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_concerned_scenarios() -> None:
     """One test, since reading all files takes seconds in each worker."""
     tree = Tree(ROOT)

@@ -152,7 +152,7 @@ NFT = (
         ),
     ],
 )
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_packets_pass_a_firewall_that_drops_all_others(firewall: str) -> None:
     script = f"""
         {OUTSIDE}
@@ -209,7 +209,7 @@ THEN = f"iptables -A FORWARD {BLOCK} DROP; iptables -P FORWARD DROP"
         'apply "$uplinks"; nft add rule inet own forward ip daddr 192.0.2.32 drop',
     ],
 )
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_drop_rules_of_the_host_still_apply(firewall: str) -> None:
     script = f"""
         {OUTSIDE}

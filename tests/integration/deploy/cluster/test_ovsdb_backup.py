@@ -201,7 +201,7 @@ def test_restore_from_a_member_to_a_new_cluster(directory: Path, other: Database
     assert restore(other, backup["file"], address=other.raft)["changed"] is False
     other.start()
     wait_for(lambda: other.leads, "the new cluster has a leader")
-    assert "Election timer: 2000" in other.status()
+    wait_for(lambda: "Election timer: 2000" in other.status(), "the leader has committed the election timer")
     assert other.rows("Logical_Switch") == uuids
     assert back_up(other)["content"] == backup["content"]
 

@@ -55,7 +55,7 @@ def test_vlan_tags(directory: Path, nb: Ovsdb) -> None:
     call = ["play.yml", "-ilocalhost,", "-clocal", f"-eansible_python_interpreter={sys.executable}"]
     ((status, output),) = run_playbooks(directory, [call])
     assert status != 0
-    assert 'as on "provnet".' in " ".join(output.split())
+    assert 'as on "provnet".' in " ".join(output.split()), output
     assert nb.row("Logical_Switch_Port", ["name", "==", "provnet"])["tag_request"] == ["set", []]
     ((status, output),) = run_playbooks(directory, [[*call, "-eovn_upgrade_request_tags=true"]])
     assert status == 0, output

@@ -207,6 +207,7 @@ def test_chassis_without_ovn_controller(site: Site) -> None:
     site.settle("hv")
 
 
+@pytest.mark.nightly
 def test_unreachable_hosts(site: Site) -> None:
     inventory = site.directory / "hosts.yml"
     before = inventory.read_text()

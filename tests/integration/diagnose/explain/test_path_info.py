@@ -724,7 +724,7 @@ def test_load_balancer_without_backends(site: Site, monkeypatch: pytest.MonkeyPa
     nbctl(site, "lb-del shop")
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.parametrize("address", ["10.3.0.80", "192.0.2.30"])
 def test_load_balancer_of_a_router_with_a_gateway(site: Site, address: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """It only works on the chassis of the gateway, so clients inside need it on their switch as well."""

@@ -63,6 +63,7 @@ def test_members_fail(directory: Path) -> None:
                 "to": "web-2",
                 "destination_port": port,
                 "without_quorum": True,
+                "timeout": 120,
             }
             return run_module(
                 "path_info", {"remotes": sb.remotes, "nb_remotes": nb.remotes, **question, **options}, fails=fails

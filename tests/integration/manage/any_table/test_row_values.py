@@ -159,7 +159,7 @@ def _some(db: Ovsdb, garden: RowFactory, table: str, uuid: str, examples: int) -
     case()
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.generated
 def test_any_values_round_trip(db: Ovsdb) -> None:
     db.wipe()
@@ -213,7 +213,7 @@ def _attempt(client: Client, wanted: RowOptions) -> tuple[Desired | None, str]:
     return row, ""
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.generated
 def test_random_values_are_written_or_refused(db: Ovsdb) -> None:
     db.wipe()

@@ -30,7 +30,7 @@ SEED = int(os.environ.get("SEED") or 1)
 SEEDS, SAMPLE = (3, 4), 150  # without MINUTES: a set of each IP version, and the connections of each
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_packets_agree_with_the_analyzer(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     install(RELEASE, monkeypatch)
     begin = time.monotonic()

@@ -226,7 +226,7 @@ def test_names(asked: Comparison) -> None:
     assert asked.routers == {"blue"}
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.parametrize("tie", TIES)
 def test_ties_to_a_neighbor(asked: Comparison, tie: Callable[[Site, str, str], None]) -> None:
     tie(asked.site, "red", "blue")

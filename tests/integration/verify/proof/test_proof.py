@@ -282,7 +282,7 @@ def compare(site: Site, document: Document, seen: Counter[str]) -> None:
             assert (entry["packet"], *pair) in arrived, entry["summary"]
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.generated
 def test_random_networks(site: Site) -> None:
     """The result agrees with ovn-trace for every packet of a small header space.

@@ -273,7 +273,7 @@ def _example(page: str, heading: str) -> Result:
     return dict(yaml.safe_load(re.findall(r"```yaml\n(.*?)```", section, re.DOTALL)[-1])[0])
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_examples_of_the_guides(site: Site, directory: Path) -> None:
     first = _example("trace", "Test a network before it exists")
     _create(site, first["vars"]["shop"])

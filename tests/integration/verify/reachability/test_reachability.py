@@ -383,7 +383,9 @@ def test_two_tiers(directory: Path) -> None:
         nbctl(site, f"remove Port_Group db_servers acls {acl['_uuid'][1]}")
         done = play("reachability.yml", **where)
         assert done.returncode != 0
-        assert "the web servers reach no other port of the database: deny expected" in done.stdout + done.stderr
+        assert "the web servers reach no other port of the database: deny expected" in done.stdout + done.stderr, (
+            done.stdout + done.stderr
+        )
         assert int(str(ElementTree.parse(directory / "report.xml").getroot().get("failures"))) > 0
         # the document restores it, and removes rows that it does not contain
         done = play("network.yml", northbound={"remotes": site.nb.remotes}, web_servers=1)
