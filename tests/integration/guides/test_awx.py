@@ -182,6 +182,7 @@ def test_rules_of_awx() -> None:
         )
 
 
+@pytest.mark.slow
 def test_execution_environment(directory: Path) -> None:
     """ansible-builder accepts the definition, and installs the collections of the project."""
     run(
