@@ -53,7 +53,7 @@ def _reply(task: Mapping[str, Any], environment: Mapping[str, str]) -> dict[str,
     os.environ.update(environment)
     try:
         return {"result": run_module(**task)}
-    except Exception:
+    except Exception:  # ModuleServer.run() fails the test with this traceback
         return {"error": traceback.format_exc()}
 
 

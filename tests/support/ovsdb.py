@@ -98,12 +98,13 @@ class Ovsdb:
         number = next(_numbers)
         self._program = partial(program_of, suite) if suite else program
         self.directory = directory
-        self.schema: dict[str, Any] = json.loads(schema.read_text())
+        schema_text = schema.read_text()
+        self.schema: dict[str, Any] = json.loads(schema_text)
         self.database: str = self.schema["name"]
         self.file = directory / f"{number}.db"
         self.socket = directory / f"{number}.sock"
         self.control = directory / f"{number}.ctl"
-        self.file.write_bytes(_empty_database(self._program("ovsdb-tool"), schema.read_text()))
+        self.file.write_bytes(_empty_database(self._program("ovsdb-tool"), schema_text))
         argv: list[str | Path] = [
             self._program("ovsdb-server"),
             f"--unixctl={self.control}",

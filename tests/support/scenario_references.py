@@ -70,7 +70,7 @@ def _imported_paths(file: str, statement: ast.Import | ast.ImportFrom) -> Iterat
 
 def _python_texts(file: str, code: str) -> Iterator[str]:
     """Yield the imports as paths, and the strings. Omit docstrings, and the messages and documentation of a plugin."""
-    nodes = list(python_nodes(code))
+    nodes = python_nodes(code)
     docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
     for node in nodes:
         if isinstance(node, (ast.Import, ast.ImportFrom)):

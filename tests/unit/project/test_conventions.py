@@ -198,7 +198,7 @@ def test_no_task_file_is_empty() -> None:
     """Ansible and its linters accept an empty file, and run nothing."""
     files = [path for pattern in ("roles/*/tasks/*.yml", "playbooks/**/*.yml") for path in ROOT.glob(pattern)]
     assert len(files) > 100
-    assert [str(path) for path in files if not yaml.load(path.read_text(), AnyTagLoader)] == []
+    assert [str(path) for path in files if not load_yaml(path.read_text())] == []
 
 
 def test_private_variables_exist() -> None:
@@ -234,7 +234,7 @@ def test_skipped_imports_do_not_replace_results(directory: Path) -> None:
     """
     imports: dict[str, set[bool]] = {}
     for path in directory.glob("tasks/*.yml"):
-        for task in yaml.load(path.read_text(), AnyTagLoader):
+        for task in load_yaml(path.read_text()):
             if "ansible.builtin.import_tasks" in task:
                 name = task["ansible.builtin.import_tasks"].removeprefix("{{ role_path }}/tasks/")
                 imports.setdefault(name, set()).add("when" in task)

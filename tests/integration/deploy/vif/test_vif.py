@@ -351,8 +351,8 @@ def test_refused(host: Sandbox) -> None:
 @pytest.mark.slow
 def test_missing_port(host: Sandbox) -> None:
     """If the flows are never installed, the task ends with an error."""
-    result = host.module("vif", {**ONE, "iface_id": "nobody", "timeout": 6}, fails="timeout")
+    result = host.module("vif", {**ONE, "iface_id": "missing-port", "timeout": 6}, fails="timeout")
     assert result["failure"]["code"] == "timeout"
-    assert "nobody" in result["msg"]
+    assert "missing-port" in result["msg"]
     assert "logical switch port" in result["msg"]
-    assert host.module("vif", {**ONE, "iface_id": "nobody", "wait_installed": False})["changed"] is False
+    assert host.module("vif", {**ONE, "iface_id": "missing-port", "wait_installed": False})["changed"] is False

@@ -35,7 +35,7 @@ NODE = {
 
 
 def peer(word: str) -> Row:
-    selector = {"matchLabels": {"project": word[0]}}
+    selector = {"matchLabels": {"house": word[0]}}
     if word == "nodes":
         return {"nodes": {"matchLabels": {"os": "linux"}}}
     if word.endswith("/*"):
@@ -97,12 +97,12 @@ def case(table: Row, policies: list[Row]) -> Case:
         for name in (probe.sender, probe.receiver)
     }
     pods = [
-        {"port": name, "namespace": name[0], "labels": {"project": name[0]}, "ports": PORTS}
+        {"port": name, "namespace": name[0], "labels": {"house": name[0]}, "ports": PORTS}
         for name in hosts
         if name != "e1"
     ]
     namespaces = [
-        {"kind": "Namespace", "metadata": {"name": name, "labels": {"project": name}}}
+        {"kind": "Namespace", "metadata": {"name": name, "labels": {"house": name}}}
         for name in "abcd"
         if name not in table.get("relabeled", ())
     ]
